@@ -20,7 +20,7 @@ public static class FirstCells
         if (isWarm)
         {
             var begin = CpuSeconds();
-            new WarmUp(ComponentCatalog.Default).Run(Now, () => false).GetAwaiter().GetResult();
+            new WarmUp(ComponentCatalog.Default, TimeProvider.System).Run(Now, () => false).GetAwaiter().GetResult();
             Console.Write(FormattableString.Invariant($"warm after {CpuSeconds() - begin:0.0} s of CPU; "));
         }
 

@@ -46,11 +46,10 @@ public sealed class ShardLedger(
     /// <param name="holder">Says what is known of a lease's holder; null to hand out free cells only.</param>
     /// <param name="executing">The cell that a lease's worker last said it computes, by its place, or -1.</param>
     /// <param name="lives">Says whether a silo that was silent once has spoken since.</param>
-    /// <param name="isTooLong">Says whether so many checks, which alone are left, take too long; null waits for all.
-    /// </param>
+    /// <param name="areChecksLate">True when checks, which alone are left, take too long.</param>
     public Task<Lease?> Take(
         LeaseWish wish, long nowMs, Func<ShardLease, Holder>? holder, Func<ShardLease, int> executing,
-        Func<string, bool> lives, Func<int, bool>? isTooLong = null) =>
+        Func<string, bool> lives, bool areChecksLate = false) =>
         Change<Lease?>(nowMs, (record, effects) =>
         {
             if (holder is not null)
@@ -61,10 +60,7 @@ public sealed class ShardLedger(
             var lease = record.Take(wish, nowMs) ?? (holder is null ? null : record.Hedge(wish, nowMs, holder));
             if (lease is null)
             {
-                if (isTooLong is not null)
-                {
-                    record.WaiveLate(isTooLong);
-                }
+                record.WaiveLate(areChecksLate);
 
                 // Results of an earlier run may have completed the shard before it was begun.
                 effects.Close(record);

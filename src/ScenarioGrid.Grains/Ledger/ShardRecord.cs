@@ -108,10 +108,10 @@ public sealed partial class ShardRecord
 
     /// <summary>Ends the waiting for checks where nothing else is left and they take too long: a slow silo must not
     /// hold up the end.</summary>
-    /// <param name="isTooLong">Says whether so many checks are taking longer than a sound silo needs.</param>
-    public void WaiveLate(Func<int, bool> isTooLong)
+    /// <param name="areLate">True when checks are taking longer than a sound silo needs.</param>
+    public void WaiveLate(bool areLate)
     {
-        if (_done.Count == Count && Checks.Open.Count > 0 && isTooLong(Checks.Open.Count))
+        if (_done.Count == Count && Checks.Open.Count > 0 && areLate)
         {
             Checks.WaiveUndisputed();
             DropFinished();

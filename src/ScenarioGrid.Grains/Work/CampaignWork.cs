@@ -4,7 +4,8 @@ namespace ScenarioGrid.Grains;
 public sealed class CampaignWork(CampaignRecord record, ILedgerStore store)
 {
     private const double LateFactor = 3;
-    private const double LateLeastMs = 5000;
+    private const double LateLeastMs = 3000;
+    private const double CheckLeastMs = 2000;
 
     /// <summary>Cells by whose slowest the others are judged: so few that the first ones, which also compile, are soon
     /// forgotten.</summary>
@@ -21,6 +22,8 @@ public sealed class CampaignWork(CampaignRecord record, ILedgerStore store)
     private int _thieves;
     private int _refusals;
     private long _idleSince;
+    private long _confirmed;
+    private long _confirmedBeforeIdle;
     private long _askAgainAt;
     private double _restSeconds = RestSecondsLeast;
     private long _restsUntil;
@@ -50,18 +53,25 @@ public sealed class CampaignWork(CampaignRecord record, ILedgerStore store)
     /// <summary>Where the next thief of this silo begins among so many open shards: each at another.</summary>
     public int StealFrom(int open) => (int)((uint)Interlocked.Add(ref _thieves, Thieves) % (uint)open);
 
+    /// <summary>Takes note of the campaign's counters.</summary>
+    public void Count(IReadOnlyDictionary<string, long> counters) => (Done, _confirmed) =
+        (counters.GetValueOrDefault(Counter.Done), Math.Max(_confirmed, counters.GetValueOrDefault(Counter.Confirmed)));
+
     /// <summary>A worker has asked; when there was nothing, the next one waits longer and longer.</summary>
     public void Asked(bool isTaken, TimeProvider time)
     {
+        _confirmedBeforeIdle = _idleSince == 0 ? _confirmed : _confirmedBeforeIdle;
         _idleSince = isTaken || Done < Record.Cells ? 0 : _idleSince == 0 ? time.GetTimestamp() : _idleSince;
         _refusals = isTaken ? 0 : Math.Min(_refusals + 1, 5);
         var wait = isTaken ? 0 : Math.Min(AskAgainSecondsMost, 0.05 * (1 << _refusals));
         _askAgainAt = time.GetTimestamp() + (long)(wait * time.TimestampFrequency);
     }
 
-    /// <summary>How long nothing was free for this silo, since every cell has a result.</summary>
-    public double IdleMs(TimeProvider time) =>
-        _idleSince is not 0 and var since ? time.GetElapsedTime(since).TotalMilliseconds : 0;
+    /// <summary>True when only checks by other silos are left, and the next one is overdue. They are judged by their
+    /// pace, not by how many are left: the slower a silo is, the more it has left.</summary>
+    public bool AreChecksLate(TimeProvider time) => _idleSince is not 0 and var since
+        && time.GetElapsedTime(since).TotalMilliseconds
+            > DueMs((int)(_confirmed - _confirmedBeforeIdle) + 1, CheckLeastMs);
 
     /// <summary>Leaves the campaign to other silos for a while, as this one may be the bad one: a moment after a cell
     /// failed, and longer and longer while the store does not answer, until a cell is finished.</summary>
@@ -119,7 +129,7 @@ public sealed class CampaignWork(CampaignRecord record, ILedgerStore store)
 
     /// <summary>
     /// Time that a lease of so many cells takes at most if its worker is sound: three times that of the slowest of the
-    /// last cells here, and 5 s at least; without bound while this silo has finished none.
+    /// last cells here, and 3 s at least; without bound while this silo has finished none.
     /// </summary>
     /// <param name="cells">Cells of the lease.</param>
     /// <param name="leastMs">The least, where it is another.</param>

@@ -10,7 +10,6 @@ public sealed class Dispatcher(
     ILedgerStore store, CampaignLedger campaigns, PlanCache plans, Neighbours neighbours, SiloPulse pulse,
     SiloFence fence, WorkSignal signal, TimeProvider time, ILogger<Dispatcher> log)
 {
-    private const double CheckLeastMs = 2000;
     private const int StealTries = 16;
 
     private static readonly TimeSpan LookEvery = TimeSpan.FromMilliseconds(500);
@@ -96,8 +95,7 @@ public sealed class Dispatcher(
         work.IsBeingAudited = true;
         try
         {
-            var counts = await campaigns.Counters(work.Record.Id);
-            work.Done = counts.GetValueOrDefault(Counter.Done);
+            work.Count(await campaigns.Counters(work.Record.Id));
             if (work.Record.State == CampaignState.Running
                 && (await store.Members(LedgerKeys.Open(work.Record.Id))).Length > 0)
             {
@@ -192,7 +190,8 @@ public sealed class Dispatcher(
         {
             var shard = work.Shard(int.Parse(open[(first + i) % open.Length], null));
             var taken = await Lease(work, shard, wish, lease => neighbours.MayJudge(seen)
-                ? seen.Silos.HolderOf(lease, work.Record.Id, shard.Number, work.DueMs(lease.Cells.Count))
+                ? seen.Silos.HolderOf(lease, work.Record.Id, shard.Number,
+                    work.DueMs(seen.Silos.Begun(lease, work.Record.Id, shard.Number)))
                 : Holder.Alive);
             if (taken is not null)
             {
@@ -208,8 +207,7 @@ public sealed class Dispatcher(
     {
         var silos = neighbours.Last.Silos;
         var lease = await shard.Take(wish, pulse.StoreNowMs, holder,
-            l => silos.Executing(l, work.Record.Id, shard.Number), s => !silos.IsSilent(s),
-            checks => work.IdleMs(time) > work.DueMs(checks, CheckLeastMs));
+            l => silos.Executing(l, work.Record.Id, shard.Number), s => !silos.IsSilent(s), work.AreChecksLate(time));
         if (lease is null)
         {
             return null;
@@ -285,7 +283,8 @@ public sealed class Dispatcher(
                 _known[records[i].Id] = work = new CampaignWork(records[i], store);
             }
 
-            (work.Record, work.Done) = (records[i], counts[i].GetValueOrDefault(Counter.Done));
+            work.Record = records[i];
+            work.Count(counts[i]);
         }
 
         _active = [.. records.Select(r => _known[r.Id])];

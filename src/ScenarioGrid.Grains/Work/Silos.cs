@@ -47,7 +47,7 @@ public sealed class Silos
     /// <param name="lease">The lease.</param>
     /// <param name="campaign">Its campaign.</param>
     /// <param name="shard">Its shard.</param>
-    /// <param name="dueMs">Time that such a lease takes at most, as far as known; else a very large number.</param>
+    /// <param name="dueMs">Time that the cells begun take at most, as far as known; else a very large number.</param>
     public Holder HolderOf(ShardLease lease, string campaign, int shard, double dueMs)
     {
         var ageMs = _askedMs - lease.TakenMs;
@@ -79,6 +79,14 @@ public sealed class Silos
         && SlotOf(known.Words, lease, campaign, shard) is { Cell: >= 0 } slot
             ? (int)(slot.Cell - Shard.First(shard))
             : -1;
+
+    /// <summary>Cells of a lease that its holder has come to, at least one. It is judged by these: that it is slow
+    /// shows long before the whole lease is due.</summary>
+    public int Begun(ShardLease lease, string campaign, int shard)
+    {
+        var executing = Executing(lease, campaign, shard);
+        return Math.Max(1, lease.Cells.Places.Count(place => place <= executing));
+    }
 
     /// <summary>The worker that says it works on a lease. Tokens repeat from shard to shard.</summary>
     private static SiloPulse.SlotView? SlotOf(SiloPulse.Words words, ShardLease lease, string campaign, int shard) =>

@@ -11,21 +11,26 @@ namespace ScenarioGrid.Grains;
 /// meanwhile goes on with that, which warms it as well.
 /// </remarks>
 /// <param name="catalog">The kinds that instances may have.</param>
-public sealed class WarmUp(ComponentCatalog catalog)
+/// <param name="time">Time.</param>
+public sealed class WarmUp(ComponentCatalog catalog, TimeProvider time)
 {
     private const int Cells = 3;
 
     /// <summary>Small, so that real work does not wait long for its thread.</summary>
     private const long PathTicks = 64 * 16;
 
+    /// <summary>A silo is not ready meanwhile, and one on a slow machine must not be taken for broken.</summary>
+    private static readonly TimeSpan Longest = TimeSpan.FromSeconds(5);
+
     /// <summary>True when the silo is warm, or has begun with real work.</summary>
     public bool IsDone { get; private set; }
 
-    /// <summary>Computes until all is warm, or real work has come.</summary>
+    /// <summary>Computes until all is warm, or real work has come; 5 s at most.</summary>
     /// <param name="run">Runs an action on a compute thread.</param>
     /// <param name="hasWork">True when real work has come.</param>
     public async Task Run(Func<Action, Task> run, Func<bool> hasWork)
     {
+        var begun = time.GetTimestamp();
         using var text = new StreamReader(typeof(WarmUp).Assembly.GetManifestResourceStream("warmup.yaml")!);
         if (CampaignFile.Read(await text.ReadToEndAsync(), catalog, new Problems()) is { } campaign)
         {
@@ -33,7 +38,7 @@ public sealed class WarmUp(ComponentCatalog catalog)
             var runner = new CellRunner(plan, ScenarioFactory.Instances(plan), new long[Cells]);
             try
             {
-                while (!runner.IsDone && !hasWork())
+                while (!runner.IsDone && !hasWork() && time.GetElapsedTime(begun) < Longest)
                 {
                     await run(() => runner.Advance(PathTicks));
                 }

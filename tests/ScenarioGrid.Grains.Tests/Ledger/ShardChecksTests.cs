@@ -53,7 +53,7 @@ public sealed class ShardChecksTests
     {
         Compute("ann", 7);
         Assert.NotNull(Take("bob", "ann"));
-        _record.WaiveLate(checks => isLate && checks == 1);
+        _record.WaiveLate(isLate);
         Assert.Equal(isLate, _record.IsComplete);
         Assert.Equal(isLate ? 0 : 1, _record.Leases.Count);
     }

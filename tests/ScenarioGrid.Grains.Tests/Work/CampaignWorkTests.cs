@@ -25,14 +25,36 @@ public sealed class CampaignWorkTests
     }
 
     [Fact]
-    public void A_lease_is_late_after_three_times_the_slowest_cells_and_never_before_5_seconds()
+    public void A_lease_is_late_after_three_times_the_slowest_cells_and_never_before_3_seconds()
     {
         var work = Work(256);
         Assert.Equal(double.MaxValue, work.DueMs(10));
         work.Finished(4, 400);
-        Assert.Equal(5000, work.DueMs(10));
+        Assert.Equal(3000, work.DueMs(1));
         work.Finished(1, 1000);
         Assert.Equal(30_000, work.DueMs(10));
+    }
+
+    [Theory]
+    [InlineData(2, 60)]
+    [InlineData(20, 4)]
+    public void The_last_checks_are_awaited_as_long_as_they_keep_pace(int secondsEach, int awaited)
+    {
+        var (work, time) = (Work(256), new ManualTime());
+        work.Finished(1, 1000);
+        time.Advance(TimeSpan.FromMinutes(1));
+        var second = 0;
+        for (; second < 60 && !work.AreChecksLate(time); second++)
+        {
+            work.Count(new Dictionary<string, long>
+            {
+                [Counter.Done] = 256, [Counter.Confirmed] = 100 + second / secondsEach,
+            });
+            work.Asked(isTaken: false, time);
+            time.Advance(TimeSpan.FromSeconds(1));
+        }
+
+        Assert.Equal(awaited, second);
     }
 
     [Fact]

@@ -33,6 +33,14 @@ public sealed class SilosTests
         Assert.Equal(-1, Silos(0, "job").Executing(s_lease with { Token = 8 }, "job", 3));
     }
 
+    [Theory]
+    [InlineData("job", 0, 2)]
+    [InlineData("job", 1, 1)]
+    [InlineData("other", 0, 1)]
+    public void A_holder_is_judged_by_the_cells_that_it_has_come_to(string campaign, int first, int begun) =>
+        Assert.Equal(begun,
+            Silos(0, campaign).Begun(s_lease with { Cells = new CellSet(Enumerable.Range(first, 16)) }, "job", 3));
+
     [Fact]
     public void A_silo_that_said_goodbye_is_gone_but_was_not_silent()
     {
