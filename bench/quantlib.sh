@@ -3,6 +3,7 @@
 # usage: bench/quantlib.sh     (ROUNDS from the environment; needs g++ and libquantlib0-dev)
 set -euo pipefail
 cd "$(dirname "$0")/.."
+export DOTNET_MaxVectorTBitWidth=${DOTNET_MaxVectorTBitWidth:-512} # .NET stops at 256 bits unless asked
 work=$(mktemp -d)
 trap 'rm -rf "$work"' EXIT
 g++ -O3 -march=native -std=c++17 bench/quantlib.cpp -o "$work/quantlib" -lQuantLib

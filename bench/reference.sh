@@ -4,6 +4,7 @@
 # The programs take turns; every figure is the median of the rounds, in path-steps per CPU-second on one thread.
 set -euo pipefail
 cd "$(dirname "$0")/.."
+export DOTNET_MaxVectorTBitWidth=${DOTNET_MaxVectorTBitWidth:-512} # .NET stops at 256 bits unless asked
 cpp=${1:-}
 rounds=${ROUNDS:-5}
 paths=${PATHS:-655360}

@@ -24,6 +24,8 @@ WORKDIR /app
 COPY --from=build /app ./
 # No debugger's pipe in /tmp: nothing in the container may open the process.
 ENV DOTNET_EnableDiagnostics=0
+# .NET stops at vectors of 256 bits unless asked.
+ENV DOTNET_MaxVectorTBitWidth=512
 EXPOSE 8080 11111 30000
 STOPSIGNAL SIGTERM
 USER $APP_UID

@@ -1,5 +1,5 @@
 using System.Buffers.Binary;
-using System.Runtime.Intrinsics;
+using System.Numerics;
 using System.Security.Cryptography;
 using ScenarioGrid.Models.Kernel;
 
@@ -11,41 +11,44 @@ for (var i = 0; i < draws.Vectors; i++)
 {
     var (first, second) = (draws.Words(0, i), draws.Words(1, i));
     var (u, v, w) = (first.Uniform0, first.Uniform1, second.Uniform0);
-    Add([u, v, w, first.Coarse0, first.Coarse1, first.Coarse2, first.Coarse3]);
-
     var wide = (u - 0.5) * 1_600.0;
     var narrow = v * 2.0 - 1.0;
     var positive = LaneMath.Exp(wide);
-    Add([positive, LaneMath.Exp(narrow), LaneMath.Expm1(wide), LaneMath.Expm1(narrow)]);
-    Add([LaneMath.Log(positive), LaneMath.Log(u), LaneMath.Log1p(narrow), LaneMath.Log1p(positive)]);
-    Add([LaneMath.Pow(u, wide), LaneMath.Pow(positive, narrow), LaneMath.Pow(positive, wide)]);
-    Add([Trigonometry.Sin(wide), Trigonometry.Cos(wide), Trigonometry.Sin(wide * 1e6), Trigonometry.Cos(wide * 1e6)]);
-    Add([Gaussian.Cdf(narrow * 40.0), Gaussian.Cdf(narrow * 3.0)]);
-    Add([draws.Normal(2, i), draws.SharedNormal(2, i)]);
-    Add([Gaussian.Inverse(u), Gaussian.Inverse(LaneMath.Exp(u * -700.0))]);
-    Add([Counts.Poisson(v * 20.0, u), Counts.Poisson(v * 300.0, u)]);
-    Add([Counts.Binomial(Vec.Floor(w * 400.0), v, u), Counts.Binomial(Vec.Floor(w * 1e6), v * 1e-4, u)]);
+    Add(Vec.Width,
+    [
+        u, v, w, first.Coarse0, first.Coarse1, first.Coarse2, first.Coarse3,
+        positive, LaneMath.Exp(narrow), LaneMath.Expm1(wide), LaneMath.Expm1(narrow),
+        LaneMath.Log(positive), LaneMath.Log(u), LaneMath.Log1p(narrow), LaneMath.Log1p(positive),
+        LaneMath.Pow(u, wide), LaneMath.Pow(positive, narrow), LaneMath.Pow(positive, wide),
+        Trigonometry.Sin(wide), Trigonometry.Cos(wide), Trigonometry.Sin(wide * 1e6), Trigonometry.Cos(wide * 1e6),
+        Gaussian.Cdf(narrow * 40.0), Gaussian.Cdf(narrow * 3.0),
+        draws.Normal(2, i), draws.SharedNormal(2, i),
+        Gaussian.Inverse(u), Gaussian.Inverse(LaneMath.Exp(u * -700.0)),
+        Counts.Poisson(v * 20.0, u), Counts.Poisson(v * 300.0, u),
+        Counts.Binomial(Vec.Floor(w * 400.0), v, u), Counts.Binomial(Vec.Floor(w * 1e6), v * 1e-4, u),
+    ]);
 }
 
 double[] edges = [0, -0.0, 1, -1, double.Epsilon, double.MaxValue, double.PositiveInfinity, double.NegativeInfinity,
     double.NaN, 1e-310, 709.5, 709.9, -744.9, -709, 2e9];
 foreach (var x in edges)
 {
-    Add([LaneMath.Exp(x), LaneMath.Expm1(x), LaneMath.Log(x), LaneMath.Log1p(x),
+    Add(1, [LaneMath.Exp(x), LaneMath.Expm1(x), LaneMath.Log(x), LaneMath.Log1p(x),
         Trigonometry.Sin(x), Trigonometry.Cos(x)]);
-    Add([Gaussian.Cdf(x), Gaussian.Inverse(x), Counts.Poisson(x, 0.5), Counts.Binomial(x, 0.5, 0.5)]);
-    Add([.. edges.Select(y => (Vec)LaneMath.Pow(x, y))]);
+    Add(1, [Gaussian.Cdf(x), Gaussian.Inverse(x), Counts.Poisson(x, 0.5), Counts.Binomial(x, 0.5, 0.5)]);
+    Add(1, [.. edges.Select(y => (Vec)LaneMath.Pow(x, y))]);
 }
 
 Console.WriteLine(Convert.ToHexString(hash.GetHashAndReset()));
-Console.WriteLine(Vector512.IsHardwareAccelerated);
+Console.WriteLine(Vector.IsHardwareAccelerated);
 
-void Add(ReadOnlySpan<Vec> outputs)
+// Path after path, so that the order is the same at every width.
+void Add(int paths, ReadOnlySpan<Vec> outputs)
 {
     Span<byte> bytes = stackalloc byte[sizeof(double)];
-    foreach (var output in outputs)
+    for (var path = 0; path < paths; path++)
     {
-        for (var path = 0; path < Vec.Width; path++)
+        foreach (var output in outputs)
         {
             // Sign and payload of a NaN are not specified.
             BinaryPrimitives.WriteDoubleLittleEndian(bytes, double.IsNaN(output[path]) ? double.NaN : output[path]);

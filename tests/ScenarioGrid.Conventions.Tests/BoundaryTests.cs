@@ -1,3 +1,4 @@
+using System.Text.RegularExpressions;
 using ScenarioGrid.Models.Kernel;
 
 namespace ScenarioGrid.Conventions.Tests;
@@ -14,7 +15,8 @@ public class BoundaryTests
         "System.Math.Tan", "System.Math.Atan2", "System.Math.Cbrt", "System.Double.Exp", "System.Double.Pow",
         "Vector512.Exp", "Vector512.Sum", "T:System.Random", "T:System.DateTime", "T:System.DateTimeOffset",
         "T:System.Diagnostics.Stopwatch", "N:System.IO", "System.Environment.TickCount", "TensorPrimitives",
-        "T:System.Numerics.Vector`1", "T:System.Threading.Tasks.Parallel", "T:System.Linq.ParallelEnumerable",
+        "Numerics.Vector.Exp", "Numerics.Vector.Sum",
+        "T:System.Threading.Tasks.Parallel", "T:System.Linq.ParallelEnumerable",
     ];
 
     [Fact]
@@ -30,6 +32,12 @@ public class BoundaryTests
         Faults.None(lines.Where(l => l.Split(';') is not [_, { Length: > 20 }]));
         Faults.None(lines.GroupBy(l => l.Split(';')[0]).Where(g => g.Count() > 1).Select(g => g.Key));
     }
+
+    [Fact]
+    public void Only_the_kernel_knows_the_vectors_of_the_machine() =>
+        Faults.None(Repository.Files("src/ScenarioGrid.Models", ".cs")
+            .Where(f => !f.Contains("/Kernel/", StringComparison.Ordinal))
+            .Where(f => Regex.IsMatch(SourceText.Bare(Repository.Read(f)), @"\bVector\d*[<.]")));
 
     [Fact]
     public void The_ban_is_an_error_and_nobody_turns_it_off()

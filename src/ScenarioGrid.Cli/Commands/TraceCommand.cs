@@ -199,7 +199,7 @@ public static class TraceCommand
         }
 
         var bound = ScenarioFactory.Instances(plan);
-        ScenarioFactory.Bind(plan, plan.Cells.Settings(cell), bound, Vec.Width);
+        ScenarioFactory.Bind(plan, plan.Cells.Settings(cell), bound, Vec.Widest);
         var columns = new List<Column>();
         for (var i = 0; i < campaign.Instances.Count; i++)
         {

@@ -1,6 +1,6 @@
 using System.CommandLine;
+using System.Numerics;
 using System.Runtime.InteropServices;
-using System.Runtime.Intrinsics;
 using ScenarioGrid.Reports.Runs;
 
 namespace ScenarioGrid.Cli.Commands;
@@ -43,8 +43,5 @@ public static class VersionCommand
         return command;
     }
 
-    private static int SimdBits() =>
-        Vector512.IsHardwareAccelerated ? 512
-        : Vector256.IsHardwareAccelerated ? 256
-        : Vector128.IsHardwareAccelerated ? 128 : 64;
+    private static int SimdBits() => Vector.IsHardwareAccelerated ? Vector<byte>.Count * 8 : 64;
 }

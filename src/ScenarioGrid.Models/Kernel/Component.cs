@@ -25,7 +25,7 @@ public abstract class Component
         }
     }
 
-    /// <summary>Sets eight paths at the start.</summary>
+    /// <summary>Sets a vector of paths at the start.</summary>
     protected virtual void Start(in Tick tick, int i)
     {
     }
@@ -35,7 +35,7 @@ public abstract class Component
     {
     }
 
-    /// <summary>The model: one tick of eight paths.</summary>
+    /// <summary>The model: one tick of a vector of paths.</summary>
     protected virtual void Step(in Tick tick, int i)
     {
     }

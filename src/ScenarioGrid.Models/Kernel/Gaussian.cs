@@ -1,10 +1,10 @@
 using System.Runtime.CompilerServices;
-using static System.Runtime.Intrinsics.Vector512;
-using Lanes = System.Runtime.Intrinsics.Vector512<double>;
+using static System.Numerics.Vector;
+using Lanes = System.Numerics.Vector<double>;
 
 namespace ScenarioGrid.Models.Kernel;
 
-/// <summary>The standard normal distribution function and its inverse, eight at a time.</summary>
+/// <summary>The standard normal distribution function and its inverse, a vector at a time.</summary>
 public static class Gaussian
 {
     internal const double DensityAtZero = 0.3989422804014327;
@@ -27,7 +27,7 @@ public static class Gaussian
     {
         // NaN takes the limit here and the edge below.
         var size = Abs(x.Value);
-        var a = ConditionalSelect(LessThan(size, Create(39.0)), size, Create(39.0));
+        var a = ConditionalSelect(LessThan<double>(size, Create(39.0)), size, Create(39.0));
         var mills = Mills(a, out var millsRest);
 
         // Every factor is a pair of doubles, so that only the last operation rounds.
@@ -37,10 +37,10 @@ public static class Gaussian
         var exponentialRest = Create(1.0) - exponential + above;
         var rest = FusedMultiplyAdd(exponential, millsRest, exponentialRest * mills);
         var reduced = FusedMultiplyAdd(exponential, mills, rest);
-        if (LaneMath.All(LessThanOrEqual(a, Create(37.0))))
+        if (LaneMath.All(LessThanOrEqual<double>(a, Create(37.0))))
         {
             var tail = LaneMath.AddExponent(reduced, n);
-            return new Vec(ConditionalSelect(GreaterThan(x.Value, Lanes.Zero), Create(1.0) - tail, tail));
+            return new Vec(ConditionalSelect(GreaterThan<double>(x.Value, Lanes.Zero), Create(1.0) - tail, tail));
         }
 
         return CdfEdge(x, reduced, n - Create(LaneMath.Magic));
@@ -61,10 +61,10 @@ public static class Gaussian
     public static Vec Inverse(Vec p)
     {
         var complement = Create(1.0) - p.Value;
-        var smaller = ConditionalSelect(LessThan(p.Value, complement), p.Value, complement);
+        var smaller = ConditionalSelect(LessThan<double>(p.Value, complement), p.Value, complement);
         var w = LaneMath.LogNormal(smaller * 4.0 * (Create(1.0) - smaller));
         var central = (p.Value - Create(0.5)) * CentralPolynomial(Create(-2.5) - w);
-        return LaneMath.All(GreaterThanOrEqual(smaller, Create(TailProbability)))
+        return LaneMath.All(GreaterThanOrEqual<double>(smaller, Create(TailProbability)))
             ? new Vec(central)
             : InverseTail(p, new Vec(smaller), new Vec(central));
     }
@@ -79,7 +79,7 @@ public static class Gaussian
     internal static Vec Mills(Vec a)
     {
         const double RootOfTwoPi = 2.5066282746310002;
-        return new Vec(Mills(ConditionalSelect(LessThan(a.Value, Create(39.0)), a.Value, Create(39.0)), out _))
+        return new Vec(Mills(ConditionalSelect(LessThan<double>(a.Value, Create(39.0)), a.Value, Create(39.0)), out _))
             * RootOfTwoPi;
     }
 

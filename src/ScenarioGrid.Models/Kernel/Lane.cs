@@ -125,7 +125,7 @@ public abstract class Lane
     /// <summary>One row, [paths].</summary>
     public Span<double> Row(int row) => AllRows.Slice(row * Paths, Paths);
 
-    /// <summary>Eight paths, to read and to write: <c>Locked[i] += paid</c>. No bounds check in release
+    /// <summary>A vector of paths, to read and to write: <c>Locked[i] += paid</c>. No bounds check in release
     /// builds.</summary>
     /// <param name="i">From 0 to <see cref="Tick.Vectors"/>.</param>
     public unsafe ref Vec this[int i]
@@ -138,7 +138,7 @@ public abstract class Lane
         }
     }
 
-    /// <summary>Eight paths of a row.</summary>
+    /// <summary>A vector of paths of a row.</summary>
     public unsafe ref Vec this[int row, int i]
     {
         [MethodImpl(MethodImplOptions.AggressiveInlining)]
@@ -308,7 +308,7 @@ public abstract class LaneList
     /// <summary>A lane of the list, without its unit.</summary>
     public abstract Lane At(int index);
 
-    /// <summary>Sets eight paths of every lane, each to its own value.</summary>
+    /// <summary>Sets a vector of paths of every lane, each to its own value.</summary>
     public void Set(int i, ReadOnlySpan<Vec> values)
     {
         for (var item = 0; item < values.Length; item++)

@@ -1,11 +1,11 @@
+using System.Numerics;
 using System.Runtime.CompilerServices;
-using System.Runtime.Intrinsics;
-using static System.Runtime.Intrinsics.Vector512;
-using Lanes = System.Runtime.Intrinsics.Vector512<double>;
+using static System.Numerics.Vector;
+using Lanes = System.Numerics.Vector<double>;
 
 namespace ScenarioGrid.Models.Kernel;
 
-/// <summary>Elementary functions of eight paths at once, with the same bits on every processor.</summary>
+/// <summary>Elementary functions of some paths at once, with the same bits on every processor.</summary>
 /// <remarks>
 /// <para>Built from + - * / sqrt, fused multiply-add and integer operations on the bits only. Each path is computed by
 /// itself: a branch taken because of one path never changes the value of another. The overloads on a single double
@@ -42,7 +42,8 @@ public static class LaneMath
     [MethodImpl(MethodImplOptions.AggressiveInlining)]
     public static Vec Exp(Vec x)
     {
-        var usual = GreaterThanOrEqual(x.Value, Create(ExpFastMin)) & LessThanOrEqual(x.Value, Create(ExpFastMax));
+        var usual = GreaterThanOrEqual<double>(x.Value, Create(ExpFastMin))
+            & LessThanOrEqual<double>(x.Value, Create(ExpFastMax));
         if (All(usual))
         {
             var n = ExpReduced(x.Value, out var reduced);
@@ -74,8 +75,8 @@ public static class LaneMath
         var rest = Create(1.0) - (u - moved) + (v - moved);
         var exponent = Split(u, out var m);
         var y = LogParts(exponent, m - Create(1.0), FusedMultiplyAdd(exponent, Create(Ln2ShortRest), rest / u));
-        y = ConditionalSelect(Vector512.Equals(v, Lanes.Zero), v, y);
-        var usual = GreaterThan(v, Create(-1.0)) & LessThanOrEqual(v, Create(double.MaxValue));
+        y = ConditionalSelect(Vector.Equals<double>(v, Lanes.Zero), v, y);
+        var usual = GreaterThan<double>(v, Create(-1.0)) & LessThanOrEqual<double>(v, Create(double.MaxValue));
         return All(usual) ? new Vec(y) : Log1pEdge(x, new Mask(usual), new Vec(y));
     }
 
@@ -87,7 +88,7 @@ public static class LaneMath
     public static Vec Expm1(Vec x)
     {
         var v = x.Value;
-        var usual = GreaterThanOrEqual(v, Create(-50.0)) & LessThanOrEqual(v, Create(50.0));
+        var usual = GreaterThanOrEqual<double>(v, Create(-50.0)) & LessThanOrEqual<double>(v, Create(50.0));
         var near = usual & v;
         var n = FusedMultiplyAdd(near, Create(Log2E), Create(Magic)) - Create(Magic);
         var r = FusedMultiplyAdd(n, Create(-Ln2), near);
@@ -103,7 +104,7 @@ public static class LaneMath
         var moved = high - a;
         var low = a - (high - moved) + (b - moved);
         var y = high + FusedMultiplyAdd(power, tail, low);
-        y = ConditionalSelect(LessThan(Abs(v), Create(1e-17)), v, y);
+        y = ConditionalSelect(LessThan<double>(Abs(v), Create(1e-17)), v, y);
         return All(usual) ? new Vec(y) : Expm1Edge(x, new Mask(usual), new Vec(y));
     }
 
@@ -139,7 +140,8 @@ public static class LaneMath
 
     /// <summary>y 2^n where the result is normal; n comes as n + <see cref="Magic"/>.</summary>
     [MethodImpl(MethodImplOptions.AggressiveInlining)]
-    internal static Lanes AddExponent(Lanes y, Lanes shifted) => (y.AsInt64() + (shifted.AsInt64() << 52)).AsDouble();
+    internal static Lanes AddExponent(Lanes y, Lanes shifted) =>
+        (y.As<double, long>() + (shifted.As<double, long>() << 52)).As<long, double>();
 
     /// <summary>2^n for whole n from -1022 to 1023.</summary>
     [MethodImpl(MethodImplOptions.AggressiveInlining)]
@@ -174,11 +176,11 @@ public static class LaneMath
     }
 
     [MethodImpl(MethodImplOptions.AggressiveInlining)]
-    internal static bool All(Lanes mask) => mask.ExtractMostSignificantBits() == 0xFF;
+    internal static bool All(Lanes mask) => mask.As<double, long>() == Vector<long>.AllBitsSet;
 
     [MethodImpl(MethodImplOptions.AggressiveInlining)]
     private static Lanes IsNormal(Lanes x) =>
-        GreaterThanOrEqual(x, Create(NormalMin)) & LessThanOrEqual(x, Create(double.MaxValue));
+        GreaterThanOrEqual<double>(x, Create(NormalMin)) & LessThanOrEqual<double>(x, Create(double.MaxValue));
 
     /// <summary>ln x for normal positive x.</summary>
     [MethodImpl(MethodImplOptions.AggressiveInlining)]
@@ -193,11 +195,11 @@ public static class LaneMath
     private static Lanes Split(Lanes x, out Lanes m)
     {
         const long RootHalf = 0x3FE6A09E667F3BCD, One = 0x3FF0000000000000, Fraction = 0x000FFFFFFFFFFFFF;
-        var bits = x.AsInt64() + Create(One - RootHalf);
-        m = ((bits & Create(Fraction)) + Create(RootHalf)).AsDouble();
+        var bits = x.As<double, long>() + Create(One - RootHalf);
+        m = ((bits & Create(Fraction)) + Create(RootHalf)).As<long, double>();
 
         // The biased exponent in the low bits of 2^52 is the number 2^52 + exponent + 1023.
-        var shifted = ((bits >>> 52) | Create(0x4330000000000000L)).AsDouble();
+        var shifted = ((bits >>> 52) | Create(0x4330000000000000L)).As<long, double>();
         return shifted - Create(4503599627370496.0 + 1023);
     }
 
@@ -243,7 +245,7 @@ public static class LaneMath
         var log = LogPair(exponent, m, out var logRest);
         var product = y.Value * log;
         var rest = FusedMultiplyAdd(y.Value, log, -product) + y.Value * logRest;
-        if (All(IsNormal(x.Value) & LessThanOrEqual(Abs(product), Create(708.0))))
+        if (All(IsNormal(x.Value) & LessThanOrEqual<double>(Abs(product), Create(708.0))))
         {
             var n = ExpPairReduced(product, rest, out var above);
             return new Vec(AddExponent(Create(1.0) + above, n));

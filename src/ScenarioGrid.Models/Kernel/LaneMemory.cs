@@ -7,7 +7,7 @@ namespace ScenarioGrid.Models.Kernel;
 /// that the collector moves would make one into nowhere.</summary>
 public sealed class LaneMemory
 {
-    private const int Alignment = Vec.Width * sizeof(double);
+    private const int Alignment = Vec.Widest * sizeof(double);
 
     private readonly double[] _pinned;
     private readonly int _start;
@@ -16,7 +16,7 @@ public sealed class LaneMemory
     public unsafe LaneMemory(int length)
     {
         Length = length;
-        _pinned = GC.AllocateArray<double>(length + Vec.Width, pinned: true);
+        _pinned = GC.AllocateArray<double>(length + Vec.Widest, pinned: true);
         var address = (nint)Unsafe.AsPointer(ref MemoryMarshal.GetArrayDataReference(_pinned));
         _start = (int)((Alignment - address % Alignment) % Alignment / sizeof(double));
     }

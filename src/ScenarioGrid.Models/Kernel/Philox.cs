@@ -1,3 +1,4 @@
+using System.Numerics;
 using System.Runtime.CompilerServices;
 using System.Runtime.Intrinsics;
 using System.Runtime.Intrinsics.X86;
@@ -35,42 +36,44 @@ public static class Philox
         return (c0, c1, c2, c3);
     }
 
-    /// <summary>The words of four counters that differ in their first word only; each 64-bit element holds one 32-bit
+    /// <summary>The words of counters that differ in their first word only; each 64-bit element holds one 32-bit
     /// word.</summary>
     [MethodImpl(MethodImplOptions.AggressiveInlining)]
-    internal static Words4 Words(Vector512<ulong> c0, ulong counter1, ulong counter2, ulong counter3, PhiloxKey key)
+    internal static Words4 Words(Vector<ulong> c0, ulong counter1, ulong counter2, ulong counter3, PhiloxKey key)
     {
         // Only the low half of an element counts: the product reads no more, so the high halves are cleared once, at
         // the end.
-        var c1 = Vector512.Create(counter1);
-        var c2 = Vector512.Create(counter2);
-        var c3 = Vector512.Create(counter3);
-        var k0 = Vector512.Create(key.K0);
-        var k1 = Vector512.Create(key.K1);
-        var weyl0 = Vector512.Create(Weyl0);
-        var weyl1 = Vector512.Create(Weyl1);
+        var c1 = Vector.Create(counter1);
+        var c2 = Vector.Create(counter2);
+        var c3 = Vector.Create(counter3);
+        var k0 = Vector.Create(key.K0);
+        var k1 = Vector.Create(key.K1);
+        var weyl0 = Vector.Create(Weyl0);
+        var weyl1 = Vector.Create(Weyl1);
         for (var round = 0; round < 10; round++)
         {
             var p0 = Multiply(c0, Multiplier0);
             var p1 = Multiply(c2, Multiplier1);
-            c0 = (p1 >>> 32) ^ c1 ^ k0.AsUInt64();
-            c2 = (p0 >>> 32) ^ c3 ^ k1.AsUInt64();
+            c0 = (p1 >>> 32) ^ c1 ^ k0.As<uint, ulong>();
+            c2 = (p0 >>> 32) ^ c3 ^ k1.As<uint, ulong>();
             c1 = p1;
             c3 = p0;
             k0 += weyl0;
             k1 += weyl1;
         }
 
-        var low = Vector512.Create(0xFFFFFFFFul);
+        var low = Vector.Create(0xFFFFFFFFul);
         return new Words4(c0 & low, c1 & low, c2 & low, c3 & low);
     }
 
     /// <summary>64-bit product of the low 32 bits of each element with a 32-bit constant.</summary>
     [MethodImpl(MethodImplOptions.AggressiveInlining)]
-    private static Vector512<ulong> Multiply(Vector512<ulong> a, uint b) =>
-        Avx512F.IsSupported
-            ? Avx512F.Multiply(a.AsUInt32(), Vector512.Create(b))
-            : (a & Vector512.Create(0xFFFFFFFFul)) * Vector512.Create((ulong)b);
+    private static Vector<ulong> Multiply(Vector<ulong> a, uint b) =>
+        Avx512F.IsSupported && Vector<ulong>.Count == 8
+            ? Avx512F.Multiply(a.AsVector512().AsUInt32(), Vector512.Create(b)).AsVector()
+        : Avx2.IsSupported && Vector<ulong>.Count == 4
+            ? Avx2.Multiply(a.AsVector256().AsUInt32(), Vector256.Create(b)).AsVector()
+        : (a & Vector.Create(0xFFFFFFFFul)) * Vector.Create((ulong)b);
 }
 
 /// <summary>The key of one stream of random numbers.</summary>
@@ -105,13 +108,13 @@ public readonly record struct PhiloxKey(uint K0, uint K1)
     }
 }
 
-/// <summary>The four words of one Philox block for eight paths, and the uniforms made of them.</summary>
+/// <summary>The four words of one Philox block for some paths, and the uniforms made of them.</summary>
 public readonly struct Words4
 {
-    private readonly Vector512<ulong> _w0, _w1, _w2, _w3;
+    private readonly Vector<ulong> _w0, _w1, _w2, _w3;
 
     [MethodImpl(MethodImplOptions.AggressiveInlining)]
-    internal Words4(Vector512<ulong> w0, Vector512<ulong> w1, Vector512<ulong> w2, Vector512<ulong> w3)
+    internal Words4(Vector<ulong> w0, Vector<ulong> w1, Vector<ulong> w2, Vector<ulong> w3)
     {
         _w0 = w0;
         _w1 = w1;
@@ -163,19 +166,19 @@ public readonly struct Words4
     }
 
     [MethodImpl(MethodImplOptions.AggressiveInlining)]
-    private static Vec Fine(Vector512<ulong> high, Vector512<ulong> low)
+    private static Vec Fine(Vector<ulong> high, Vector<ulong> low)
     {
         // 52 random bits become the fraction of a double in [1, 2); minus 1, plus half a grid step: never 0, never 1.
         var fraction = (high << 20) | (low >>> 12);
-        var oneToTwo = (fraction | Vector512.Create(0x3FF0000000000000ul)).AsDouble();
-        return new Vec(oneToTwo - Vector512.Create(1.0 - 1.1102230246251565e-16));
+        var oneToTwo = (fraction | Vector.Create(0x3FF0000000000000ul)).As<ulong, double>();
+        return new Vec(oneToTwo - Vector.Create(1.0 - 1.1102230246251565e-16));
     }
 
     [MethodImpl(MethodImplOptions.AggressiveInlining)]
-    private static Vec Coarse(Vector512<ulong> word)
+    private static Vec Coarse(Vector<ulong> word)
     {
         // The word in the low bits of 2^20 is the number 2^20 + word 2^-32, exactly.
-        var shifted = (word | Vector512.Create(0x4130000000000000ul)).AsDouble();
-        return new Vec(shifted - Vector512.Create(1048576.0 - 1.1641532182693481e-10));
+        var shifted = (word | Vector.Create(0x4130000000000000ul)).As<ulong, double>();
+        return new Vec(shifted - Vector.Create(1048576.0 - 1.1641532182693481e-10));
     }
 }

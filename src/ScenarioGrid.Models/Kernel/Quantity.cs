@@ -8,7 +8,7 @@ public readonly record struct Quantity<TUnit>(double Value)
     /// <summary>The number in base units: equations need no <c>.Value</c>.</summary>
     public static implicit operator double(Quantity<TUnit> quantity) => quantity.Value;
 
-    /// <summary>The same number on eight paths.</summary>
+    /// <summary>The same number on some paths.</summary>
     public static implicit operator Vec(Quantity<TUnit> quantity) => quantity.Value;
 
     public override string ToString() => $"{Value} {TUnit.Info.Symbol}".TrimEnd();

@@ -1,5 +1,5 @@
+using System.Numerics;
 using System.Runtime.CompilerServices;
-using System.Runtime.Intrinsics;
 
 namespace ScenarioGrid.Models.Kernel;
 
@@ -79,7 +79,7 @@ public readonly struct Tick
     public int Vectors => Paths / Vec.Width;
 
     /// <summary>
-    /// The random words of one draw of this instance for the eight paths of vector <paramref name="i"/>.
+    /// The random words of one draw of this instance for the paths of vector <paramref name="i"/>.
     /// </summary>
     [MethodImpl(MethodImplOptions.AggressiveInlining)]
     public Words4 Words(int draw, int i) => Words(draw, i, _key);
@@ -103,13 +103,13 @@ public readonly struct Tick
     /// <summary>A draw made once for the whole path, not once a tick: clocks and traits fixed at the start.</summary>
     [MethodImpl(MethodImplOptions.AggressiveInlining)]
     public Vec PathUniform(int draw, int i) =>
-        Philox.Words(_histories is null ? Counters(i) : Vector512.Create(_histories, i * Vec.Width),
+        Philox.Words(_histories is null ? Counters(i) : new Vector<ulong>(_histories, i * Vec.Width),
             uint.MaxValue, (uint)draw, 1, _key).Uniform0;
 
     [MethodImpl(MethodImplOptions.AggressiveInlining)]
     private Words4 Words(int draw, int i, PhiloxKey key) => Philox.Words(Counters(i), (uint)Index, (uint)draw, 0, key);
 
     [MethodImpl(MethodImplOptions.AggressiveInlining)]
-    private Vector512<ulong> Counters(int i) =>
-        Vector512.Create((ulong)(FirstPath + i * Vec.Width)) + Vector512.Create(0ul, 1, 2, 3, 4, 5, 6, 7);
+    private Vector<ulong> Counters(int i) =>
+        Vector.Create((ulong)(FirstPath + i * Vec.Width)) + Vector<ulong>.Indices;
 }

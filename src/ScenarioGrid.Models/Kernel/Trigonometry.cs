@@ -1,11 +1,11 @@
+using System.Numerics;
 using System.Runtime.CompilerServices;
-using System.Runtime.Intrinsics;
-using static System.Runtime.Intrinsics.Vector512;
-using Lanes = System.Runtime.Intrinsics.Vector512<double>;
+using static System.Numerics.Vector;
+using Lanes = System.Numerics.Vector<double>;
 
 namespace ScenarioGrid.Models.Kernel;
 
-/// <summary>Sine and cosine, eight at a time.</summary>
+/// <summary>Sine and cosine, a vector at a time.</summary>
 public static class Trigonometry
 {
     /// <summary>Largest |x| of <see cref="Sin(Vec)"/> and <see cref="Cos(Vec)"/>: beyond it they give NaN.</summary>
@@ -18,8 +18,8 @@ public static class Trigonometry
     {
         var quadrant = Reduce(x.Value, out var r, out var rest);
         var y = Quarter(quadrant, r, rest);
-        y = ConditionalSelect(Vector512.Equals(x.Value, Lanes.Zero), x.Value, y);
-        return new Vec(ConditionalSelect(LessThanOrEqual(Abs(x.Value), Create(AngleMax)), y, Create(double.NaN)));
+        y = ConditionalSelect(Vector.Equals<double>(x.Value, Lanes.Zero), x.Value, y);
+        return Vec.Select(Vec.Abs(x) <= AngleMax, y, double.NaN);
     }
 
     /// <inheritdoc cref="Sin(Vec)"/>
@@ -30,9 +30,9 @@ public static class Trigonometry
     [MethodImpl(MethodImplOptions.AggressiveInlining)]
     public static Vec Cos(Vec x)
     {
-        var quadrant = Reduce(x.Value, out var r, out var rest) + Vector512<long>.One;
+        var quadrant = Reduce(x.Value, out var r, out var rest) + Vector<long>.One;
         var y = Quarter(quadrant, r, rest);
-        return new Vec(ConditionalSelect(LessThanOrEqual(Abs(x.Value), Create(AngleMax)), y, Create(double.NaN)));
+        return Vec.Select(Vec.Abs(x) <= AngleMax, y, double.NaN);
     }
 
     /// <inheritdoc cref="Cos(Vec)"/>
@@ -40,7 +40,7 @@ public static class Trigonometry
 
     /// <summary>x = k pi/2 + r + rest, |r| at most pi/4; returns k in the low bits.</summary>
     [MethodImpl(MethodImplOptions.AggressiveInlining)]
-    private static Vector512<long> Reduce(Lanes x, out Lanes r, out Lanes rest)
+    private static Vector<long> Reduce(Lanes x, out Lanes r, out Lanes rest)
     {
         const double Part1 = 1.5707963267948966, Part2 = 6.123233995736766e-17, Part3 = -1.4973849048591698e-33;
         var shifted = FusedMultiplyAdd(x, Create(0.6366197723675814), Create(LaneMath.Magic));
@@ -54,12 +54,12 @@ public static class Trigonometry
         var moved = r - first;
         var lost = first - (r - moved) - (product + moved);
         rest = FusedMultiplyAdd(k, Create(-Part3), lost - productRest);
-        return shifted.AsInt64();
+        return shifted.As<double, long>();
     }
 
     /// <summary>sin(r + rest + quadrant pi/2) for |r| at most pi/4.</summary>
     [MethodImpl(MethodImplOptions.AggressiveInlining)]
-    private static Lanes Quarter(Vector512<long> quadrant, Lanes r, Lanes rest)
+    private static Lanes Quarter(Vector<long> quadrant, Lanes r, Lanes rest)
     {
         var z = r * r;
         var sineTail = FusedMultiplyAdd(Create(1.58969099521155010221e-10), z, Create(-2.50507602534068634195e-08));
@@ -79,11 +79,11 @@ public static class Trigonometry
         var whole = Create(1.0) - half;
         var cosine = whole + (Create(1.0) - whole - half + FusedMultiplyAdd(z * z, cosineTail, -(r * rest)));
 
-        var odd = Vector512.Equals(quadrant & Vector512<long>.One, Vector512<long>.One).AsDouble();
+        var odd = Vector.Equals(quadrant & Vector<long>.One, Vector<long>.One).As<long, double>();
         var y = ConditionalSelect(odd, cosine, sine);
 
         // Bit 1 of the quadrant is the sign.
         var sign = (quadrant & Create(2L)) << 62;
-        return (y.AsInt64() ^ sign).AsDouble();
+        return (y.As<double, long>() ^ sign).As<long, double>();
     }
 }

@@ -1,11 +1,11 @@
+using System.Numerics;
 using System.Runtime.CompilerServices;
-using System.Runtime.Intrinsics;
 
 namespace ScenarioGrid.Models.Kernel;
 
 /// <summary>
-/// Eight doubles, one per path, with the operators of a scalar: a loop body over <see cref="Vec"/> reads like the
-/// equation.
+/// A vector of doubles, one per path, with the operators of a scalar: a loop body over <see cref="Vec"/> reads
+/// like the equation.
 /// </summary>
 /// <remarks>
 /// Every operation is an IEEE 754 operation on each path by itself, so the bits do not depend on the processor.
@@ -13,22 +13,30 @@ namespace ScenarioGrid.Models.Kernel;
 /// </remarks>
 public readonly struct Vec
 {
-    /// <summary>Number of paths in one <see cref="Vec"/>.</summary>
-    public const int Width = 8;
+    /// <summary>Paths in the widest vector of any machine. Blocks are multiples of it, so that all silos cut a cell
+    /// alike and lay out its lanes alike.</summary>
+    public const int Widest = 8;
 
     /// <summary>The hardware vector.</summary>
-    public readonly Vector512<double> Value;
+    public readonly Vector<double> Value;
 
     [MethodImpl(MethodImplOptions.AggressiveInlining)]
-    public Vec(Vector512<double> value) => Value = value;
+    public Vec(Vector<double> value) => Value = value;
 
     [MethodImpl(MethodImplOptions.AggressiveInlining)]
-    public Vec(double all) => Value = Vector512.Create(all);
+    public Vec(double all) => Value = Vector.Create(all);
+
+    /// <summary>Paths in one <see cref="Vec"/> on this machine: 2, 4 or 8. No result may depend on it.</summary>
+    public static int Width
+    {
+        [MethodImpl(MethodImplOptions.AggressiveInlining)]
+        get => Vector<double>.Count;
+    }
 
     public static Vec Zero
     {
         [MethodImpl(MethodImplOptions.AggressiveInlining)]
-        get => new(Vector512<double>.Zero);
+        get => new(Vector<double>.Zero);
     }
 
     /// <summary>The value of one path, for tests and traces; never used inside a step.</summary>
@@ -38,7 +46,7 @@ public readonly struct Vec
     public static implicit operator Vec(double all) => new(all);
 
     [MethodImpl(MethodImplOptions.AggressiveInlining)]
-    public static implicit operator Vec(Vector512<double> value) => new(value);
+    public static implicit operator Vec(Vector<double> value) => new(value);
 
     [MethodImpl(MethodImplOptions.AggressiveInlining)]
     public static Vec operator +(Vec a, Vec b) => new(a.Value + b.Value);
@@ -56,36 +64,36 @@ public readonly struct Vec
     public static Vec operator -(Vec a) => new(-a.Value);
 
     [MethodImpl(MethodImplOptions.AggressiveInlining)]
-    public static Mask operator <(Vec a, Vec b) => new(Vector512.LessThan(a.Value, b.Value));
+    public static Mask operator <(Vec a, Vec b) => new(Vector.LessThan<double>(a.Value, b.Value));
 
     [MethodImpl(MethodImplOptions.AggressiveInlining)]
-    public static Mask operator >(Vec a, Vec b) => new(Vector512.GreaterThan(a.Value, b.Value));
+    public static Mask operator >(Vec a, Vec b) => new(Vector.GreaterThan<double>(a.Value, b.Value));
 
     [MethodImpl(MethodImplOptions.AggressiveInlining)]
-    public static Mask operator <=(Vec a, Vec b) => new(Vector512.LessThanOrEqual(a.Value, b.Value));
+    public static Mask operator <=(Vec a, Vec b) => new(Vector.LessThanOrEqual<double>(a.Value, b.Value));
 
     [MethodImpl(MethodImplOptions.AggressiveInlining)]
-    public static Mask operator >=(Vec a, Vec b) => new(Vector512.GreaterThanOrEqual(a.Value, b.Value));
+    public static Mask operator >=(Vec a, Vec b) => new(Vector.GreaterThanOrEqual<double>(a.Value, b.Value));
 
     /// <summary>Paths on which the two are equal.</summary>
     [MethodImpl(MethodImplOptions.AggressiveInlining)]
-    public static Mask Equal(Vec a, Vec b) => new(Vector512.Equals(a.Value, b.Value));
+    public static Mask Equal(Vec a, Vec b) => new(Vector.Equals<double>(a.Value, b.Value));
 
     /// <summary>a * b + c, rounded once (software where the processor has no fused multiply-add: same bits).</summary>
     [MethodImpl(MethodImplOptions.AggressiveInlining)]
-    public static Vec Fma(Vec a, Vec b, Vec c) => new(Vector512.FusedMultiplyAdd(a.Value, b.Value, c.Value));
+    public static Vec Fma(Vec a, Vec b, Vec c) => new(Vector.FusedMultiplyAdd(a.Value, b.Value, c.Value));
 
     /// <summary>Square root, rounded correctly.</summary>
     [MethodImpl(MethodImplOptions.AggressiveInlining)]
-    public static Vec Sqrt(Vec a) => new(Vector512.Sqrt(a.Value));
+    public static Vec Sqrt(Vec a) => new(Vector.SquareRoot(a.Value));
 
     /// <summary>Absolute value.</summary>
     [MethodImpl(MethodImplOptions.AggressiveInlining)]
-    public static Vec Abs(Vec a) => new(Vector512.Abs(a.Value));
+    public static Vec Abs(Vec a) => new(Vector.Abs(a.Value));
 
     /// <summary>Largest whole number not above <paramref name="a"/>.</summary>
     [MethodImpl(MethodImplOptions.AggressiveInlining)]
-    public static Vec Floor(Vec a) => new(Vector512.Floor(a.Value));
+    public static Vec Floor(Vec a) => new(Vector.Floor(a.Value));
 
     /// <summary>a where a &lt; b, else b.</summary>
     [MethodImpl(MethodImplOptions.AggressiveInlining)]
@@ -102,15 +110,15 @@ public readonly struct Vec
     /// <summary>yes where the mask is set, else no. Both are computed.</summary>
     [MethodImpl(MethodImplOptions.AggressiveInlining)]
     public static Vec Select(Mask mask, Vec yes, Vec no) =>
-        new(Vector512.ConditionalSelect(mask.Bits, yes.Value, no.Value));
+        new(Vector.ConditionalSelect(mask.Bits, yes.Value, no.Value));
 
     /// <summary>yes where the mask is set, else 0.</summary>
     [MethodImpl(MethodImplOptions.AggressiveInlining)]
-    public static Vec Where(Mask mask, Vec yes) => new(Vector512.BitwiseAnd(mask.Bits, yes.Value));
+    public static Vec Where(Mask mask, Vec yes) => new(Vector.BitwiseAnd(mask.Bits, yes.Value));
 
     /// <summary>Reads the paths of vector <paramref name="i"/> from a plain array.</summary>
     [MethodImpl(MethodImplOptions.AggressiveInlining)]
-    public static Vec Load(ReadOnlySpan<double> values, int i) => new(Vector512.Create(values.Slice(i * Width, Width)));
+    public static Vec Load(ReadOnlySpan<double> values, int i) => new(Vector.Create(values.Slice(i * Width, Width)));
 
     /// <summary>Writes the paths of vector <paramref name="i"/> to a plain array.</summary>
     [MethodImpl(MethodImplOptions.AggressiveInlining)]
@@ -123,40 +131,40 @@ public readonly struct Vec
 public readonly struct Mask
 {
     /// <summary>All bits of a path set, or none.</summary>
-    public readonly Vector512<double> Bits;
+    public readonly Vector<double> Bits;
 
     [MethodImpl(MethodImplOptions.AggressiveInlining)]
-    public Mask(Vector512<double> bits) => Bits = bits;
+    public Mask(Vector<double> bits) => Bits = bits;
 
     /// <summary>True when at least one path is set. A shortcut only: never let it change a value.</summary>
     public bool Any
     {
         [MethodImpl(MethodImplOptions.AggressiveInlining)]
-        get => Vector512.ExtractMostSignificantBits(Bits) != 0;
+        get => Bits.As<double, long>() != Vector<long>.Zero;
     }
 
     /// <summary>True when no path is set.</summary>
     public bool None
     {
         [MethodImpl(MethodImplOptions.AggressiveInlining)]
-        get => Vector512.ExtractMostSignificantBits(Bits) == 0;
+        get => Bits.As<double, long>() == Vector<long>.Zero;
     }
 
     /// <summary>True when every path is set.</summary>
     public bool All
     {
         [MethodImpl(MethodImplOptions.AggressiveInlining)]
-        get => Vector512.ExtractMostSignificantBits(Bits) == 0xFF;
+        get => Bits.As<double, long>() == Vector<long>.AllBitsSet;
     }
 
     [MethodImpl(MethodImplOptions.AggressiveInlining)]
-    public static Mask operator &(Mask a, Mask b) => new(Vector512.BitwiseAnd(a.Bits, b.Bits));
+    public static Mask operator &(Mask a, Mask b) => new(Vector.BitwiseAnd(a.Bits, b.Bits));
 
     [MethodImpl(MethodImplOptions.AggressiveInlining)]
-    public static Mask operator |(Mask a, Mask b) => new(Vector512.BitwiseOr(a.Bits, b.Bits));
+    public static Mask operator |(Mask a, Mask b) => new(Vector.BitwiseOr(a.Bits, b.Bits));
 
     [MethodImpl(MethodImplOptions.AggressiveInlining)]
-    public static Mask operator !(Mask a) => new(Vector512.OnesComplement(a.Bits));
+    public static Mask operator !(Mask a) => new(Vector.OnesComplement(a.Bits));
 
     /// <summary>1 where set, else 0.</summary>
     [MethodImpl(MethodImplOptions.AggressiveInlining)]

@@ -37,7 +37,7 @@ public sealed class VolatilityOrder
         }
     }
 
-    /// <summary>The bar of eight paths that follows one drawn uniformly among the nearest in unrest.</summary>
+    /// <summary>The bar of some paths that follows one drawn uniformly among the nearest in unrest.</summary>
     /// <remarks>Ranks beyond the calmest and the wildest are folded back, so that all bars stay equally
     /// likely.</remarks>
     /// <param name="bars">The bars the paths are in, whole numbers from 0.</param>

@@ -68,7 +68,7 @@ public sealed class DepthShape
     }
 }
 
-/// <summary>One side of a book in its shape, for eight paths, of which trades have used up the best part.</summary>
+/// <summary>One side of a book in its shape, for some paths, of which trades have used up the best part.</summary>
 /// <remarks>
 /// <code>
 /// E = N - left    base used up and not put back: the best price now stands at the distance Q^-1(E)

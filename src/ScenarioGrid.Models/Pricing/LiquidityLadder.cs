@@ -98,7 +98,7 @@ public readonly ref struct LiquidityLadder
     /// <param name="spot">Marginal price before fee, positive.</param>
     /// <param name="depths">The depths, from <paramref name="row"/> on.</param>
     /// <param name="row">Row of the first depth.</param>
-    /// <param name="i">Which eight paths.</param>
+    /// <param name="i">Which vector of paths.</param>
     public void Set(bool isSell, Vec spot, Lane depths, int row, int i)
     {
         Span<Vec> read = stackalloc Vec[_liquidity.Length];

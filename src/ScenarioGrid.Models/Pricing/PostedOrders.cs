@@ -2,7 +2,7 @@ using ScenarioGrid.Models.Kernel;
 
 namespace ScenarioGrid.Models.Pricing;
 
-/// <summary>One side of a constant-product pool that rests in a book as single orders, for eight paths.</summary>
+/// <summary>One side of a constant-product pool that rests in a book as single orders, for some paths.</summary>
 /// <remarks>
 /// <para>With input reserve R(0) and product P when the orders were placed, K orders 1 + s apart in price:</para>
 /// <code>

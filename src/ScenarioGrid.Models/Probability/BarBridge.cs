@@ -66,7 +66,7 @@ public readonly struct BarBridge(PriceSeries series, int ticks)
 /// <param name="Low">Log of the lowest price over the open.</param>
 public readonly record struct BarVec(Vec Return, Vec High, Vec Low)
 {
-    /// <summary>Reads the bars of eight paths.</summary>
+    /// <summary>Reads the bars of some paths.</summary>
     public static BarVec Read(PriceSeries series, Vec bars)
     {
         Span<double> r = stackalloc double[Vec.Width], high = stackalloc double[Vec.Width];

@@ -1,6 +1,5 @@
 using System.Runtime.CompilerServices;
 using System.Runtime.InteropServices;
-using System.Runtime.Intrinsics;
 using ScenarioGrid.Models.Kernel;
 
 namespace ScenarioGrid.Instances;
@@ -47,7 +46,7 @@ public sealed class Instance
     /// <param name="onset">Seconds to the onset of an attack.</param>
     /// <param name="series">Recorded prices of an instance that moves by them; null for its default.</param>
     /// <param name="listCounts">For each port, the number of instances its list slot names; 1 for others.</param>
-    /// <param name="paths">Paths of the block, a multiple of <see cref="Vec.Width"/>.</param>
+    /// <param name="paths">Paths of the block, a multiple of <see cref="Vec.Widest"/>.</param>
     public void Bind(double[] values, double onset, PriceSeries? series, ReadOnlySpan<int> listCounts, int paths)
     {
         Create(values, onset, series, listCounts);
@@ -75,7 +74,7 @@ public sealed class Instance
     /// <summary>Puts the lanes on memory for a block of so many paths.</summary>
     public void Attach(int paths)
     {
-        ArgumentOutOfRangeException.ThrowIfNotEqual(paths % Vec.Width, 0);
+        ArgumentOutOfRangeException.ThrowIfNotEqual(paths % Vec.Widest, 0);
         Paths = paths;
         var doubles = 0;
         foreach (var lane in _owned)
@@ -158,13 +157,13 @@ public sealed class Instance
     public (string Port, int Path, double Value)? FindNotFinite(int paths)
     {
         // x - x is 0 for finite numbers and NaN for all others, so one sum tells whether a closer look is needed.
-        var sum = Vector256<double>.Zero;
-        foreach (var four in MemoryMarshal.Cast<double, Vector256<double>>(Used))
+        var sum = Vec.Zero;
+        foreach (var some in MemoryMarshal.Cast<double, Vec>(Used))
         {
-            sum += four - four;
+            sum += some - some;
         }
 
-        if (sum == Vector256<double>.Zero)
+        if (Vec.Equal(sum, 0).All)
         {
             return null;
         }
@@ -192,7 +191,7 @@ public sealed class Instance
         return null;
     }
 
-    private static int Padded(int doubles) => (doubles + Vec.Width - 1) / Vec.Width * Vec.Width;
+    private static int Padded(int doubles) => (doubles + Vec.Widest - 1) / Vec.Widest * Vec.Widest;
 
     private Lane[][] ReadLanes(ReadOnlySpan<int> listCounts)
     {

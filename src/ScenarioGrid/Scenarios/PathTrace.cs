@@ -8,7 +8,7 @@ namespace ScenarioGrid.Scenarios;
 public static class PathTrace
 {
     /// <summary>Paths of the block that holds a traced path: one vector, the least there is.</summary>
-    public const int BlockPaths = Vec.Width;
+    public const int BlockPaths = Vec.Widest;
 
     /// <summary>Replays one path.</summary>
     /// <param name="plan">The campaign, with any block size.</param>

@@ -28,8 +28,8 @@ public sealed class ScenarioPlan
     /// <param name="isCut">True to let forced sales be filled without moving a price.</param>
     public ScenarioPlan(Campaign campaign, int blockPaths = DefaultBlockPaths, bool isCut = false)
     {
-        ArgumentOutOfRangeException.ThrowIfLessThan(blockPaths, Vec.Width);
-        ArgumentOutOfRangeException.ThrowIfNotEqual(blockPaths % Vec.Width, 0);
+        ArgumentOutOfRangeException.ThrowIfLessThan(blockPaths, Vec.Widest);
+        ArgumentOutOfRangeException.ThrowIfNotEqual(blockPaths % Vec.Widest, 0);
         Campaign = campaign;
         (BlockPaths, _isCut) = (campaign.Rare is null ? blockPaths : RareSpec.Group, isCut);
         Cells = new CellGrid(campaign.Sweep, campaign.Seed);
@@ -47,7 +47,7 @@ public sealed class ScenarioPlan
     }
 
     /// <summary>True when so many paths can be stepped together, see <see cref="BlockRule"/>.</summary>
-    public static bool IsBlock(int paths) => paths is >= 8 and <= 65_536 && paths % Vec.Width == 0;
+    public static bool IsBlock(int paths) => paths is >= 8 and <= 65_536 && paths % Vec.Widest == 0;
 
     public Campaign Campaign { get; }
 
@@ -101,7 +101,7 @@ public sealed class ScenarioPlan
     public int LanesOf(int block)
     {
         var paths = Math.Min(BlockPaths, Campaign.Paths - block * BlockPaths);
-        return (paths + Vec.Width - 1) / Vec.Width * Vec.Width;
+        return (paths + Vec.Widest - 1) / Vec.Widest * Vec.Widest;
     }
 
     /// <summary>Parameter values of an instance in a cell, as the sweep sets them.</summary>

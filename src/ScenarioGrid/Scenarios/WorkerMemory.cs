@@ -59,8 +59,8 @@ public static class WorkerMemory
             settings = plan.Cells.Settings(0);
         }
 
-        ScenarioFactory.Bind(plan, settings, instances, Vec.Width);
-        return instances.Sum(i => i.Bytes) / Vec.Width * plan.LanesOf(0);
+        ScenarioFactory.Bind(plan, settings, instances, Vec.Widest);
+        return instances.Sum(i => i.Bytes) / Vec.Widest * plan.LanesOf(0);
     }
 
     private static string Text(FormattableString text) => text.ToString(CultureInfo.InvariantCulture);

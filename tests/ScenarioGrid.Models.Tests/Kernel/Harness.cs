@@ -27,7 +27,7 @@ public sealed class Harness
     {
         _component = component;
         (_seconds, _count, _firstPath) = (seconds, count, firstPath);
-        Paths = (paths + Vec.Width - 1) / Vec.Width * Vec.Width;
+        Paths = (paths + Vec.Widest - 1) / Vec.Widest * Vec.Widest;
         _key = PhiloxKey.Of(seed, component.GetType().Name);
         _sharedKey = PhiloxKey.Of(seed, "");
         foreach (var (lane, isOfList) in LanesOf(component, lists))

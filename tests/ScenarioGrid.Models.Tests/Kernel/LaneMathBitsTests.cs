@@ -14,11 +14,13 @@ public class LaneMathBitsTests
         Assert.Equal(64, usual.Hash.Length);
         Assert.Equal(usual.Hash, (await RunAsync("DOTNET_EnableAVX512")).Hash);
         Assert.Equal(usual.Hash, (await RunAsync("DOTNET_EnableAVX2")).Hash);
+        Assert.Equal(usual.Hash, (await RunAsync(null, "256")).Hash);
+        Assert.Equal(usual.Hash, (await RunAsync(null, "128")).Hash);
         var plain = await RunAsync("DOTNET_EnableHWIntrinsic");
         Assert.Equal((usual.Hash, "False"), plain);
     }
 
-    private static async Task<(string Hash, string Accelerated)> RunAsync(string? disabled)
+    private static async Task<(string Hash, string Accelerated)> RunAsync(string? disabled, string bits = "512")
     {
         var program = Path.Combine(AppContext.BaseDirectory, "ScenarioGrid.Bits.dll");
         var start = new ProcessStartInfo("dotnet", ["exec", program]) { RedirectStandardOutput = true };
@@ -27,6 +29,7 @@ public class LaneMathBitsTests
             start.Environment.Remove(name);
         }
 
+        start.Environment["DOTNET_MaxVectorTBitWidth"] = bits;
         if (disabled is not null)
         {
             start.Environment[disabled] = "0";

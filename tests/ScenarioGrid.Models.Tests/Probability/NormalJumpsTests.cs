@@ -13,7 +13,8 @@ public class NormalJumpsTests
     public void The_sum_has_the_mean_and_variance_of_a_compound_Poisson_sum()
     {
         const double count = 0.7;
-        double[] sums = [.. Enumerable.Range(0, 5000).SelectMany(t => Values(Jumps.Sum(At(t).Words(0, 0), count)))];
+        double[] sums = [.. Enumerable.Range(0, 5000).Select(At).SelectMany(tick =>
+            Enumerable.Range(0, tick.Vectors).SelectMany(i => Values(Jumps.Sum(tick.Words(0, i), count))))];
 
         MarketRig.AssertMean(count * Jumps.Mean, sums);
         MarketRig.AssertMean(count * Jumps.Variance, [.. sums.Select(s => Math.Pow(s - count * Jumps.Mean, 2))]);
@@ -28,7 +29,7 @@ public class NormalJumpsTests
     public void Growth_is_the_expected_relative_jump() =>
         Assert.Equal(Math.Exp(-0.05 + 0.0032) - 1, Jumps.Growth, 1e-15);
 
-    private static Tick At(int tick) => new(tick, 5000, 1, 0, Vec.Width, PhiloxKey.Of(1, "jumps"), default);
+    private static Tick At(int tick) => new(tick, 5000, 1, 0, Vec.Widest, PhiloxKey.Of(1, "jumps"), default);
 
     private static IEnumerable<double> Values(Vec sum) => Enumerable.Range(0, Vec.Width).Select(i => sum[i]);
 }

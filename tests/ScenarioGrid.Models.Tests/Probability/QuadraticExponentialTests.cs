@@ -48,11 +48,12 @@ public class QuadraticExponentialTests
         // Half of the paths are near 0 and so exponential, the others are squared normals.
         var scheme = new QuadraticExponential(0.02, 3, 0.7, 4, -0.5);
         double[] starts = [0, 3, 0.001, 2, 0, 5, 0.01, 1];
-        var variance = Vec.Load(starts, 0);
-        var mixed = scheme.Move(ref variance, 0.7, 1.3, 0.4);
-        for (var path = 0; path < Vec.Width; path++)
+        for (var start = 0; start < starts.Length; start++)
         {
-            Vec alone = starts[path];
+            var (i, path) = Math.DivRem(start, Vec.Width);
+            var variance = Vec.Load(starts, i);
+            var mixed = scheme.Move(ref variance, 0.7, 1.3, 0.4);
+            Vec alone = starts[start];
             var move = scheme.Move(ref alone, 0.7, 1.3, 0.4);
             Assert.Equal((alone[path], move[path]), (variance[path], mixed[path]));
         }
@@ -69,10 +70,11 @@ public class QuadraticExponentialTests
     private static (double[] Variances, double[] Growths) Sample(
         QuadraticExponential scheme, double start, double multiple)
     {
-        var (variances, growths) = (new double[Count * Vec.Width], new double[Count * Vec.Width]);
-        for (var n = 0; n < Count; n++)
+        var (variances, growths) = (new double[Count * Vec.Widest], new double[Count * Vec.Widest]);
+        for (var n = 0; n < variances.Length / Vec.Width; n++)
         {
-            var tick = new Tick(n, Count, 1, 0, Vec.Width, PhiloxKey.Of(3, "step"), default);
+            var (index, path) = Math.DivRem(n * Vec.Width, Vec.Widest);
+            var tick = new Tick(index, Count, 1, path, Vec.Width, PhiloxKey.Of(3, "step"), default);
             Vec variance = start;
             var growth = LaneMath.Exp(scheme.Move(ref variance, tick.Uniform(0, 0), multiple, tick.Normal(1, 0)));
             variance.Store(variances, n);

@@ -62,7 +62,7 @@ internal static class Band
     public static double[][][] Series(
         Campaign campaign, string[] ports, params (string Axis, double Value)[] settings)
     {
-        var plan = new ScenarioPlan(campaign, (campaign.Paths + Vec.Width - 1) / Vec.Width * Vec.Width);
+        var plan = new ScenarioPlan(campaign, (campaign.Paths + Vec.Widest - 1) / Vec.Widest * Vec.Widest);
         var instances = ScenarioFactory.Instances(plan);
         var block = ScenarioFactory.Block(plan, plan.Cells.Settings(CellOf(plan, settings)), instances, 0, null);
         var lanes = ports.Select(port => port.Split('.')).Select(names =>

@@ -30,7 +30,7 @@ internal sealed class SameBitsUnderBlockSplits : Law
     {
         var law = LawCase.DrawUsual(kind, seed, Paths);
         var whole = new LawRun(law, Paths).Record();
-        return new[] { Vec.Width, 2 * Vec.Width }
+        return new[] { Vec.Widest, 2 * Vec.Widest }
             .Select(block => Parted(law, $"one block of {Paths} and blocks of {block}",
                 whole.Against(new LawRun(law, block).Record())))
             .FirstOrDefault(b => b is not null);
@@ -87,7 +87,7 @@ internal sealed class PathsAreApart : Law
         var mixed = new LawRun(law, law.Paths, law.Inputs.WithOddPathsOf(other)).Record();
 
         // Vectors cut elsewhere than the engine cuts them give a path other neighbours, and the same random numbers.
-        var shift = 1 + law.Random(3).Next(Vec.Width - 1);
+        var shift = 1 + law.Random(3).Next(Vec.Widest - 1);
         var later = new LawRun(law, law.Paths, law.Inputs.Later(shift)) { FirstPath = shift }.Record();
         return Parted(law, "even paths, when only the inputs of odd paths change", plain.Against(mixed, pathStep: 2))
             ?? Parted(law, $"in vectors from path 0 and from path {shift}", plain.Against(later, shift: shift));

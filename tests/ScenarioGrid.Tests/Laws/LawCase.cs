@@ -17,7 +17,7 @@ internal sealed record LawCase(
     /// <param name="kind">Kind under test.</param>
     /// <param name="seed">Number of the scenario.</param>
     /// <param name="ticks">Ticks, when they are short.</param>
-    /// <param name="paths">Paths, a multiple of <see cref="Vec.Width"/>.</param>
+    /// <param name="paths">Paths, a multiple of <see cref="Vec.Widest"/>.</param>
     /// <param name="longest">Another length of a tick, never cut short: for what takes weeks to happen.</param>
     public static LawCase Draw(ComponentKind kind, int seed, int ticks, int paths, double longest = 60)
     {

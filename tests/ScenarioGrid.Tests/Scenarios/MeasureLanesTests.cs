@@ -50,14 +50,14 @@ public class MeasureLanesTests
 
     private static double Read(MeasureLanes measure)
     {
-        var values = new double[Vec.Width];
+        var values = new double[Vec.Widest];
         measure.Read(3, values);
         return values[^1];
     }
 
     private static Lane LaneOf(Lane lane)
     {
-        lane.Attach(Vec.Width);
+        lane.Attach(Vec.Widest);
         return lane;
     }
 }

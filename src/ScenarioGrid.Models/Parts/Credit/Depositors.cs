@@ -61,7 +61,7 @@ public sealed class Depositors(Depositors.Parameters p) : Part
     /// <param name="tick">The tick.</param>
     /// <param name="loans">Where the money is.</param>
     /// <param name="held">Loss on what the protocol holds besides positions.</param>
-    /// <param name="i">Which eight paths.</param>
+    /// <param name="i">Which vector of paths.</param>
     public void Move(in Tick tick, Loans loans, Vec held, int i)
     {
         if (!_exist)

@@ -333,7 +333,7 @@ public sealed class Loans(Loans.Parameters p, LoanRules rules) : Part
     /// <param name="sold">Tokens for the market.</param>
     /// <param name="paid">What the protocol gets.</param>
     /// <param name="cost">What keepers have spent.</param>
-    /// <param name="i">Which eight paths.</param>
+    /// <param name="i">Which vector of paths.</param>
     public void Resell(Vec taken, Vec sold, Vec paid, Vec cost, int i)
     {
         LoanPool.TakeBack(paid, i);
@@ -357,7 +357,7 @@ public sealed class Loans(Loans.Parameters p, LoanRules rules) : Part
     /// <summary>A tick ends: the market publishes how it stands.</summary>
     /// <param name="tick">The tick.</param>
     /// <param name="held">Loss on what the protocol holds besides positions, which counts at the end.</param>
-    /// <param name="i">Which eight paths.</param>
+    /// <param name="i">Which vector of paths.</param>
     public void End(in Tick tick, Vec held, int i)
     {
         Liquidators.Close(tick, i);

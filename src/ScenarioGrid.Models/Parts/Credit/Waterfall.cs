@@ -21,7 +21,7 @@ public sealed class Waterfall : Part
     /// <param name="loss">The loss; what is left of it.</param>
     /// <param name="reserve">Money of the reserve, which pays first; nothing where it is below 0.</param>
     /// <param name="worth">Dollars a unit of the loss.</param>
-    /// <param name="i">Which eight paths.</param>
+    /// <param name="i">Which vector of paths.</param>
     /// <returns>What the fund has paid.</returns>
     public Vec Bear(ref Vec loss, ref Vec reserve, Vec worth, int i)
     {

@@ -59,7 +59,7 @@ public sealed class Smile(string slot = "surface") : Part
     private static Vec Held(Vec speed, double years) => LaneMath.Expm1(speed * -years) / -speed;
 }
 
-/// <summary>The smile of one expiry on eight paths.</summary>
+/// <summary>The smile of one expiry on some paths.</summary>
 /// <param name="atTheMoney">Total variance at the money.</param>
 /// <param name="phi">Bend at this expiry.</param>
 /// <param name="skew">Tilt, between -1 and 1.</param>

@@ -2,7 +2,7 @@ using ScenarioGrid.Models.Kernel;
 
 namespace ScenarioGrid.Models.Parts.Services;
 
-/// <summary>What happens to the requests of eight paths in a tick.</summary>
+/// <summary>What happens to the requests of some paths in a tick.</summary>
 public struct ServiceFlow
 {
     /// <summary>Fresh requests a second, and the utilisation of the tick before.</summary>

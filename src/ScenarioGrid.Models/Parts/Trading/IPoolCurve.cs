@@ -3,7 +3,7 @@ using ScenarioGrid.Models.Pricing;
 
 namespace ScenarioGrid.Models.Parts.Trading;
 
-/// <summary>The curve of a pool, eight paths of it while a tick is made.</summary>
+/// <summary>The curve of a pool, some paths of it while a tick is made.</summary>
 /// <remarks>
 /// A trade of the amount 0 changes no bit of a path, so that work may be skipped where no path trades. Amounts given to
 /// a curve that ends lie within its limits.

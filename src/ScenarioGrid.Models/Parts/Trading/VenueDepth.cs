@@ -3,7 +3,7 @@ using ScenarioGrid.Models.Pricing;
 
 namespace ScenarioGrid.Models.Parts.Trading;
 
-/// <summary>What it takes to move the spot of a venue while arbitrageurs pull it back, on eight paths: a constant
+/// <summary>What it takes to move the spot of a venue while arbitrageurs pull it back, on some paths: a constant
 /// product by its reserves, any other by its ladders.</summary>
 public readonly ref struct VenueDepth
 {
