@@ -3,9 +3,10 @@
 # usage: bench/cluster.sh scaling     one silo against two, on the same campaign, in turns   (ROUNDS, CAMPAIGN)
 #        bench/cluster.sh million     a million tiny cells: speed, memory, then cancelled at half
 #        bench/cluster.sh flood       ten times the submissions that are allowed, while accepted work goes on
+#        bench/cluster.sh pages       what 100 open pages cost a silo while a campaign runs (needs node)
 set -euo pipefail
 cd "$(dirname "$0")/.."
-mode=${1:?scaling, million or flood}
+mode=${1:?scaling, million, flood or pages}
 work=$(mktemp -d)
 pids=()
 end() {
@@ -116,8 +117,14 @@ flood)
     "slowest refusal $(grep '^429' "$work/answers" | sort -k2 -g | tail -n 1 | cut -d' ' -f2) s," \
     "accepted work goes on: $(api "campaigns/$id" | field state), $(api cluster | grep -o 'cell [0-9]*' | wc -l) workers busy"
   ;;
+pages)
+  up 1
+  sed "s/^paths:.*/paths: 4096/" tests/faults/reference.yaml >"$work/work.yaml"
+  api "campaigns?id=seen" --data-binary "@$work/work.yaml" >/dev/null
+  node bench/pages.mjs "http://127.0.0.1:$((redis_port + 10000))" "${silos[0]}" seen
+  ;;
 *)
-  echo "scaling, million or flood" >&2
+  echo "scaling, million, flood or pages" >&2
   exit 2
   ;;
 esac

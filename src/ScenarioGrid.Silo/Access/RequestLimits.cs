@@ -62,6 +62,18 @@ public sealed class StreamLimit(int most)
     private readonly Lock _lock = new();
     private readonly Dictionary<string, int> _open = [];
 
+    /// <summary>Those of all tokens.</summary>
+    public int Count
+    {
+        get
+        {
+            lock (_lock)
+            {
+                return _open.Values.Sum();
+            }
+        }
+    }
+
     /// <summary>Opens one.</summary>
     /// <returns>What closes it again, or null when the token has as many as it may.</returns>
     public IDisposable? Open(string token)

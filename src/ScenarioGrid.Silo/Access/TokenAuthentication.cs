@@ -59,7 +59,7 @@ public sealed class TokenAuthentication(
     {
         if (Context.GetEndpoint()?.Metadata.GetMetadata<PageMark>() is not null)
         {
-            Response.Redirect(LoginRoutes.Path);
+            Response.Redirect(LoginRoutes.Before(Request));
             return;
         }
 

@@ -1,4 +1,5 @@
 using System.Globalization;
+using System.Text;
 using ScenarioGrid.Grains;
 using ScenarioGrid.Reports;
 using ScenarioGrid.Reports.Runs;
@@ -15,6 +16,7 @@ public sealed class ClusterRuns(ICampaignFront front, string address, TimeProvid
     /// <summary>Most folders that are kept.</summary>
     private const int FoldersMost = 16;
 
+    private readonly Lock _lock = new();
     private readonly Lazy<string> _root = new(() => Directory.CreateTempSubdirectory("scenariogrid-").FullName);
 
     public bool IsCluster => true;
@@ -26,12 +28,9 @@ public sealed class ClusterRuns(ICampaignFront front, string address, TimeProvid
     public async Task<RunFolder> Open(string id, Caller caller, CancellationToken stop)
     {
         var status = await front.Status(id, caller).WaitAsync(stop);
-        if (!Directory.Exists(Path.Combine(_root.Value, id)))
-        {
-            Forget();
-        }
-
-        return await RemoteRun.Fetch(new(front, caller, address), status, _root.Value, _ => { }, stop);
+        var root = Path.Combine(_root.Value, RunFolder.HashOf(Encoding.UTF8.GetBytes(Seen(status).Key)));
+        Keep(root);
+        return await RemoteRun.Fetch(new(front, caller, address), status, root, _ => { }, stop);
     }
 
     public Task<SubmitAnswer> Start(string text, Caller caller) =>
@@ -49,13 +48,17 @@ public sealed class ClusterRuns(ICampaignFront front, string address, TimeProvid
         }
     }
 
-    /// <summary>Makes room for another folder.</summary>
-    private void Forget()
+    /// <summary>Keeps a folder, in place of the one that nobody has asked for the longest.</summary>
+    private void Keep(string folder)
     {
-        foreach (var old in new DirectoryInfo(_root.Value).GetDirectories().OrderByDescending(d => d.LastWriteTimeUtc)
-            .Skip(FoldersMost - 1))
+        lock (_lock)
         {
-            old.Delete(recursive: true);
+            Directory.CreateDirectory(folder).LastWriteTimeUtc = DateTime.UtcNow;
+            foreach (var old in new DirectoryInfo(_root.Value).GetDirectories()
+                .OrderByDescending(d => d.LastWriteTimeUtc).Skip(FoldersMost))
+            {
+                old.Delete(recursive: true);
+            }
         }
     }
 
@@ -68,17 +71,22 @@ public sealed class ClusterRuns(ICampaignFront front, string address, TimeProvid
             ? (status.Cells - status.Done) * (time.GetUtcNow().UtcDateTime - begun).TotalSeconds / status.Done
             : (double?)null;
         var line = new RunLine(status.Campaign, status.Campaign, state, status.Cells, status.Done, null,
-            begun.ToString("O", CultureInfo.InvariantCulture), VerdictOf(status))
+            begun.ToString("O", CultureInfo.InvariantCulture), VerdictOf(status) + FailuresOf(status))
         {
-            Owner = status.Owner, SecondsLeft = left is { } seconds ? Math.Round(seconds) : null,
+            Owner = status.Owner, Doubtful = status.Doubtful,
+            SecondsLeft = left is { } seconds ? Math.Round(seconds) : null,
         };
-        return new SeenRun(line, string.Create(
-            CultureInfo.InvariantCulture, $"{state}-{status.Done}-{status.Failed}-{status.ResultHash}"));
+        return new SeenRun(line, FormattableString.Invariant(
+            $"{state}-{status.Done}-{status.Failed}-{status.Doubtful}-{status.ResultHash}"));
     }
+
+    private static string FailuresOf(CampaignStatus status) =>
+        status.Failed == 0 ? "" : FormattableString.Invariant($" ({status.Failed:N0} could not be computed)");
 
     private static string VerdictOf(CampaignStatus status) => status switch
     {
         { Reason: { Length: > 0 } reason } => reason,
+        { Doubtful: > 0 } => RunLine.Doubt(status.Doubtful),
         { State: not CampaignState.Completed } or { Passing: null } => "",
         { Passing: > 0 } => string.Create(CultureInfo.InvariantCulture,
             $"\u2713 {status.Passing:N0} of {status.Cells:N0} designs pass"),

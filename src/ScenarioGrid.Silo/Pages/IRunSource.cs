@@ -34,4 +34,9 @@ public interface IRunSource
 /// <summary>A run, and what changes with its results.</summary>
 /// <param name="Line">The run.</param>
 /// <param name="Version">Another one after every change.</param>
-public sealed record SeenRun(RunLine Line, string Version);
+public sealed record SeenRun(RunLine Line, string Version)
+{
+    /// <summary>Tells it from all others. Its id does not: each owner has ids of their own, and one that was removed
+    /// can be given again.</summary>
+    public string Key => $"{Line.Owner} {Line.StartedUtc} {Line.Id}";
+}

@@ -1,18 +1,26 @@
+using System.Text;
 using Microsoft.AspNetCore.Builder;
 using Microsoft.AspNetCore.Http;
+using Microsoft.AspNetCore.Http.Extensions;
+using Microsoft.AspNetCore.Http.HttpResults;
 using Microsoft.AspNetCore.Routing;
 using ScenarioGrid.Reports.Pages;
 
 namespace ScenarioGrid.Silo;
 
 /// <summary>Lets people in with a browser, which cannot send a header: their token becomes a cookie that no script
-/// reads and no other site sends.</summary>
+/// reads and that comes from other sites only where somebody follows a link, which changes nothing.</summary>
 internal static class LoginRoutes
 {
     public const string Path = "/login";
 
     /// <summary>Name of the cookie.</summary>
     public const string Cookie = "scenariogrid-token";
+
+    /// <summary>Where somebody logs in who asked for a page, to get there afterwards.</summary>
+    public static string Before(HttpRequest request) =>
+        HttpMethods.IsGet(request.Method) && request.GetEncodedPathAndQuery() is not "/" and var next
+            ? Path + QueryString.Create("next", next) : Path;
 
     public static void MapLogin(this IEndpointRouteBuilder routes)
     {
@@ -33,9 +41,10 @@ internal static class LoginRoutes
 
             http.Response.Cookies.Append(Cookie, token, new CookieOptions
             {
-                HttpOnly = true, SameSite = SameSiteMode.Strict, Secure = http.Request.IsHttps, IsEssential = true,
+                HttpOnly = true, SameSite = SameSiteMode.Lax, Secure = http.Request.IsHttps, IsEssential = true,
             });
-            return Results.Redirect("/");
+            return Results.Redirect(http.Request.Query["next"] is [['/', ..] next]
+                && RedirectHttpResult.IsLocalUrl(next) && Ascii.IsValid(next) ? next : "/");
         });
         app.MapPost("/logout", (HttpContext http) =>
         {

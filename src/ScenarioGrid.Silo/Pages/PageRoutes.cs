@@ -61,7 +61,7 @@ public static class PageRoutes
         {
             if (!run.Line.HasReport)
             {
-                return Nothing(run.Line.Id);
+                return Nothing(http, run.Line.Id);
             }
 
             http.Response.Headers.ContentSecurityPolicy = ReportPolicy;
@@ -75,7 +75,7 @@ public static class PageRoutes
         {
             if (board.Streams.Open(http.TokenIdOf()!) is not { } stream)
             {
-                return Plain("this token has as many open pages as it may", StatusCodes.Status429TooManyRequests);
+                return http.Refuse("this token has as many open pages as it may", StatusCodes.Status429TooManyRequests);
             }
 
             http.Response.RegisterForDispose(stream);
@@ -96,7 +96,7 @@ public static class PageRoutes
         {
             return await board.Find(http, id) is { } run
                 ? await answer(http, run, (await board.Now(http.Caller(), http.RequestAborted)).Revision)
-                : Nothing(id);
+                : Nothing(http, id);
         });
 
     /// <summary>The run of that id, if the caller may see it.</summary>
@@ -136,25 +136,32 @@ public static class PageRoutes
         }
         catch (GridException e) when (e.Code != GridFault.Internal)
         {
-            return Plain(e.Message, HttpProblem.StatusOf(e.Code));
+            return call.HttpContext.Refuse(e.Message, HttpProblem.StatusOf(e.Code));
         }
         catch (Exception e) when (e is RunFolderException or IOException or UnauthorizedAccessException
             && !call.HttpContext.RequestAborted.IsCancellationRequested)
         {
-            return Plain(e.Message, StatusCodes.Status409Conflict);
+            return call.HttpContext.Refuse(e.Message, StatusCodes.Status409Conflict);
         }
         catch (InvalidOperationException) when (
             call.HttpContext.Request is { Method: "POST", HasFormContentType: false })
         {
-            return Plain("send a form", StatusCodes.Status415UnsupportedMediaType);
+            return call.HttpContext.Refuse("send a form", StatusCodes.Status415UnsupportedMediaType);
         }
     }
 
-    private static IResult Nothing(string id) =>
-        Plain($"there is no run '{id}' with this page; see /", StatusCodes.Status404NotFound);
+    private static IResult Nothing(HttpContext http, string id) =>
+        http.Refuse($"there is no run '{id}' with this page", StatusCodes.Status404NotFound);
 
-    private static IResult Plain(string text, int status) =>
-        Results.Text(text, "text/plain; charset=utf-8", statusCode: status);
+    /// <summary>A page for people, the bare sentence for scripts and frames.</summary>
+    private static IResult Refuse(this HttpContext http, string problem, int status)
+    {
+        var headers = http.Request.Headers;
+        http.Response.StatusCode = status;
+        return headers.Accept.ToString().Contains("text/html", StringComparison.Ordinal)
+            && headers["Sec-Fetch-Dest"] != "iframe"
+            ? http.Page(RunPages.Refused(problem)) : Results.Text(problem, "text/plain; charset=utf-8");
+    }
 
     /// <summary>One event per change of any run.</summary>
     private static async IAsyncEnumerable<SseItem<string>> Changes(
@@ -171,7 +178,7 @@ public static class PageRoutes
                 yield return new SseItem<string>("", "changed");
             }
 
-            await Task.Delay(RunBoard.Every, ended.Token).ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
+            await Task.Delay(board.Pace, ended.Token).ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
         }
     }
 }

@@ -35,6 +35,10 @@ public sealed class RunBoard(IRunSource source, TimeProvider time) : IDisposable
     /// <summary>Open event streams of the pages, by token: one for each page that somebody sees.</summary>
     public StreamLimit Streams { get; } = new(StreamsMost);
 
+    /// <summary>Time between two changes that a page hears of. Each makes it ask, so many pages hear less often: ten
+    /// a second in all.</summary>
+    public TimeSpan Pace => Every * Math.Max(1, Streams.Count / 10.0);
+
     /// <summary>Where the runs come from.</summary>
     public IRunSource Source => source;
 
@@ -73,7 +77,7 @@ public sealed class RunBoard(IRunSource source, TimeProvider time) : IDisposable
     {
         ArgumentNullException.ThrowIfNull(run);
         return !run.Line.HasReport ? null
-            : run.Line.State == "running" && _kept.TryGetValue((run.Line.Id, what), out var old)
+            : run.Line.State == "running" && _kept.TryGetValue((run.Key, what), out var old)
             && time.GetUtcNow() < old.Until ? old.Version : run.Version;
     }
 
@@ -129,12 +133,12 @@ public sealed class RunBoard(IRunSource source, TimeProvider time) : IDisposable
         where T : notnull
     {
         ArgumentNullException.ThrowIfNull(run);
-        var turn = _working.GetOrAdd(run.Line.Id, _ => new SemaphoreSlim(1, 1));
+        var turn = _working.GetOrAdd(run.Key, _ => new SemaphoreSlim(1, 1));
         await turn.WaitAsync(stop);
         try
         {
             var version = ShownVersion(run, what) ?? run.Version;
-            if (_kept.TryGetValue((run.Line.Id, what), out var kept) && kept.Version == version && kept.Value is T same)
+            if (_kept.TryGetValue((run.Key, what), out var kept) && kept.Version == version && kept.Value is T same)
             {
                 return same;
             }
@@ -147,7 +151,7 @@ public sealed class RunBoard(IRunSource source, TimeProvider time) : IDisposable
             var begun = time.GetTimestamp();
             using var folder = await source.Open(run.Line.Id, caller, stop);
             var value = await Task.Run(() => make(folder), CancellationToken.None);
-            _kept[(run.Line.Id, what)] =
+            _kept[(run.Key, what)] =
                 new Kept(version, value, time.GetUtcNow() + Rest * time.GetElapsedTime(begun));
             return value;
         }

@@ -43,6 +43,7 @@ public class ExploreTests(SmallRun small)
         await PageSite.Seen(page, "document.getElementById('explorer').dataset.ready");
         await page.EvaluateAsync(Hands);
 
+        Assert.EndsWith(" is recommended", (string)(await page.EvaluateAsync("best()"))!, StringComparison.Ordinal);
         await page.EvaluateAsync("choose('x', 'pool.fee')");
         Assert.Contains("x=pool.fee", (string)(await page.EvaluateAsync("location.search"))!, StringComparison.Ordinal);
 
@@ -51,6 +52,8 @@ public class ExploreTests(SmallRun small)
         Assert.StartsWith("Design 0 ", cheap, StringComparison.Ordinal);
         Assert.NotEqual(cheap, busy);
         Assert.NotEqual(busy, (string)(await page.EvaluateAsync("tick('#worlds'), best()"))!);
+        Assert.StartsWith("It breaks a limit in 1 of 1 other worlds", (string)(await page.EvaluateAsync(
+            "document.getElementById('caution').textContent"))!, StringComparison.Ordinal);
 
         await page.EvaluateAsync("""
             (() => {

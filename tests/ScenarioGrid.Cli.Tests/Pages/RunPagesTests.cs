@@ -44,6 +44,24 @@ public sealed class RunPagesTests(SmallRun small) : IAsyncLifetime
         await _site.Sound(page, $"run-{width}-{scheme}");
     }
 
+    [SkippableFact]
+    public async Task A_list_that_changes_keeps_its_ticks_and_says_when_it_is_old()
+    {
+        Skip.If(Browser.Program is null, "no chromium is installed");
+        Copy("second");
+        await using var browser = await Browser.StartAsync();
+        await using var page = await _site.Open(browser, "", 1280, "light");
+        await page.EvaluateAsync("document.querySelector('[value=second]').click()");
+
+        Copy("first");
+        await PageSite.Seen(page, "document.querySelector('[value=first]')");
+        await _site.Stop();
+        await PageSite.Seen(page, "!document.getElementById('lost').hidden");
+
+        Assert.Equal("second", (string)(await page.EvaluateAsync(
+            "[...document.querySelectorAll('input:checked')].map(box => box.value).join()"))!);
+    }
+
     [Fact]
     public async Task A_list_is_filtered_by_its_address()
     {

@@ -96,7 +96,7 @@ public sealed class RoleTableTests
                 var path = Regex.Replace(page.RoutePattern.RawText!, "{[^}]*}", "1");
                 using var request = new HttpRequestMessage(new HttpMethod(verb), path);
                 using var answer = await nobody.SendAsync(request, HttpCompletionOption.ResponseHeadersRead);
-                if (answer.Headers.Location?.ToString() != "/login")
+                if (answer.Headers.Location?.ToString().Split('?')[0] != "/login")
                 {
                     open.Add($"{verb} {path}");
                 }

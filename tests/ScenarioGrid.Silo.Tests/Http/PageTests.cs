@@ -27,6 +27,33 @@ public sealed class PageTests : IAsyncLifetime
     }
 
     [Fact]
+    public async Task A_link_that_was_sent_leads_to_its_page_after_the_login()
+    {
+        const string Link = "/runs/mine/explore?x=pool.fee&design=3";
+        using var reader = Browser();
+        var login = (await reader.GetAsync(Link)).Headers.Location!.OriginalString;
+
+        var answer = await Post(reader, login, ("token", _front.Tokens[Role.Viewer]));
+
+        Assert.Equal(Link, answer.Headers.Location!.OriginalString);
+    }
+
+    [Theory]
+    [InlineData("https://evil.example")]
+    [InlineData("//evil.example")]
+    [InlineData("/%5Cevil.example")]
+    [InlineData("/%09/evil.example")]
+    [InlineData("/%C3%A4")]
+    public async Task The_login_leads_to_no_other_site(string next)
+    {
+        using var reader = Browser();
+
+        var answer = await Post(reader, $"/login?next={next}", ("token", _front.Tokens[Role.Viewer]));
+
+        Assert.Equal("/", answer.Headers.Location!.OriginalString);
+    }
+
+    [Fact]
     public async Task A_viewer_looks_and_changes_nothing()
     {
         using var viewer = Browser();

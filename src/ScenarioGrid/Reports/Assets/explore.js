@@ -68,11 +68,15 @@
     };
   };
 
+  // Until the reader asks for another balance, there is one advice: that of the report.
+  const isAsReported = () => passing[placeOf.get(data.choice)] && isSame(state.worlds, standardWorlds())
+    && state.weights.every(weight => weight === state.weights[0]);
+
   const choose = () => {
     let least = Infinity;
     best = -1;
     if (data.objectives === 0 || !state.weights.some(w => w > 0)) return;
-    for (const i of measured.candidates) {
+    for (const i of isAsReported() ? [placeOf.get(data.choice)] : measured.candidates) {
       const regret = measured.of(i, state.weights);
       if (regret < least - 1e-12) [best, least] = [i, regret];
     }
@@ -87,9 +91,19 @@
     return element;
   };
 
+  // A world that is switched off may come all the same.
+  const caution = i => [['f', 'breaks a limit'], ['u', 'may break a limit'], ['-', 'was not tried']].map(([letter, what]) => {
+    const names = (letter === '-' ? worldsOn() : data.worlds).filter(w => w.holds[i] === letter).map(w => w.name);
+    return names.length === 0 ? '' : `It ${what} in ${names.length} of ${data.worlds.length} other worlds`
+      + `${names.length > 2 ? ', such as' : ''}: ${names.slice(0, 2).join('; ')}. `;
+  }).join('');
+
   const tell = () => {
     const worlds = worldsOn().length;
-    const where = worlds > 0 ? ` in the scenario as written and in ${worlds} other world${worlds === 1 ? '' : 's'}` : '';
+    const held = best < 0 ? worlds : worldsOn().filter(world => world.holds[best] === 'p').length;
+    const where = ' in the scenario as written'
+      + (worlds > 0 ? ` and in ${held < worlds ? `${held} of ` : ''}${worlds} other world${worlds === 1 ? '' : 's'}` : '');
+    part('caution').textContent = best < 0 ? '' : caution(best);
     const [title, told, report] = [part('balance', 'h2'), part('told'), part('report-choice')];
     report.replaceChildren();
     if (best < 0) {
@@ -101,17 +115,19 @@
         : worlds > 0 ? 'Switch off worlds that need not be withstood, or look for the limit that is missed.' : '';
     } else {
       const name = data.names[data.cells[best]];
-      title.replaceChildren(link(best), ` ${name ? `(${name}) ` : ''}${data.objectives > 1 ? 'suits these weights best' : 'does best'}`);
+      title.replaceChildren(link(best), ` ${name ? `(${name}) ` : ''}`,
+        isAsReported() ? 'is recommended' : data.objectives > 1 ? 'suits these weights best' : 'does best');
       title.firstChild.textContent = capital(title.firstChild.textContent);
       const set = data.settings.map(column => `${column.name} to ${text(column, column.values[best])}`);
       const brings = goals().map(column => `${column.name} is ${text(column, column.values[best], 3)}`);
       told.textContent = (set.length > 0 ? `Set ${list(set)}. ` : '') + `${capital(list(brings))}.`
-        + (data.thresholds > 0 ? ` It keeps every limit${where}, as ${count(measured.candidates.length)} of `
-          + `${count(data.cells.length)} designs do.` : '');
+        + (data.thresholds > 0 ? ` It keeps every limit${where}; ${count(measured.candidates.length)} of `
+          + `${count(data.cells.length)} designs pass.` : '');
     }
     const named = placeOf.get(data.choice ?? data.nearest);
     if (named === undefined) return;
     if (data.choice === null) report.append('Nearest to passing, by the report, is ', link(named), '.');
+    else if (named === best && isAsReported()) report.append('This is the advice of the report.');
     else if (named === best) report.append('The report recommends the same design.');
     else {
       report.append('The report recommends ', link(named), data.worlds.length > 0
@@ -130,7 +146,7 @@
     const items = data.thresholds > 0
       ? [['passes', `keeps every limit: ${count(keeps)}`], ['', `does not: ${count(shown.length - keeps)}`]]
       : [['passes', `${count(shown.length)} designs`]];
-    if (best >= 0) items.push(['choice', data.objectives > 1 ? 'best for these weights' : 'does best']);
+    if (best >= 0) items.push(['choice', isAsReported() ? 'recommended' : data.objectives > 1 ? 'best for these weights' : 'does best']);
     if (Object.keys(data.names).length > 0) items.push(['named', 'has a name']);
     if (state.design !== null) items.push(['open', 'opened below']);
     part('field', '.marks').replaceChildren(...items.map(([kind, words]) => make('li', words, kind)));
@@ -358,7 +374,9 @@
   const renew = async () => {
     const answer = await fetch(main.dataset.designs);
     if (!answer.ok) { part('balance', 'h2').textContent = await answer.text() || 'The designs cannot be read.'; return; }
+    const hadStandardWorlds = state && isSame(state.worlds, standardWorlds());
     data = await answer.json();
+    if (hadStandardWorlds) state.worlds = standardWorlds(); // new designs may have met more of them
     data.others.forEach(column => { column.limits = []; });
     columns = [...data.settings, ...data.judged, ...data.others];
     placeOf = new Map(data.cells.map((cell, i) => [cell, i]));
@@ -371,21 +389,18 @@
     main.dataset.ready = 'true';
   };
 
-  const follow = () => {
-    const events = new EventSource(main.dataset.changes);
-    events.addEventListener('changed', async () => {
-      const answer = await fetch(location.pathname);
-      const now = new DOMParser().parseFromString(await answer.text(), 'text/html').getElementById('explorer');
-      if (!now) return;
-      if (now.dataset.version !== main.dataset.version) part('fresh').hidden = false;
-      if (!now.dataset.changes) events.close();
-      part('fresh', 'button').onclick = async () => {
-        part('fresh').hidden = true;
-        main.dataset.version = now.dataset.version;
-        await renew();
-      };
-    });
-  };
+  // New results wait until the reader wants them.
+  main.addEventListener('renew', event => {
+    event.preventDefault();
+    const now = event.detail;
+    if (now.dataset.version !== main.dataset.version) part('fresh').hidden = false;
+    part('fresh', 'button').onclick = async () => {
+      part('fresh').hidden = true;
+      main.dataset.version = now.dataset.version;
+      await renew();
+      part('missing').textContent = now.querySelector('#missing').textContent;
+    };
+  });
 
   const chosen = event => event.target.closest('[data-design]');
   main.addEventListener('click', event => {
@@ -397,6 +412,5 @@
     if (event.key === 'Enter' && event.target.matches('tr[data-design]')) open(Number(event.target.dataset.design), true);
   });
   designChart.start(part('field', '.plot'), { describe, pick: i => open(data.cells[i], true) });
-  if (main.dataset.changes) follow();
   renew();
 })();

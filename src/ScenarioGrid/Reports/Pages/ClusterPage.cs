@@ -77,9 +77,8 @@ public static class ClusterPage
         .Add($"<section><p role=\"alert\">{problem}</p></section></main>").End();
 
     private static Html Begin(bool isLive) => PageFrame
-        .Begin("Cluster", Address, "cluster", null, isLive ? ["cluster.js"] : [])
-        .Add($"<header><h1>Cluster</h1><p id=\"lost\" role=\"status\" hidden=\"\">")
-        .Add($"No answer; what is below is old.</p></header><main>");
+        .Begin("Cluster", Address, "cluster", null, isLive ? ["page.js"] : [])
+        .Add($"<header><h1>Cluster</h1></header><main>");
 
     private static void Tile(Html html, string value, string name) =>
         html.Add($"<div class=\"tile\"><b>{value}</b><span>{name}</span></div>");

@@ -18,10 +18,11 @@ public static class ExplorePage
             return none.Add($"<main><p>{RunPages.Missing(run)}</p></main>").End();
         }
 
-        var html = PageFrame.BeginRun(run.Id, "/explore", null, "echarts.js", "explore-chart.js", "explore.js");
-        var follows = run.State == "running" ? $" data-changes=\"/events?after={revision}\"" : "";
+        var html = PageFrame.BeginRun(run.Id, "/explore", run.State == "running" ? revision : null,
+            "echarts.js", "explore-chart.js", "explore.js");
         html.Add($"<main id=\"explorer\" data-designs=\"/runs/{Uri.EscapeDataString(run.Id)}/designs\"");
-        html.Add($"data-version=\"{version}\"{new Markup(follows)}>");
+        html.Add($"data-version=\"{version}\">");
+        html.Add($"<p id=\"missing\">{RunPages.Missing(run)}</p>");
         html.Add($"<noscript><p>This page needs scripts; every number is in the report.</p></noscript>");
         html.Add($"<p id=\"fresh\" role=\"status\" hidden=\"\">More designs are ready.");
         html.Add($"<button type=\"button\">Show new results</button></p>");
@@ -36,7 +37,8 @@ public static class ExplorePage
     private static void Balance(Html html)
     {
         html.Add($"<section id=\"balance\"><div><h2>Loading the designs</h2>");
-        html.Add($"<p id=\"told\" aria-live=\"polite\"></p><p id=\"report-choice\" class=\"note\"></p></div>");
+        html.Add($"<p id=\"told\" aria-live=\"polite\"></p><p id=\"caution\" aria-live=\"polite\"></p>");
+        html.Add($"<p id=\"report-choice\" class=\"note\"></p></div>");
         html.Add($"<fieldset id=\"weights\"><legend>How much each goal counts</legend></fieldset></section>");
     }
 

@@ -7,7 +7,7 @@ public static class LoginPage
     /// <param name="problem">Why the last try failed, or nothing.</param>
     /// <param name="isIn">True for who is logged in, and may want out.</param>
     public static string Of(string problem, bool isIn = false) => PageFrame.Begin("Log in", "/login", "login", null)
-        .Add($"<header><h1>Log in</h1></header><main><form method=\"post\" action=\"/login\">")
+        .Add($"<header><h1>Log in</h1></header><main><form method=\"post\">")
         .Add($"<p>This cluster asks for a token. Its operator makes one with:")
         .Add($"scenariogrid token new --name NAME --role ROLE</p>")
         .Add($"<p role=\"alert\">{problem}</p>")

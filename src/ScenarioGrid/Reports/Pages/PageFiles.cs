@@ -14,7 +14,7 @@ public static class PageFiles
         .. new[]
         {
             "page.js", "echarts.js", "report.js", "system.js", "explore-chart.js", "explore.js", "codemirror.js",
-            "editor.js", "reference.js", "cluster.js",
+            "editor.js", "reference.js",
         }.Select(name => new PageFile(name, "text/javascript", HtmlReport.Asset(name))),
     ]).ToDictionary(f => f.Name);
 }

@@ -30,7 +30,7 @@ internal static class PageFrame
         var follows = revision is null ? "" : $" data-events=\"/events?after={revision}\"";
         html.Add($"</head><body class=\"{kind}\"{new Markup(follows)}><nav aria-label=\"Pages\"><div>");
         Links(html, All, "", here);
-        return html.Add($"</div></nav>");
+        return html.Add($"</div></nav><p id=\"lost\" role=\"status\" hidden=\"\">No answer; what is below is old.</p>");
     }
 
     /// <summary>Opens a page of one run.</summary>

@@ -88,15 +88,23 @@ public static class RunPages
         return html.End();
     }
 
+    /// <summary>Says what keeps somebody from a page, and leads back.</summary>
+    public static string Refused(string problem) => PageFrame.Begin("No page", "", "refused", null)
+        .Add($"<header><h1>This cannot be shown</h1></header><main><section><p role=\"alert\">{problem}</p>")
+        .Add($"<p><a href=\"/\">All campaigns</a></p></section></main>").End();
+
     /// <summary>Why a run has no report, or not a whole one.</summary>
     internal static string Missing(RunLine run) => run switch
     {
         { State: "broken" } => run.Verdict,
+        { Doubtful: > 0 } => $"Do not act on it: {RunLine.Doubt(run.Doubtful)}. Start a third silo, then: "
+            + $"scenariogrid retry {run.Id}",
         { Cells: > RunFolder.KeptCellsMost } => "It is too large for a report; ask it with: "
             + $"scenariogrid query {run.Id} \"select ...\"",
         { Done: 0 } => "No cell has arrived yet.",
         { State: "completed" } => "",
-        { State: "running" } => "The report is of the cells that are there, and its advice may still change.",
+        { State: "running" } => "Not all cells are there yet, so the advice may still change.",
+        { Owner.Length: > 0 } => "The report is of a part of the cells.",
         _ => $"The report is of a part of the cells; go on with: scenariogrid resume {run.Id}",
     };
 

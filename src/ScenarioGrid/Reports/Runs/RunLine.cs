@@ -23,6 +23,9 @@ public sealed record RunLine(
     /// <summary>Who submitted it to a cluster; nothing for a run of this machine.</summary>
     public string Owner { get; init; } = "";
 
+    /// <summary>Cells of which silos have different results, and none has decided.</summary>
+    public long Doubtful { get; init; }
+
     /// <summary>True where results are few enough for a report.</summary>
     public bool HasReport => Done > 0 && Cells <= RunFolder.KeptCellsMost;
 
@@ -36,8 +39,9 @@ public sealed record RunLine(
             var (state, done) = await StateOf(path, manifest);
             var started = manifest.Attempts.Count > 0 ? manifest.Attempts[0].StartedUtc : "";
             return new RunLine(id, manifest.Campaign, state, manifest.Cells, done, manifest.Paths, started,
-                manifest.State == "completed" ? VerdictOf(path) : "")
+                manifest.Doubtful > 0 ? Doubt(manifest.Doubtful) : manifest.State == "completed" ? VerdictOf(path) : "")
             {
+                Doubtful = manifest.Doubtful,
                 SecondsLeft = state == "running" ? Left(manifest, done, nowUtc) : null,
             };
         }
@@ -46,6 +50,10 @@ public sealed record RunLine(
             return new RunLine(id, "", "broken", null, null, null, "", e.Message);
         }
     }
+
+    /// <summary>What stands in place of a verdict while silos disagree.</summary>
+    public static string Doubt(long cells) =>
+        FormattableString.Invariant($"in doubt, as silos disagree on {cells:N0} of the results");
 
     /// <summary>Seconds since a time of a manifest; null when it says none.</summary>
     public static double? Age(string startedUtc, DateTime nowUtc) =>

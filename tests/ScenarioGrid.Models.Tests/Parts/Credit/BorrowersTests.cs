@@ -134,7 +134,11 @@ public class BorrowersTests
             debts.Select(debt => Math.Max(debt, 0)).ToArray().CopyTo(borrowers.CohortDebt.AllRows);
             debts.CopyTo(borrowers.CohortCash.AllRows);
             var before = Enumerable.Range(0, 8).Select(path => Book(borrowers, path)).ToArray();
-            borrowers.Sort(0);
+            for (var i = 0; i < borrowers.CohortDebt.Vectors; i++)
+            {
+                borrowers.Sort(i);
+            }
+
             for (var path = 0; path < 8; path++)
             {
                 var after = Book(borrowers, path);

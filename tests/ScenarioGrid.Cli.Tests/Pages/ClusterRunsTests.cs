@@ -1,0 +1,48 @@
+using System.Text;
+using ScenarioGrid.Cli.Tests.Cluster;
+using ScenarioGrid.Grains;
+using ScenarioGrid.Silo;
+
+namespace ScenarioGrid.Cli.Tests.Pages;
+
+/// <summary>What pages know of the campaigns of a cluster.</summary>
+public sealed class ClusterRunsTests
+{
+    private static readonly string Text = Encoding.UTF8.GetString(ExampleCampaigns.Read(ExampleCampaigns.First));
+
+    private readonly FakeFront _front = new();
+
+    [Theory]
+    [InlineData("bob", 1)]
+    [InlineData("ann", 2)]
+    public async Task Nothing_of_a_campaign_is_shown_for_another_one_of_the_same_id(string second, long submittedMs)
+    {
+        using var runs = new ClusterRuns(_front, "http://grid.example", TimeProvider.System);
+        using var board = new RunBoard(runs, TimeProvider.System);
+        foreach (var (owner, when) in new[] { ("ann", 1L), (second, submittedMs) })
+        {
+            var (caller, text) = (new Caller(owner, Role.Submitter), $"{Text}# {owner} {when}\n");
+            _front.Campaigns.Clear();
+            await runs.Start(text, caller);
+            _front["small-01"].Status = _front["small-01"].Status with { SubmittedMs = when };
+            var run = Assert.Single(await runs.All([], caller, default));
+
+            Assert.Equal(text, await board.Once(run, "text", caller, folder => folder.Campaign.Text, default));
+        }
+    }
+
+    [Fact]
+    public async Task A_campaign_on_which_silos_disagree_does_not_pass()
+    {
+        using var runs = new ClusterRuns(_front, "http://grid.example", TimeProvider.System);
+        await runs.Start(Text, Caller.Local);
+        _front["small-01"].Status = _front["small-01"].Status with
+        {
+            State = CampaignState.Completed, Passing = 3, Counts = new() { [Counter.Doubtful] = 2 },
+        };
+
+        var run = Assert.Single(await runs.All([], Caller.Local, default));
+
+        Assert.Equal("in doubt, as silos disagree on 2 of the results", run.Line.Verdict);
+    }
+}
