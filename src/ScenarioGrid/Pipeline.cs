@@ -22,9 +22,12 @@ public static class Pipeline
     }
 
     /// <summary>Writes the report of a run whose results are there.</summary>
-    public static RunOutcome Finish(RunFolder folder)
+    /// <param name="folder">The run.</param>
+    /// <param name="doubtful">Cells on which silos disagree, where the folder does not know it yet.</param>
+    public static RunOutcome Finish(RunFolder folder, long? doubtful = null)
     {
         var outcome = Outcome(folder, withSeries: true);                             // Frontiers
+        outcome = outcome with { Doubtful = doubtful ?? outcome.Doubtful };
         RunWriter.Write(folder, outcome);                                            // Reports
         return outcome;
     }
@@ -50,6 +53,7 @@ public static class Pipeline
             Loops = kept ?? loops,
             Ledgers = ledgers,
             Breaking = RunNotes.Read(folder),
+            Doubtful = folder.Manifest.Doubtful,
             Service = service,
         };
     }

@@ -148,7 +148,8 @@ public sealed class RemoteRun(RemoteCluster cluster, RunFolder folder)
             return;
         }
 
-        Outcome = folder.IsLarge ? null : await Task.Run(() => Pipeline.Finish(folder), stop).WaitAsync(stop);
+        Outcome = folder.IsLarge ? null
+            : await Task.Run(() => Pipeline.Finish(folder, status.Doubtful), stop).WaitAsync(stop);
         folder.End("completed", _clock.Elapsed.TotalSeconds, status.Doubtful);
         var own = folder.Manifest.ResultHash!;
         if (status.ResultHash is not { } hash || hash == own)

@@ -59,6 +59,12 @@ public sealed class TokenAuthentication(
     {
         if (Context.GetEndpoint()?.Metadata.GetMetadata<PageMark>() is not null)
         {
+            if ((await HandleAuthenticateOnceAsync()).Failure is not null
+                && failures.Count(Context.Connection.RemoteIpAddress) is null)
+            {
+                audit.Denied(Context, "no such token, or its time is over");
+            }
+
             Response.Redirect(LoginRoutes.Before(Request));
             return;
         }

@@ -26,6 +26,9 @@ public static class HttpFront
     private const int HeaderBytesMax = 16 * 1024;
     private const double SlowBytesPerSecond = 240;
 
+    /// <summary>The first who looks at a campaign waits for its report, for which cells are run again.</summary>
+    private static readonly TimeSpan PageTime = TimeSpan.FromMinutes(5);
+
     /// <summary>Adds what the way in needs.</summary>
     public static WebApplicationBuilder AddHttpFront(this WebApplicationBuilder builder, HttpSettings http)
     {
@@ -80,6 +83,7 @@ public static class HttpFront
         app.MapDocument();
         app.MapLogin();
         app.MapGroup("").RequireAuthorization(Callers.Viewer).WithMetadata(new PageMark()).ExcludeFromDescription()
+            .WithMetadata(new RequestTimeoutPolicy { Timeout = PageTime })
             .MapPages(app.Services.GetRequiredService<RunBoard>());
 
         if (app.Services.GetRequiredService<HttpSettings>().HasDashboard)

@@ -33,10 +33,14 @@ internal static class LoginRoutes
             var token = (await http.Request.ReadFormAsync(http.RequestAborted))["token"].ToString().Trim();
             if (access.Tokens?.Find(token) is null)
             {
+                if (failures.Count(http.Connection.RemoteIpAddress) is not null)
+                {
+                    http.Response.StatusCode = StatusCodes.Status429TooManyRequests;
+                    return http.Page(LoginPage.Of("Too many wrong tokens came from here; wait a minute."));
+                }
+
                 audit.Denied(http, "no such token");
-                return failures.Count(http.Connection.RemoteIpAddress) is null
-                    ? http.Page(LoginPage.Of("There is no such token, or its time is over."))
-                    : http.Page(LoginPage.Of("Too many wrong tokens came from here; wait a minute."));
+                return http.Page(LoginPage.Of("There is no such token, or its time is over."));
             }
 
             http.Response.Cookies.Append(Cookie, token, new CookieOptions

@@ -119,6 +119,7 @@ public static class PageRoutes
     {
         if (http.Caller().Role < Role.Submitter)
         {
+            http.RequestServices.GetService<AuditLog>()?.Denied(http, "its role may not");
             throw new GridException("FORBIDDEN", $"a {http.Caller().Role.ToString().ToLowerInvariant()} may only look");
         }
     }
@@ -143,6 +144,10 @@ public static class PageRoutes
         {
             return call.HttpContext.Refuse(e.Message, StatusCodes.Status409Conflict);
         }
+        catch (InvalidDataException) when (call.HttpContext.Request.HasFormContentType)
+        {
+            return call.HttpContext.Refuse("the form cannot be read", StatusCodes.Status400BadRequest);
+        }
         catch (InvalidOperationException) when (
             call.HttpContext.Request is { Method: "POST", HasFormContentType: false })
         {
@@ -150,7 +155,7 @@ public static class PageRoutes
         }
     }
 
-    private static IResult Nothing(HttpContext http, string id) =>
+    internal static IResult Nothing(HttpContext http, string id) =>
         http.Refuse($"there is no run '{id}' with this page", StatusCodes.Status404NotFound);
 
     /// <summary>A page for people, the bare sentence for scripts and frames.</summary>

@@ -24,7 +24,7 @@ public sealed class RunBoard(IRunSource source, TimeProvider time) : IDisposable
     /// <summary>How long a page is shown whose runs do not change.</summary>
     private static readonly TimeSpan DrawnFor = TimeSpan.FromSeconds(10);
 
-    private readonly SemaphoreSlim _reading = new(1, 1);
+    private readonly ConcurrentDictionary<Caller, SemaphoreSlim> _reading = [];
     private readonly ConcurrentDictionary<string, SemaphoreSlim> _working = [];
     private readonly ConcurrentDictionary<Caller, Seen> _seen = [];
     private readonly ConcurrentDictionary<(string Run, string What), Kept> _kept = [];
@@ -52,7 +52,8 @@ public sealed class RunBoard(IRunSource source, TimeProvider time) : IDisposable
 
     private async Task<Runs> Now(Caller caller, TimeSpan age, CancellationToken stop)
     {
-        await _reading.WaitAsync(stop);
+        var turn = _reading.GetOrAdd(caller, _ => new SemaphoreSlim(1, 1));
+        await turn.WaitAsync(stop);
         try
         {
             var seen = _seen.GetValueOrDefault(caller) ?? new Seen(new Runs(0, []), default);
@@ -67,7 +68,7 @@ public sealed class RunBoard(IRunSource source, TimeProvider time) : IDisposable
         }
         finally
         {
-            _reading.Release();
+            turn.Release();
         }
     }
 
@@ -95,7 +96,7 @@ public sealed class RunBoard(IRunSource source, TimeProvider time) : IDisposable
 
             using var page = new MemoryStream();
             var outcome = Pipeline.Outcome(folder, withSeries: false);
-            writer.Write(outcome with { IsGrowing = run.Line.State == "running" }, page);
+            writer.Write(outcome with { IsGrowing = run.Line.State != "completed" }, page);
             return page.ToArray();
         }, stop);
 
@@ -149,7 +150,9 @@ public sealed class RunBoard(IRunSource source, TimeProvider time) : IDisposable
             }
 
             var begun = time.GetTimestamp();
-            using var folder = await source.Open(run.Line.Id, caller, stop);
+
+            // What is begun is finished for the next who asks, also when this one has left.
+            using var folder = await source.Open(run.Line.Id, caller, CancellationToken.None);
             var value = await Task.Run(() => make(folder), CancellationToken.None);
             _kept[(run.Key, what)] =
                 new Kept(version, value, time.GetUtcNow() + Rest * time.GetElapsedTime(begun));
@@ -161,7 +164,13 @@ public sealed class RunBoard(IRunSource source, TimeProvider time) : IDisposable
         }
     }
 
-    public void Dispose() => _reading.Dispose();
+    public void Dispose()
+    {
+        foreach (var turn in _reading.Values)
+        {
+            turn.Dispose();
+        }
+    }
 
     private sealed record Drawn(long Revision, long At, string Text);
 

@@ -26,7 +26,13 @@ internal static class TryRoutes
     {
         app.MapGet("/try", async (HttpContext http, string? example, string? run) =>
         {
-            var text = run is not null && await board.Find(http, run) is { } seen
+            var seen = run is null ? null : await board.Find(http, run);
+            if (run is not null && seen is null)
+            {
+                return PageRoutes.Nothing(http, run);
+            }
+
+            var text = seen is not null
                 ? await board.Once(seen, "text", http.Caller(), folder => folder.Campaign.Text, http.RequestAborted)
                 : Encoding.UTF8.GetString(ExampleCampaigns.Read(Known(example)));
             return Page(http, text, run is null ? Known(example) : "", "");

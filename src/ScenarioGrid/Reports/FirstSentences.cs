@@ -17,7 +17,7 @@ public static class FirstSentences
     {
         ArgumentNullException.ThrowIfNull(data);
         IEnumerable<string> told = data.Recommendation is { } choice
-            ? [First(data), Means(data, choice), Breaks(data, choice)] : [First(data)];
+            ? [First(data), Means(data, choice), Breaks(data, choice) + Unproven(data, choice.Cell)] : [First(data)];
         return
         [
             .. told, .. NearEdge.Sentences(data), .. data.Outcome.Breaking, .. LedOdds.Sentences(data),
@@ -29,7 +29,8 @@ public static class FirstSentences
     public static string First(ReportData data)
     {
         ArgumentNullException.ThrowIfNull(data);
-        return data.Recommendation is { } choice ? Set(data, choice)
+        return data.Outcome.Doubtful > 0 ? "Set nothing by this run until a third silo has decided its results."
+            : data.Recommendation is { } choice ? Set(data, choice)
             : data.Cells.Count == 0 ? "Every cell failed." : "No objectives are set, so no setting is recommended.";
     }
 
@@ -102,7 +103,10 @@ public static class FirstSentences
             $"; {Which(data, o.Cell, choice.Cell)}, " + Changes(data, choice, o.Cell, o.Changes)
             + (choice.Passes && o.Cell.Passes && o.Cell.Index == campaign.Current && o.Cell.Thresholds.Length > 0
                 ? $", and {Rule(data)} {(o.Cell.Thresholds.Length == 1 ? "holds" : "hold")} too" : ""));
-        return $"{Wording.Capital(Wording.List(outcomes))}{string.Concat(others)}.";
+        var gains = data.ObjectiveWords.Zip(choice.Cell.Means)
+            .Any(o => o.First.StartsWith("loss", StringComparison.Ordinal) && o.Second.Value < 0);
+        return $"{Wording.Capital(Wording.List(outcomes))}{string.Concat(others)}."
+            + (gains ? " A loss below 0 is a gain." : "");
     }
 
     /// <summary>"unpaid bills on average are", but "the chance of unpaid bills is" and "loss of makers is".</summary>
@@ -152,10 +156,21 @@ public static class FirstSentences
         var broken = Array.Exists(choice.Cell.Thresholds, t => t.Verdict == Verdict.Fail) ? 0
             : other.Thresholds.Count(t => t.Verdict == Verdict.Fail);
         var where = other.Worlds.Count == choice.Cell.Worlds.Count ? "" : " in the scenario as written";
+        var world = choice.Passes && campaign.Worlds.IsAsked && !other.Passes
+            && other.Worlds.FirstOrDefault(w => w.Breaks) is { } its
+            ? $" (but with {World(data, its.Name)}, {Missed(campaign, its.Thresholds)})" : "";
         return (told.Count > 0 ? string.Join(" but ", told) + where : "nothing changes beyond noise")
-            + (broken == 0 ? "" : $" ({Missed(data.Campaign, other.Thresholds)}"
+            + (broken == 0 ? world : $" ({Missed(data.Campaign, other.Thresholds)}"
                 + (broken == 1 ? ")" : $"; {broken - 1} more {(broken == 2 ? "limit breaks" : "limits break")})"));
     }
+
+    /// <summary>Where a limit was not seen to break, but the paths are too few to say that it holds.</summary>
+    private static string Unproven(ReportData data, MeasuredCell cell) =>
+        cell.Worlds.Count(w => w.Holds && !w.IsDoubtful && w.Thresholds.Any(t => t.Verdict != Verdict.Pass))
+            is > 0 and var count && cell.Passes
+            ? $" In {count} of these worlds, {data.Campaign.Worlds.PathsOf(data.Campaign.Paths)} paths are too few to "
+                + "prove that it holds; name under 'across' what must be proven."
+            : "";
 
     private static string Breaks(ReportData data, Recommendation choice)
     {

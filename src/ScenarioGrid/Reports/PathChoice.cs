@@ -35,8 +35,10 @@ public sealed record PathChoice(int Path, string Why = "", string? Note = null)
     /// <param name="text">A number, <see cref="Worst"/> or <see cref="Median"/>.</param>
     /// <param name="known">The first objective's measure on the paths of the cell, where the run kept it; else they are
     /// all run again.</param>
+    /// <param name="most">Paths that are run again at most: the first ones.</param>
     /// <returns>Null where there is no such path.</returns>
-    public static PathChoice? Of(ScenarioPlan plan, long cell, string text, double[]? known = null)
+    public static PathChoice? Of(
+        ScenarioPlan plan, long cell, string text, double[]? known = null, int most = int.MaxValue)
     {
         ArgumentNullException.ThrowIfNull(plan);
         if (!IsThere(plan.Campaign, text))
@@ -51,8 +53,8 @@ public sealed record PathChoice(int Path, string Why = "", string? Note = null)
 
         try
         {
-            return Ranked(
-                plan.Campaign, text, known ?? PathTrace.Values(plan, cell)[plan.Campaign.Objectives[0].Measure]);
+            return Ranked(plan.Campaign, text,
+                known ?? PathTrace.Values(plan, cell, most)[plan.Campaign.Objectives[0].Measure]);
         }
         catch (ScenarioFault fault)
         {
@@ -70,7 +72,9 @@ public sealed record PathChoice(int Path, string Why = "", string? Note = null)
             .ThenBy(p => objective.Maximise ? values[p] : -values[p])];
         var path = worstFirst[text == Worst ? 0 : Math.Max(0, values.Count(v => !double.IsNaN(v)) - 1) / 2];
         var measure = campaign.Measures[objective.Measure].Name;
-        var words = MeasureWords.Of(campaign, objective.Measure);
+        var words = MeasureWords.Of(campaign, objective.Measure)
+            + (values.Length < campaign.Paths
+                ? $" (only a part of the {campaign.Paths} paths; trace looks at all)" : "");
         return new PathChoice(
             path,
             Array.TrueForAll(values, v => v.Equals(values[path]))

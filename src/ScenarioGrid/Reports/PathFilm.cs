@@ -16,7 +16,7 @@ public sealed class PathFilm
     private const int TimesMost = 384;
 
     /// <summary>Steps of paths that somebody waits for: some seconds.</summary>
-    private const double StepsMost = 2e6;
+    private const double StepsMost = 1e7;
 
     private PathFilm(ScenarioPlan plan, long cell, PathChoice choice, PathStory story)
     {
@@ -83,17 +83,15 @@ public sealed class PathFilm
     {
         ArgumentNullException.ThrowIfNull(folder);
         var (campaign, known) = (folder.Campaign, PathTable.Ranking(folder, cell));
-        var isRanked = path is PathChoice.Worst or PathChoice.Median;
-        var steps = (known is null && isRanked ? (double)campaign.Paths : 1) * campaign.Ticks;
-        if (steps > StepsMost)
+        var paths = (int)Math.Min(campaign.Paths, StepsMost / campaign.Ticks);
+        if (paths < Math.Min(campaign.Paths, PathTrace.BlockPaths))
         {
-            throw new RunFolderException("this would take too long for a page"
-                + (steps > campaign.Ticks ? ": name a path by its number, " : "; ")
-                + $"or use: scenariogrid trace {folder.Id} --cell {cell} --path {path}");
+            throw new RunFolderException("this would take too long for a page; "
+                + $"use: scenariogrid trace {folder.Id} --cell {cell} --path {path}");
         }
 
         var plan = new ScenarioPlan(campaign, folder.Manifest.BlockPaths);
-        var choice = PathChoice.Of(plan, cell, path, known)
+        var choice = PathChoice.Of(plan, cell, path, known, paths)
             ?? throw new ArgumentException($"there is no path '{path}'", nameof(path));
         return new PathFilm(plan, cell, choice, PathStory.Of(plan, cell, choice.Path))
         {

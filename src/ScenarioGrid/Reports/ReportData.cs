@@ -78,6 +78,7 @@ public sealed class ReportData
     /// <summary>Pass where a cell passes every threshold, else undecided where one may; null without thresholds or
     /// cells.</summary>
     public Verdict? Verdict => Cells.Count == 0 || Campaign.Thresholds.Count == 0 ? null
+        : Outcome.Doubtful > 0 ? Measures.Verdict.Undecided
         : Cells.Any(c => c.Passes) ? Measures.Verdict.Pass
         : Cells.Any(c => c.Verdict == Measures.Verdict.Undecided) ? Measures.Verdict.Undecided
         : Measures.Verdict.Fail;

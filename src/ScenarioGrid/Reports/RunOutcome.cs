@@ -26,8 +26,11 @@ public sealed record RunOutcome(
     /// <summary>What breaks the recommended cell, where that was searched for; may be empty.</summary>
     public IReadOnlyList<string> Breaking { get; init; } = [];
 
-    /// <summary>True while more results come, which may change the choice.</summary>
+    /// <summary>True while results are missing, which may change the choice.</summary>
     public bool IsGrowing { get; init; }
+
+    /// <summary>Cells of which silos have different results: then nothing passes, and nothing is advised.</summary>
+    public long Doubtful { get; init; }
 
     /// <summary>How well the whole system serves in the recommended cell; null where none was run again.</summary>
     public ServiceCurve? Service { get; init; }

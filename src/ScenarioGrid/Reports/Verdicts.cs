@@ -18,7 +18,8 @@ public static class Verdicts
     /// <summary>True when the cell judged keeps every threshold; null when nothing can be judged or the paths are too
     /// few to tell.</summary>
     public static bool? Passed(ReportData data) =>
-        data.Judged is null || data.Campaign.Thresholds.Count == 0 || data.Outcome.IsGrowing ? null
+        data.Judged is null || data.Campaign.Thresholds.Count == 0 || data.Outcome.IsGrowing
+            || data.Outcome.Doubtful > 0 ? null
         : data.Judged.Passes ? true
         : data.Verdict == Verdict.Undecided ? null : false;
 
@@ -26,6 +27,11 @@ public static class Verdicts
     public static string Line(ReportData data)
     {
         var (count, cells) = (data.Campaign.Thresholds.Count, data.Cells.Count);
+        if (data.Outcome.Doubtful > 0)
+        {
+            return $"? {Wording.Capital(Runs.RunLine.Doubt(data.Outcome.Doubtful))}.";
+        }
+
         if (data.Judged is null)
         {
             return "\u2717 No cell has a result.";

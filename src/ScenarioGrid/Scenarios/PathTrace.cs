@@ -34,18 +34,19 @@ public static class PathTrace
         return [.. measures.Select(m => m[lane])];
     }
 
-    /// <summary>Every measure of every path of a cell: what the statistics of the run were made of.</summary>
+    /// <summary>Every measure of every path of a cell, or of its first ones: what the statistics of the run were made
+    /// of.</summary>
     /// <returns>For each measure one value per path.</returns>
     /// <exception cref="ScenarioFault">A path breaks an invariant.</exception>
-    public static double[][] Values(ScenarioPlan plan, long cell)
+    public static double[][] Values(ScenarioPlan plan, long cell, int pathsMost = int.MaxValue)
     {
         plan = plan.Plain;
-        var paths = plan.Campaign.Paths;
+        var paths = Math.Min(plan.Campaign.Paths, pathsMost);
         var values = plan.Campaign.Measures.Select(_ => new double[paths]).ToArray();
         var instances = ScenarioFactory.Instances(plan);
         var settings = plan.Cells.Settings(cell);
         ScenarioBlock? block = null;
-        for (var index = 0; index < plan.Blocks; index++)
+        for (var index = 0; index * plan.BlockPaths < paths; index++)
         {
             block = ScenarioFactory.Block(plan, settings, instances, index, block);
             block.Run(plan.Campaign.Ticks);

@@ -89,8 +89,11 @@ public class RemoteTroubleTests(SmallRun run)
         string[] show = ["show", "small-01", "--runs", folder.Path];
         Assert.Contains(Told, (await Ask(cluster, show)).Expect(Exit.Ok).ErrorLines);
         Assert.Contains(Told, (await ConsoleRun.Of(show)).Expect(Exit.Ok).ErrorLines);
+        string Report() => File.ReadAllText(Path.Combine(folder.Path, "small-01", "report.html"));
+        Assert.Contains("Set nothing by this run", Report(), StringComparison.Ordinal);
         campaign.Status = campaign.Status with { Counts = [] };
         Assert.DoesNotContain(Told, (await Ask(cluster, show)).Expect(Exit.Ok).ErrorLines);
+        Assert.DoesNotContain("Set nothing by this run", Report(), StringComparison.Ordinal);
     }
 
     [Fact]

@@ -74,6 +74,26 @@ public sealed class RunPagesTests(SmallRun small) : IAsyncLifetime
         Assert.Contains("0 of 2 runs", await client.GetStringAsync("/?state=running"), StringComparison.Ordinal);
         Assert.Contains("id=\"verdict\"", await client.GetStringAsync("/runs/first/report"), StringComparison.Ordinal);
         Assert.Equal(HttpStatusCode.NotFound, (await client.GetAsync("/runs/third")).StatusCode);
+        Assert.Equal(HttpStatusCode.NotFound, (await client.GetAsync("/try?run=third")).StatusCode);
+    }
+
+    [Fact]
+    public async Task A_form_that_cannot_be_read_is_refused()
+    {
+        using var form = new StringContent("text=%00", null, "application/x-www-form-urlencoded");
+
+        Assert.Equal(HttpStatusCode.BadRequest, (await _site.Client.PostAsync("/try", form)).StatusCode);
+    }
+
+    [Fact]
+    public async Task The_worst_of_a_part_of_the_paths_is_called_so()
+    {
+        using var run = await RunFolder.Open(small.Run, ComponentCatalog.Default);
+
+        var choice = Reports.PathChoice.Of(new Scenarios.ScenarioPlan(run.Campaign), 0, "worst", most: 5)!;
+
+        Assert.InRange(choice.Path, 0, 4);
+        Assert.Contains($"only a part of the {run.Campaign.Paths} paths", choice.Why, StringComparison.Ordinal);
     }
 
     [Fact]

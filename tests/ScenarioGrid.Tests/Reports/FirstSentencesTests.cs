@@ -38,6 +38,19 @@ public class FirstSentencesTests
     }
 
     [Fact]
+    public void A_world_with_too_few_paths_is_not_passed_off_as_proven()
+    {
+        var outcome = SampleOutcome.In(SampleOutcome.TwoAxes(), ("thinner pools", 0.2));
+        var choice = outcome.Frontier.Recommendation!;
+        var world = choice.Cell.Worlds[0];
+        world = world with { Thresholds = [.. world.Thresholds.Select(t => t with { Verdict = Verdict.Undecided })] };
+        choice = choice with { Cell = choice.Cell with { Worlds = [world] } };
+
+        Assert.Matches("In 1 of these worlds, [0-9]+ paths are too few to prove that it holds",
+            Of(outcome with { Frontier = outcome.Frontier with { Recommendation = choice } })[2]);
+    }
+
+    [Fact]
     public void Where_nothing_passes_the_limit_that_breaks_is_named()
     {
         var sentences = Of(SampleOutcome.Failing());

@@ -109,9 +109,10 @@
     if (best < 0) {
       const hasGoals = data.objectives > 0;
       title.textContent = !hasGoals ? 'This campaign has no goals, so no design is the best.'
-        : measured.candidates.length === 0 ? `No design keeps every limit${where}.` : 'No goal counts.';
+        : measured.candidates.length === 0 ? `No design ${data.passes.includes('u') ? 'is sure to keep' : 'keeps'} every limit${where}.` : 'No goal counts.';
       told.textContent = !hasGoals ? 'Look at the designs below by any measure.'
         : measured.candidates.length > 0 ? 'Move a slider to say what matters.'
+        : data.passes.includes('u') ? 'Some are undecided: more paths would tell.'
         : worlds > 0 ? 'Switch off worlds that need not be withstood, or look for the limit that is missed.' : '';
     } else {
       const name = data.names[data.cells[best]];
@@ -144,7 +145,7 @@
   const explain = () => {
     const keeps = shown.reduce((sum, i) => sum + passing[i], 0);
     const items = data.thresholds > 0
-      ? [['passes', `keeps every limit: ${count(keeps)}`], ['', `does not: ${count(shown.length - keeps)}`]]
+      ? [['passes', `keeps every limit: ${count(keeps)}`], ['', `does not${data.passes.includes('u') ? ', or is undecided' : ''}: ${count(shown.length - keeps)}`]]
       : [['passes', `${count(shown.length)} designs`]];
     if (best >= 0) items.push(['choice', isAsReported() ? 'recommended' : data.objectives > 1 ? 'best for these weights' : 'does best']);
     if (Object.keys(data.names).length > 0) items.push(['named', 'has a name']);

@@ -46,7 +46,8 @@ public static class PathChart
         {
             Id = "path",
             Title = "Price and losses over time",
-            About = $"Above the {priceName}, below the money lost until each time. The numbers are those of the story.",
+            About = $"Above the {priceName}, below the money lost until each time, without changes in what holdings "
+                + "are worth. The numbers are those of the story.",
             Option = new
             {
                 animation = false,

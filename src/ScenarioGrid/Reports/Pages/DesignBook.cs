@@ -49,7 +49,10 @@ public sealed class DesignBook
     internal static ReportData DataOf(RunFolder folder, IReadOnlyList<CellResult> results) => new(new RunOutcome(
         folder.Campaign, folder.Grid, [], Frontier.Choice(folder.Campaign, folder.Grid, results), [],
         new Provenance(folder.Id, folder.Manifest.Engine, folder.Manifest.InputHash, folder.Manifest.ResultHash ?? "",
-            folder.Manifest.Machine)));
+            folder.Manifest.Machine))
+    {
+        Doubtful = folder.Manifest.Doubtful, IsGrowing = folder.Manifest.State != "completed",
+    });
 
     /// <summary>The mean of a measure that nothing judges in every design, as JSON; null where there is none.</summary>
     public byte[]? Measure(int measure)

@@ -38,12 +38,20 @@ internal static class PageFrame
     /// <param name="here">What follows the run in the address.</param>
     /// <param name="revision">Which change of the runs it shows; null for a page that does not follow them.</param>
     /// <param name="scripts">Names of its own scripts.</param>
-    public static Html BeginRun(string run, string here, long? revision, params string[] scripts)
+    public static Html BeginRun(string run, string here, long? revision, params string[] scripts) =>
+        Tabs(Begin(run, "/", "run", revision, scripts), run, here, "");
+
+    /// <summary>Opens a page of one path; the other page of paths shows the same one.</summary>
+    public static Html BeginPath(string run, string here, long cell, string path, string[] scripts) =>
+        Tabs(Begin(run, "/", "run", null, scripts), run, here,
+            FormattableString.Invariant($"?cell={cell}&path={Uri.EscapeDataString(path)}"));
+
+    private static Html Tabs(Html html, string run, string here, string chosen)
     {
-        var html = Begin(run, "/", "run", revision, scripts);
+        string With(string page) => page is PathPage.Address or SystemPage.Address ? page + chosen : page;
         html.Add($"<header><h1>{run}</h1><nav aria-label=\"Pages of the run\"><div>");
-        Links(html, OfRun, $"/runs/{Uri.EscapeDataString(run)}", here);
-        return html.Add($"</div></nav></header>");
+        Links(html, [.. OfRun.Select(p => (With(p.Path), p.Name))], $"/runs/{Uri.EscapeDataString(run)}", With(here));
+        return html.Add($"<a href=\"/try?run={Uri.EscapeDataString(run)}\">What if</a></div></nav></header>");
     }
 
     /// <summary>Closes a page.</summary>

@@ -18,7 +18,7 @@ public static class PathPage
     public static string Of(string run, RunDesigns designs, long cell, string path, PathFilm? film)
     {
         ArgumentNullException.ThrowIfNull(designs);
-        var html = PageFrame.BeginRun(run, Address, null, film is null ? [] : ["echarts.js", "report.js"]);
+        var html = PageFrame.BeginPath(run, Address, cell, path, film is null ? [] : ["echarts.js", "report.js"]);
         html.Add($"<main>");
         PathPicker.Add(html, run, Address, designs, cell, path);
         if (film is null)

@@ -27,7 +27,7 @@ public static class SystemPage
     public static string Of(string run, RunDesigns designs, long cell, string path, PathFilm? film)
     {
         ArgumentNullException.ThrowIfNull(designs);
-        var html = PageFrame.BeginRun(run, Address, null, film is null ? [] : ["system.js"]);
+        var html = PageFrame.BeginPath(run, Address, cell, path, film is null ? [] : ["system.js"]);
         html.Add($"<main>");
         PathPicker.Add(html, run, Address, designs, cell, path);
         if (film is null)

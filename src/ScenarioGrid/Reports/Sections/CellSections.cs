@@ -26,7 +26,7 @@ internal static class CellSections
             var failed = data.Frontier.Failed;
             if (failed.Count == 0)
             {
-                html.Add($"<p>\u2713 No cell failed.</p>");
+                html.Add($"<p>No cell ended with an error.</p>");
                 return;
             }
 

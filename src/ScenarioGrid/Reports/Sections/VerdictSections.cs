@@ -58,8 +58,9 @@ internal static class VerdictSections
         html.Section("thresholds", "Thresholds", () =>
         {
             html.Add($"<p class=\"note\">In cell {data.Judged.Index}: {data.Settings(data.Judged.Settings)}.");
+            html.Add($"These are numbers of the scenario as written, not of other worlds.");
             html.Add($"A threshold passes only when its whole 95 % confidence interval is on the right side.</p>");
-            html.Table(["threshold", "value", "95 % confidence interval", "verdict", "cells that pass"],
+            html.Table(["threshold", "value", "95 % confidence interval", "verdict", "cells that pass as written"],
                 Verdicts.Thresholds(data).Zip(data.Campaign.Thresholds, (t, limit) => new Row(
                 [
                     new Markup(PageSections.Measure(data, limit.Measure, limit.Statistic).Text

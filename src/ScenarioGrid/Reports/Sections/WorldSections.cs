@@ -19,8 +19,9 @@ internal static class WorldSections
 
         html.Section("worlds", data.Campaign.Worlds.IsAsked ? "Other worlds" : "Worse worlds", () =>
         {
-            html.Add($"<p class=\"note\">Every design that does not fail in the scenario as written also meets these.");
-            html.Add($"\u2713 keeps every limit there, ? may not, \u2717 does not, \u2013 was not tried.");
+            html.Add($"<p class=\"note\">Every design that does not fail as written is also tried in these.");
+            var held = data.Campaign.Worlds.IsAsked ? "keeps every limit" : "was not seen to break a limit";
+            html.Add($"\u2713 {held} there, ? may break one, \u2717 does not keep one, \u2013 was not tried.");
             if (!data.Campaign.Worlds.IsAsked)
             {
                 html.Add($"Each is tried on {data.Campaign.Worlds.PathsOf(data.Campaign.Paths)} paths only, so \u2713");
@@ -73,7 +74,7 @@ internal static class WorldSections
                 + (data.Campaign.NameOf(cell.Index) is { } name ? $"{name}: " : "");
             var design = data.Axes.Count == 0
                 ? "as written" : string.Join(", ", cell.Settings.Select((s, i) => data.Label(i, s)));
-            var holds = cell.Worlds.Any(w => w.IsDoubtful) ? "may break in some" : "holds in all";
+            var holds = cell.Worlds.Any(w => w.IsDoubtful) ? "may break in some" : "broke in none";
             var breaks = first is null ? holds : $"breaks first with {FirstSentences.World(data, first.Name)}";
             html.Add($"<tr{new Markup(PageSections.CellRow(cell.Index))}>");
             html.Add($"<td>{mark}{design}<small>{breaks}</small></td>");
