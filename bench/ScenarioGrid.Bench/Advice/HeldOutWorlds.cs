@@ -1,6 +1,6 @@
 using System.Globalization;
 using ScenarioGrid.Campaigns;
-using ScenarioGrid.Models.Probability;
+using ScenarioGrid.Models.Formulas.Probability;
 
 namespace ScenarioGrid.Bench.Advice;
 

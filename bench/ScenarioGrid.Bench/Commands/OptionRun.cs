@@ -1,8 +1,8 @@
 using System.Diagnostics;
 using System.Globalization;
 using ScenarioGrid.Campaigns;
+using ScenarioGrid.Models.Formulas.Pricing;
 using ScenarioGrid.Models.Kernel;
-using ScenarioGrid.Models.Pricing;
 using ScenarioGrid.Scenarios;
 
 namespace ScenarioGrid.Bench.Commands;

@@ -1,5 +1,4 @@
-using ScenarioGrid.Models.Kernel;
-using ScenarioGrid.Models.Probability;
+using ScenarioGrid.Models.Formulas.Probability;
 
 namespace ScenarioGrid.Models.Attacks;
 
@@ -62,8 +61,7 @@ public sealed class BridgeKeyCompromise(BridgeKeyCompromise.Parameters p) : Atta
     public Lane<Usd> StolenBefore { get; } = Lane.State<Usd>();
 
     /// <summary>What the attacker has paid so far.</summary>
-    [Bounds(0, double.PositiveInfinity)]
-    public Lane<Usd> Cost { get; } = Lane.Output<Usd>(0, Over.Final);
+    [Bounds(0)] public Lane<Usd> Cost { get; } = Lane.Output<Usd>(0, Over.Final);
 
     /// <summary>Value stolen since the onset less the cost.</summary>
     public Lane<Usd> Profit { get; } = Lane.Output<Usd>(0, Over.Final);

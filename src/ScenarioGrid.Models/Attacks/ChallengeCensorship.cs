@@ -1,5 +1,4 @@
-using ScenarioGrid.Models.Kernel;
-using ScenarioGrid.Models.Probability;
+using ScenarioGrid.Models.Formulas.Probability;
 using ScenarioGrid.Models.Parts.Claims;
 
 namespace ScenarioGrid.Models.Attacks;
@@ -92,20 +91,16 @@ public sealed class ChallengeCensorship(ChallengeCensorship.Parameters p) : Atta
     public Lane<Usd> Paid { get; } = Lane.State<Usd>();
 
     /// <summary>Payments and the bond lost so far.</summary>
-    [Bounds(0, double.PositiveInfinity)]
-    public Lane<Usd> Cost { get; } = Lane.Output<Usd>(0, Over.Final);
+    [Bounds(0)] public Lane<Usd> Cost { get; } = Lane.Output<Usd>(0, Over.Final);
 
     /// <summary>Blocks paid for so far.</summary>
-    [Bounds(0, double.PositiveInfinity)]
-    public Lane<Block> BlocksCensored { get; } = Lane.Output<Block>(0, Over.Final);
+    [Bounds(0)] public Lane<Block> BlocksCensored { get; } = Lane.Output<Block>(0, Over.Final);
 
     /// <summary>What it would cost to censor the whole window, when it was last weighed.</summary>
-    [Bounds(0, double.PositiveInfinity)]
-    public Lane<Usd> ExpectedCost { get; } = Lane.Output<Usd>(0, Over.Final);
+    [Bounds(0)] public Lane<Usd> ExpectedCost { get; } = Lane.Output<Usd>(0, Over.Final);
 
     /// <summary>What could be won then.</summary>
-    [Bounds(0, double.PositiveInfinity)]
-    public Lane<Usd> Winnable { get; } = Lane.Output<Usd>(0, Over.Final);
+    [Bounds(0)] public Lane<Usd> Winnable { get; } = Lane.Output<Usd>(0, Over.Final);
 
     /// <summary>Value stolen since the onset less the cost.</summary>
     public Lane<Usd> Profit { get; } = Lane.Output<Usd>(0, Over.Final);

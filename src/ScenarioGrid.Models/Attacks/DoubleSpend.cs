@@ -1,5 +1,3 @@
-using ScenarioGrid.Models.Kernel;
-
 namespace ScenarioGrid.Models.Attacks;
 
 /// <summary>Deposits money, makes blocks of his own in which it went elsewhere, and shows them once the deposit is
@@ -88,16 +86,16 @@ public sealed class DoubleSpend(DoubleSpend.Parameters p) : Attack
     public Lane<Usd> Cash { get; } = Lane.State<Usd>(p.Budget);
 
     /// <summary>Paid for hash power so far.</summary>
-    [Bounds(0, double.PositiveInfinity)] public Lane<Usd> Cost { get; } = Lane.Output<Usd>(0, Over.Final);
+    [Bounds(0)] public Lane<Usd> Cost { get; } = Lane.Output<Usd>(0, Over.Final);
 
     /// <summary>Double spends tried.</summary>
-    [Bounds(0, double.PositiveInfinity)] public Lane<Count> Tries { get; } = Lane.Output<Count>(0, Over.Total);
+    [Bounds(0)] public Lane<Count> Tries { get; } = Lane.Output<Count>(0, Over.Total);
 
     /// <summary>What he expected it to cost when he last weighed it.</summary>
-    [Bounds(0, double.PositiveInfinity)] public Lane<Usd> ExpectedCost { get; } = Lane.Output<Usd>(0, Over.Final);
+    [Bounds(0)] public Lane<Usd> ExpectedCost { get; } = Lane.Output<Usd>(0, Over.Final);
 
     /// <summary>What he expected to win then.</summary>
-    [Bounds(0, double.PositiveInfinity)] public Lane<Usd> Winnable { get; } = Lane.Output<Usd>(0, Over.Final);
+    [Bounds(0)] public Lane<Usd> Winnable { get; } = Lane.Output<Usd>(0, Over.Final);
 
     /// <summary>What he has, less the budget.</summary>
     public Lane<Usd> Profit { get; } = Lane.Output<Usd>(0, Over.Final);

@@ -1,4 +1,3 @@
-using ScenarioGrid.Models.Kernel;
 using ScenarioGrid.Models.Parts.Credit;
 using ScenarioGrid.Models.Parts.Trading;
 
@@ -67,23 +66,19 @@ public sealed class LootSale(LootSale.Parameters p) : Attack
     public Lane<Usd> StolenBefore { get; } = Lane.State<Usd>();
 
     /// <summary>Tokens stolen in the tick.</summary>
-    [Enters("base")] [Bounds(0, double.PositiveInfinity)]
-    public Lane<Token> Taken { get; } = Lane.Output<Token>(0, Over.Total);
+    [Enters("base")] [Bounds(0)] public Lane<Token> Taken { get; } = Lane.Output<Token>(0, Over.Total);
 
     /// <summary>Tokens that he has, those in orders among them.</summary>
-    [Holds("base")] [Bounds(0, double.PositiveInfinity)]
-    public Lane<Token> Held { get; } = Lane.Output<Token>(0, Over.Final);
+    [Holds("base")] [Bounds(0)] public Lane<Token> Held { get; } = Lane.Output<Token>(0, Over.Final);
 
     /// <summary>Tokens frozen so far.</summary>
-    [Holds("base")] [Bounds(0, double.PositiveInfinity)]
-    public Lane<Token> Frozen { get; } = Lane.Output<Token>(0, Over.Final);
+    [Holds("base")] [Bounds(0)] public Lane<Token> Frozen { get; } = Lane.Output<Token>(0, Over.Final);
 
     /// <summary>Tokens that the venue took.</summary>
-    [Leaves("base")] [Bounds(0, double.PositiveInfinity)]
-    public Lane<Token> Sold { get; } = Lane.Output<Token>(0, Over.Total);
+    [Leaves("base")] [Bounds(0)] public Lane<Token> Sold { get; } = Lane.Output<Token>(0, Over.Total);
 
     /// <summary>Quote that they brought.</summary>
-    [Bounds(0, double.PositiveInfinity)] public Lane<Usd> Proceeds { get; } = Lane.Output<Usd>(0, Over.Total);
+    [Bounds(0)] public Lane<Usd> Proceeds { get; } = Lane.Output<Usd>(0, Over.Total);
 
     /// <summary>Value of the tokens sold, at the market price, less what they brought: what haste costs. Below 0 where
     /// the venue was behind a falling market.</summary>
@@ -93,7 +88,7 @@ public sealed class LootSale(LootSale.Parameters p) : Attack
     [Bounds(0, 1)] public Lane<Fraction> Impact { get; } = Lane.Output<Fraction>(0, Over.Max);
 
     /// <summary>Proceeds so far, less what laundering takes; what taking the keys cost stands at that attack.</summary>
-    [Bounds(0, double.PositiveInfinity)] public Lane<Usd> Profit { get; } = Lane.Output<Usd>(0, Over.Final);
+    [Bounds(0)] public Lane<Usd> Profit { get; } = Lane.Output<Usd>(0, Over.Final);
 
     protected override void Begin(in Tick tick) =>
         _frozenShare = p.FreezeTime > 0 ? -LaneMath.Expm1(-tick.Seconds / p.FreezeTime) : 0;

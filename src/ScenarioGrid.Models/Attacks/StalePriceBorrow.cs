@@ -1,7 +1,6 @@
-using ScenarioGrid.Models.Kernel;
+using ScenarioGrid.Models.Formulas.Pricing;
 using ScenarioGrid.Models.Parts.Credit;
 using ScenarioGrid.Models.Parts.Trading;
-using ScenarioGrid.Models.Pricing;
 
 namespace ScenarioGrid.Models.Attacks;
 
@@ -87,16 +86,16 @@ public sealed class StalePriceBorrow(StalePriceBorrow.Parameters p) : Attack
     [Bounds(0, EdgeMax)] public Lane<Number> Edge { get; } = Lane.Output<Number>(0, Over.Max);
 
     /// <summary>Quote paid for tokens and gas so far.</summary>
-    [Bounds(0, double.PositiveInfinity)] public Lane<Usd> Cost { get; } = Lane.Output<Usd>(0, Over.Final);
+    [Bounds(0)] public Lane<Usd> Cost { get; } = Lane.Output<Usd>(0, Over.Final);
 
     /// <summary>Loans so far, interest aside.</summary>
-    [Bounds(0, double.PositiveInfinity)] public Lane<Usd> Borrowed { get; } = Lane.Output<Usd>(0, Over.Final);
+    [Bounds(0)] public Lane<Usd> Borrowed { get; } = Lane.Output<Usd>(0, Over.Final);
 
     /// <summary>Wealth at the fair price less the budget.</summary>
     public Lane<Usd> Profit { get; } = Lane.Output<Usd>(0, Over.Final);
 
     /// <summary>Most quote of his own that was tied up.</summary>
-    [Bounds(0, double.PositiveInfinity)] public Lane<Usd> Capital { get; } = Lane.Output<Usd>(0, Over.Max);
+    [Bounds(0)] public Lane<Usd> Capital { get; } = Lane.Output<Usd>(0, Over.Max);
 
     protected override void Start(in Tick tick, int i) => Cash[i] = Funds[i] = p.Budget;
 

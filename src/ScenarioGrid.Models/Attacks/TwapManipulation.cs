@@ -1,8 +1,7 @@
-using ScenarioGrid.Models.Kernel;
+using ScenarioGrid.Models.Formulas.Pricing;
+using ScenarioGrid.Models.Formulas.Probability;
 using ScenarioGrid.Models.Parts.Prices;
 using ScenarioGrid.Models.Parts.Trading;
-using ScenarioGrid.Models.Pricing;
-using ScenarioGrid.Models.Probability;
 
 namespace ScenarioGrid.Models.Attacks;
 
@@ -308,7 +307,7 @@ public sealed class TwapManipulation(TwapManipulation.Parameters p) : Attack
     {
         var wins = gain > 0;
         var ratio = Vec.Min(cost / Vec.Select(wins, gain, 1), MarginMax);
-        var perSide = blocks * Pricing.TwapManipulation.Loss(1, q);
+        var perSide = blocks * Formulas.Pricing.TwapManipulation.Loss(1, q);
         ExpectedCost[i] = Vec.Select(waits, cost, ExpectedCost[i]);
         Winnable[i] = Vec.Select(waits, gain, Winnable[i]);
         SecurityMargin[i] = Vec.Select(waits, Vec.Select(wins & reachable, ratio, MarginMax), SecurityMargin[i]);

@@ -1,5 +1,3 @@
-using ScenarioGrid.Models.Kernel;
-
 namespace ScenarioGrid.Models.Attacks;
 
 /// <summary>Pays a third of the validators of a chain to make two histories final, and takes what hangs on
@@ -43,10 +41,10 @@ public sealed class ValidatorBribery(ValidatorBribery.Parameters p) : Attack
     public Lane<Fraction> Bribed { get; } = Lane.Push<Fraction>("target.bribed");
 
     /// <summary>What he expected to pay when he last weighed it.</summary>
-    [Bounds(0, double.PositiveInfinity)] public Lane<Usd> ExpectedCost { get; } = Lane.Output<Usd>(0, Over.Final);
+    [Bounds(0)] public Lane<Usd> ExpectedCost { get; } = Lane.Output<Usd>(0, Over.Final);
 
     /// <summary>What he expected to win then.</summary>
-    [Bounds(0, double.PositiveInfinity)] public Lane<Usd> Winnable { get; } = Lane.Output<Usd>(0, Over.Final);
+    [Bounds(0)] public Lane<Usd> Winnable { get; } = Lane.Output<Usd>(0, Over.Final);
 
     /// <summary>What he has gained.</summary>
     public Lane<Usd> Profit { get; } = Lane.Output<Usd>(0, Over.Final);

@@ -1,6 +1,5 @@
-using ScenarioGrid.Models.Kernel;
+using ScenarioGrid.Models.Formulas.Pricing;
 using ScenarioGrid.Models.Parts.Trading;
-using ScenarioGrid.Models.Pricing;
 
 namespace ScenarioGrid.Models.Attacks;
 
@@ -129,7 +128,7 @@ public sealed class VoteBuying(VoteBuying.Parameters p) : Attack
     public Lane<Number> Deviation { get; } = Lane.State<Number>();
 
     /// <summary>Money that the votes tie up; borrowed ones none.</summary>
-    [Bounds(0, double.PositiveInfinity)] public Lane<Usd> Capital { get; } = Lane.Output<Usd>(0, Over.Max);
+    [Bounds(0)] public Lane<Usd> Capital { get; } = Lane.Output<Usd>(0, Over.Max);
 
     /// <summary>What he expected it to cost when he last weighed it.</summary>
     public Lane<Usd> ExpectedCost { get; } = Lane.Output<Usd>(0, Over.Final);

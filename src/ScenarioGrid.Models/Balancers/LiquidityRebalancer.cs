@@ -1,5 +1,3 @@
-using ScenarioGrid.Models.Kernel;
-
 namespace ScenarioGrid.Models.Balancers;
 
 /// <summary>Moves liquidity between venues towards a target, through a bridge that takes its time.</summary>
@@ -129,8 +127,7 @@ public sealed class LiquidityRebalancer(LiquidityRebalancer.Parameters p) : Comp
     public Lane<Fraction> IsMoving { get; } = Lane.State<Fraction>();
 
     /// <summary>Value on the way or offered to a venue, mean over time.</summary>
-    [Holds("usd")] [Bounds(0, double.PositiveInfinity)]
-    public Lane<Usd> InFlight { get; } = Lane.Output<Usd>(0, Over.Mean);
+    [Holds("usd")] [Bounds(0)] public Lane<Usd> InFlight { get; } = Lane.Output<Usd>(0, Over.Mean);
 
     /// <summary>Value that was offered to venues in this tick.</summary>
     public Lane<Usd> Offered { get; } = Lane.State<Usd>();
@@ -145,7 +142,7 @@ public sealed class LiquidityRebalancer(LiquidityRebalancer.Parameters p) : Comp
     [Leaves("usd")] public Lane<Usd> MovingCost { get; } = Lane.Output<Usd>(0, Over.Total);
 
     /// <summary>Largest gap of a venue over its target, mean over time.</summary>
-    [Bounds(0, double.PositiveInfinity)] public Lane<Number> Imbalance { get; } = Lane.Output<Number>(0, Over.Mean);
+    [Bounds(0)] public Lane<Number> Imbalance { get; } = Lane.Output<Number>(0, Over.Mean);
 
     protected override void Begin(in Tick tick)
     {

@@ -1,8 +1,7 @@
 using System.Runtime.CompilerServices;
-using ScenarioGrid.Models.Kernel;
+using ScenarioGrid.Models.Formulas.Pricing;
 using ScenarioGrid.Models.Parts.Routing;
 using ScenarioGrid.Models.Parts.Trading;
-using ScenarioGrid.Models.Pricing;
 
 namespace ScenarioGrid.Models.Balancers;
 
@@ -159,19 +158,16 @@ public sealed class OptimalRouter : Component
     [Leaves("usd")] public Lane<Usd> UserCancelledQuote { get; } = Lane.State<Usd>();
 
     /// <summary>Value of users' orders that were given up.</summary>
-    [Bounds(0, double.PositiveInfinity)]
-    public Lane<Usd> UserCancelled { get; } = Lane.Output<Usd>(0, Over.Total);
+    [Bounds(0)] public Lane<Usd> UserCancelled { get; } = Lane.Output<Usd>(0, Over.Total);
 
     /// <summary>Value of liquidations sent to venues later than in the tick that asked for them.</summary>
-    [Bounds(0, double.PositiveInfinity)]
-    public Lane<Usd> LateLiquidations { get; } = Lane.Output<Usd>(0, Over.Total);
+    [Bounds(0)] public Lane<Usd> LateLiquidations { get; } = Lane.Output<Usd>(0, Over.Total);
 
     /// <summary>Time during which more than 1 USD of liquidations waited.</summary>
-    [Bounds(0, double.PositiveInfinity)]
-    public Lane<Second> WaitingTime { get; } = Lane.Output<Second>(0, Over.Total);
+    [Bounds(0)] public Lane<Second> WaitingTime { get; } = Lane.Output<Second>(0, Over.Total);
 
     /// <summary>Longest mean wait of the base that liquidations have in the backlog.</summary>
-    [Bounds(0, double.PositiveInfinity)] [OnlyWith("RoutedOrders.FlyingBase")] [OnlyWith("RoutedOrders.BacklogBase")]
+    [Bounds(0)] [OnlyWith("RoutedOrders.FlyingBase")] [OnlyWith("RoutedOrders.BacklogBase")]
     public Lane<Second> Lateness { get; } = Lane.Output<Second>(0, Over.Max);
 
     protected override void Start(in Tick tick, int i)

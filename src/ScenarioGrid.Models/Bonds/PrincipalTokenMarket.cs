@@ -1,7 +1,6 @@
 using System.Runtime.CompilerServices;
-using ScenarioGrid.Models.Kernel;
+using ScenarioGrid.Models.Formulas.Probability;
 using ScenarioGrid.Models.Markets;
-using ScenarioGrid.Models.Probability;
 
 namespace ScenarioGrid.Models.Bonds;
 
@@ -85,10 +84,10 @@ public sealed class PrincipalTokenMarket(PrincipalTokenMarket.Parameters p) : Ma
     public Lane<Number> LogWorth { get; } = Lane.State<Number>();
 
     /// <summary>Yield to maturity of the token, continuous.</summary>
-    [Bounds(0, double.MaxValue)] public Lane<PerYear> Yield { get; } = Lane.Output<PerYear>(0, Over.Max);
+    [Bounds(0)] public Lane<PerYear> Yield { get; } = Lane.Output<PerYear>(0, Over.Max);
 
     /// <summary>Time until the token pays.</summary>
-    [Bounds(0, double.MaxValue)] public Lane<Second> TimeLeft { get; } = Lane.Output<Second>();
+    [Bounds(0)] public Lane<Second> TimeLeft { get; } = Lane.Output<Second>();
 
     /// <summary>What the token would be paid if it were due now.</summary>
     public Lane<UsdPerToken> FaceValue { get; } = Lane.Output<UsdPerToken>(1, Over.Min);
@@ -97,8 +96,7 @@ public sealed class PrincipalTokenMarket(PrincipalTokenMarket.Parameters p) : Ma
     public Lane<UsdPerToken> AssetValue { get; } = Lane.Output<UsdPerToken>(1, Over.Final);
 
     /// <summary>Price of the token that gets the yield.</summary>
-    [Bounds(0, double.MaxValue)]
-    public Lane<UsdPerToken> YieldTokenPrice { get; } = Lane.Output<UsdPerToken>(0, Over.Final);
+    [Bounds(0)] public Lane<UsdPerToken> YieldTokenPrice { get; } = Lane.Output<UsdPerToken>(0, Over.Final);
 
     protected override double OwnVariance => Squared(p.Maturity / Tick.YearSeconds)
         * (Squared(p.YieldVolatility) + p.JumpIntensity * Jumps.Variance) + p.SlashIntensity * Squared(p.SlashShare);

@@ -1,5 +1,3 @@
-using ScenarioGrid.Models.Kernel;
-
 namespace ScenarioGrid.Models.Bridges;
 
 /// <summary>Keeper of other people's money who ventures a part of it, and proves now and then what he owes: whoever is
@@ -68,14 +66,14 @@ public sealed class Custodian(Custodian.Parameters p) : Component
     public Lane<UsdPerToken> PriceLast { get; } = Lane.State<UsdPerToken>(1);
 
     /// <summary>Money that he keeps.</summary>
-    [Bounds(0, double.PositiveInfinity)] public Lane<Usd> Kept { get; } = Lane.State<Usd>();
+    [Bounds(0)] public Lane<Usd> Kept { get; } = Lane.State<Usd>();
 
     /// <summary>Value of what he ventures.</summary>
-    [Bounds(0, double.PositiveInfinity)] public Lane<Usd> Ventured { get; } = Lane.Output<Usd>(0, Over.Max);
+    [Bounds(0)] public Lane<Usd> Ventured { get; } = Lane.Output<Usd>(0, Over.Max);
 
     /// <summary>What he owes and has not, whether anybody knows or not.</summary>
     [Called("customers' money missing")]
-    [Bounds(0, double.PositiveInfinity)] public Lane<Usd> Missing { get; } = Lane.Output<Usd>(0, Over.Final);
+    [Bounds(0)] public Lane<Usd> Missing { get; } = Lane.Output<Usd>(0, Over.Final);
 
     /// <summary>Chance that the next proof shows it.</summary>
     [Called("chance that a proof shows the hole")]
@@ -87,7 +85,7 @@ public sealed class Custodian(Custodian.Parameters p) : Component
 
     /// <summary>What customers lose once it is found.</summary>
     [Harm] [Called("customers' money lost")]
-    [Bounds(0, double.PositiveInfinity)] public Lane<Usd> Lost { get; } = Lane.Output<Usd>(0, Over.Final);
+    [Bounds(0)] public Lane<Usd> Lost { get; } = Lane.Output<Usd>(0, Over.Final);
 
     /// <summary>Share of what he owes that he has.</summary>
     [Bounds(0, 1)] public Lane<Fraction> Backing { get; } = Lane.Output<Fraction>(1);
@@ -97,7 +95,7 @@ public sealed class Custodian(Custodian.Parameters p) : Component
 
     /// <summary>Cost of the proofs.</summary>
     [Called("cost of proofs")]
-    [Bounds(0, double.PositiveInfinity)] public Lane<Usd> RunningCost { get; } = Lane.Output<Usd>(0, Over.Total);
+    [Bounds(0)] public Lane<Usd> RunningCost { get; } = Lane.Output<Usd>(0, Over.Total);
 
     protected override void Start(in Tick tick, int i)
     {

@@ -1,7 +1,6 @@
-using ScenarioGrid.Models.Kernel;
+using ScenarioGrid.Models.Formulas.Pricing;
+using ScenarioGrid.Models.Formulas.Probability;
 using ScenarioGrid.Models.Parts.Claims;
-using ScenarioGrid.Models.Pricing;
-using ScenarioGrid.Models.Probability;
 
 namespace ScenarioGrid.Models.Bridges;
 
@@ -121,30 +120,30 @@ public sealed class DepositDesk(DepositDesk.Parameters p) : Component
     public Lane<Block> Depth { get; } = Lane.Output<Block>(p.Confirmations);
 
     /// <summary>What a double spend can take.</summary>
-    [Bounds(0, double.PositiveInfinity)] public Lane<Usd> Prize { get; } = Lane.Output<Usd>(p.DepositLimit);
+    [Bounds(0)] public Lane<Usd> Prize { get; } = Lane.Output<Usd>(p.DepositLimit);
 
     /// <summary>Chance that a double spend succeeds.</summary>
     [Called("chance that a double spend succeeds")]
     [Bounds(0, 1)] public Lane<Fraction> Odds { get; } = Lane.Output<Fraction>(0, Over.Max);
 
     /// <summary>Value lost on average, by the odds, whether anything happens on a path or not.</summary>
-    [Bounds(0, double.PositiveInfinity)] public Lane<Usd> ExpectedLoss { get; } = Lane.Output<Usd>(0, Over.Total);
+    [Bounds(0)] public Lane<Usd> ExpectedLoss { get; } = Lane.Output<Usd>(0, Over.Total);
 
     /// <summary>Value that the cost of a majority attack protects.</summary>
-    [Bounds(0, double.PositiveInfinity)] public Lane<Usd> SecuredValue { get; } = Lane.Output<Usd>(0, Over.Min);
+    [Bounds(0)] public Lane<Usd> SecuredValue { get; } = Lane.Output<Usd>(0, Over.Min);
 
     /// <summary>Value that waits to be credited for the limit.</summary>
-    [Bounds(0, double.PositiveInfinity)] public Lane<Usd> Queue { get; } = Lane.Output<Usd>(0, Over.Max);
+    [Bounds(0)] public Lane<Usd> Queue { get; } = Lane.Output<Usd>(0, Over.Max);
 
     /// <summary>Time until a deposit is credited.</summary>
     [Called("time until a deposit is credited")] [MeanOver(nameof(Deposits))]
-    [Bounds(0, double.PositiveInfinity)] public Lane<Second> Delay { get; } = Lane.Output<Second>(0, Over.Mean);
+    [Bounds(0)] public Lane<Second> Delay { get; } = Lane.Output<Second>(0, Over.Mean);
 
     /// <summary>Cost of the capital that waits.</summary>
-    [Bounds(0, double.PositiveInfinity)] public Lane<Usd> WaitingCost { get; } = Lane.Output<Usd>(0, Over.Total);
+    [Bounds(0)] public Lane<Usd> WaitingCost { get; } = Lane.Output<Usd>(0, Over.Total);
 
     /// <summary>Value taken by double spends.</summary>
-    [Harm] [Called("value lost to double spends")] [Bounds(0, double.PositiveInfinity)]
+    [Harm] [Called("value lost to double spends")] [Bounds(0)]
     public Lane<Usd> Stolen { get; } = Lane.Output<Usd>(0, Over.Final);
 
     /// <summary>1 in the tick of a double spend.</summary>
@@ -155,7 +154,7 @@ public sealed class DepositDesk(DepositDesk.Parameters p) : Component
     [Bounds(0, 1)] public Lane<Fraction> IsRobbed { get; } = Lane.Output<Fraction>(0, Over.Final);
 
     /// <summary>Value of deposits that were spent twice when the chain split by accident.</summary>
-    [Harm] [Called("deposits undone by accident")] [Bounds(0, double.PositiveInfinity)]
+    [Harm] [Called("deposits undone by accident")] [Bounds(0)]
     public Lane<Usd> Undone { get; } = Lane.Output<Usd>(0, Over.Final);
 
     protected override void Step(in Tick tick, int i)

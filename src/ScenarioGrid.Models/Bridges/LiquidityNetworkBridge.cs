@@ -1,4 +1,3 @@
-using ScenarioGrid.Models.Kernel;
 using ScenarioGrid.Models.Parts.Blocks;
 using ScenarioGrid.Models.Parts.Custody;
 
@@ -74,12 +73,10 @@ public sealed class LiquidityNetworkBridge(LiquidityNetworkBridge.Parameters p) 
     public Lane<Number> OutflowMultiple { get; } = Lane.Dial<Number>(1);
 
     /// <summary>Money on the other chain that can be paid out.</summary>
-    [Reserve] [Holds("usd")] [Bounds(0, double.PositiveInfinity)]
-    public Lane<Usd> Liquid { get; } = Lane.Output<Usd>(0, Over.Min);
+    [Reserve] [Holds("usd")] [Bounds(0)] public Lane<Usd> Liquid { get; } = Lane.Output<Usd>(0, Over.Min);
 
     /// <summary>Transfers paid out for which the providers are not paid back yet.</summary>
-    [Holds("usd")] [Bounds(0, double.PositiveInfinity)]
-    public Lane<Usd> InTransit { get; } = Lane.Output<Usd>(0, Over.Max);
+    [Holds("usd")] [Bounds(0)] public Lane<Usd> InTransit { get; } = Lane.Output<Usd>(0, Over.Max);
 
     /// <summary>Deposits on the source chain for the transfers paid out in the tick.</summary>
     [Enters("usd")] public Lane<Usd> Deposited { get; } = Lane.State<Usd>();
@@ -91,25 +88,25 @@ public sealed class LiquidityNetworkBridge(LiquidityNetworkBridge.Parameters p) 
     public Lane<Second> PauseLeft { get; } = Lane.State<Second>();
 
     /// <summary>Value that waits for liquidity.</summary>
-    [Bounds(0, double.PositiveInfinity)] public Lane<Usd> Queue { get; } = Lane.Output<Usd>(0, Over.Max);
+    [Bounds(0)] public Lane<Usd> Queue { get; } = Lane.Output<Usd>(0, Over.Max);
 
     /// <summary>Time until a transfer is paid out: confirmations, queue over mean outflow, and the pause.</summary>
-    [Bounds(0, double.PositiveInfinity)] public Lane<Second> Delay { get; } = Lane.Output<Second>(0, Over.Mean);
+    [Bounds(0)] public Lane<Second> Delay { get; } = Lane.Output<Second>(0, Over.Mean);
 
     /// <summary>The longest of those times over the path.</summary>
-    [Bounds(0, double.PositiveInfinity)] public Lane<Second> DelayMax { get; } = Lane.Output<Second>(0, Over.Max);
+    [Bounds(0)] public Lane<Second> DelayMax { get; } = Lane.Output<Second>(0, Over.Max);
 
     /// <summary>Backing of what has crossed: tokens that are at home there need none.</summary>
     [Bounds(0, 1)] public Lane<Fraction> KnownBacking { get; } = Lane.Output<Fraction>(1);
 
     /// <summary>What failures take in the tick in expectation, whether any comes on a path or not.</summary>
-    [Bounds(0, double.PositiveInfinity)] public Lane<Usd> ExpectedLoss { get; } = Lane.Output<Usd>(0, Over.Total);
+    [Bounds(0)] public Lane<Usd> ExpectedLoss { get; } = Lane.Output<Usd>(0, Over.Total);
 
     /// <summary>Capital cost of the pool.</summary>
-    [Bounds(0, double.PositiveInfinity)] public Lane<Usd> RunningCost { get; } = Lane.Output<Usd>(0, Over.Total);
+    [Bounds(0)] public Lane<Usd> RunningCost { get; } = Lane.Output<Usd>(0, Over.Total);
 
     /// <summary>Capital cost of the transfers that waited so far.</summary>
-    [Bounds(0, double.PositiveInfinity)] public Lane<Usd> LivenessCost { get; } = Lane.Output<Usd>(0, Over.Final);
+    [Bounds(0)] public Lane<Usd> LivenessCost { get; } = Lane.Output<Usd>(0, Over.Final);
 
     protected override void Start(in Tick tick, int i) => Liquid[i] = p.Liquidity;
 

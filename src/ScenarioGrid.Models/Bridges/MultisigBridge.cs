@@ -1,4 +1,3 @@
-using ScenarioGrid.Models.Kernel;
 using ScenarioGrid.Models.Parts.Custody;
 
 namespace ScenarioGrid.Models.Bridges;

@@ -1,4 +1,3 @@
-using ScenarioGrid.Models.Kernel;
 using ScenarioGrid.Models.Parts.Claims;
 using ScenarioGrid.Models.Parts.Custody;
 
@@ -51,7 +50,7 @@ public sealed class OptimisticBridge(OptimisticBridge.Parameters p) : Component
     public Lane<Second> FinalityDelay { get; } = Lane.Output<Second>(p.Disputes.Window);
 
     /// <summary>What false messages take in the tick in expectation, whether any comes on a path or not.</summary>
-    [Bounds(0, double.PositiveInfinity)] public Lane<Usd> ExpectedLoss { get; } = Lane.Output<Usd>(0, Over.Total);
+    [Bounds(0)] public Lane<Usd> ExpectedLoss { get; } = Lane.Output<Usd>(0, Over.Total);
 
     protected override void Start(in Tick tick, int i)
     {

@@ -1,6 +1,5 @@
-using ScenarioGrid.Models.Kernel;
+using ScenarioGrid.Models.Formulas.Pricing;
 using ScenarioGrid.Models.Parts.Blocks;
-using ScenarioGrid.Models.Pricing;
 
 namespace ScenarioGrid.Models.Chains;
 
@@ -205,13 +204,13 @@ public sealed class ProofOfStakeChain(ProofOfStakeChain.Parameters p) : Componen
     public Lane<Second> StallTime { get; } = Lane.State<Second>();
 
     /// <summary>Fee of blob gas.</summary>
-    [Bounds(0, double.MaxValue)] public Lane<Gwei> BlobFee { get; } = Lane.Output<Gwei>(1e-9);
+    [Bounds(0)] public Lane<Gwei> BlobFee { get; } = Lane.Output<Gwei>(1e-9);
 
     /// <summary>Seconds of this tick without blocks; their sum as a measure.</summary>
-    [Bounds(0, double.MaxValue)] public Lane<Second> Downtime { get; } = Lane.Output<Second>(0, Over.Total);
+    [Bounds(0)] public Lane<Second> Downtime { get; } = Lane.Output<Second>(0, Over.Total);
 
     /// <summary>Base fees burned in this tick, in dollars; their sum as a measure.</summary>
-    [Bounds(0, double.MaxValue)] public Lane<Usd> FeesBurned { get; } = Lane.Output<Usd>(0, Over.Total);
+    [Bounds(0)] public Lane<Usd> FeesBurned { get; } = Lane.Output<Usd>(0, Over.Total);
 
     private double EpochSeconds => p.EpochSlots * p.Gas.Slot;
 

@@ -1,7 +1,6 @@
-using ScenarioGrid.Models.Kernel;
+using ScenarioGrid.Models.Formulas.Pricing;
+using ScenarioGrid.Models.Formulas.Probability;
 using ScenarioGrid.Models.Parts.Blocks;
-using ScenarioGrid.Models.Pricing;
-using ScenarioGrid.Models.Probability;
 
 namespace ScenarioGrid.Models.Chains;
 
@@ -119,7 +118,7 @@ public sealed class ProofOfWorkChain(ProofOfWorkChain.Parameters p) : Component
     public Lane<Second> PeriodTime { get; } = Lane.State<Second>();
 
     /// <summary>Honest hash power over that of the start.</summary>
-    [Bounds(0, double.MaxValue)] public Lane<Number> HashPower { get; } = Lane.Output<Number>(1, Over.Min);
+    [Bounds(0)] public Lane<Number> HashPower { get; } = Lane.Output<Number>(1, Over.Min);
 
     protected override void Start(in Tick tick, int i)
     {

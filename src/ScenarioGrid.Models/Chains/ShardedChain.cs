@@ -1,6 +1,5 @@
-using ScenarioGrid.Models.Kernel;
+using ScenarioGrid.Models.Formulas.Pricing;
 using ScenarioGrid.Models.Parts.Blocks;
-using ScenarioGrid.Models.Pricing;
 
 namespace ScenarioGrid.Models.Chains;
 
@@ -149,14 +148,13 @@ public sealed class ShardedChain(ShardedChain.Parameters p) : Component
     public Lane<Gwei> StaticBid { get; } = Lane.State<Gwei>();
 
     /// <summary>Highest base fee of all shards.</summary>
-    [Bounds(0, double.MaxValue)] public Lane<Gwei> HottestBaseFee { get; } = Lane.Output<Gwei>(0, Over.Max);
+    [Bounds(0)] public Lane<Gwei> HottestBaseFee { get; } = Lane.Output<Gwei>(0, Over.Max);
 
     /// <summary>Gas used by all shards over the most that they could use.</summary>
     [Bounds(0, 1)] public Lane<Fraction> Throughput { get; } = Lane.Output<Fraction>(0, Over.Mean);
 
     /// <summary>Transactions of this tick, on all shards, that were outbid until they gave up.</summary>
-    [Bounds(0, double.MaxValue)]
-    public Lane<Count> DroppedTransactions { get; } = Lane.Output<Count>(0, Over.Total);
+    [Bounds(0)] public Lane<Count> DroppedTransactions { get; } = Lane.Output<Count>(0, Over.Total);
 
     /// <summary>Transactions done in the tick, on all shards.</summary>
     public Lane<Count> Done { get; } = Lane.State<Count>();
@@ -174,7 +172,7 @@ public sealed class ShardedChain(ShardedChain.Parameters p) : Component
 
     /// <summary>Transactions of this tick, on all shards, that were done on one shard and failed on the
     /// other.</summary>
-    [Bounds(0, double.MaxValue)] public Lane<Count> BrokenMessages { get; } = Lane.Output<Count>(0, Over.Total);
+    [Bounds(0)] public Lane<Count> BrokenMessages { get; } = Lane.Output<Count>(0, Over.Total);
 
     protected override void Start(in Tick tick, int i)
     {

@@ -1,6 +1,5 @@
-using ScenarioGrid.Models.Kernel;
+using ScenarioGrid.Models.Formulas.Pricing;
 using ScenarioGrid.Models.Parts.Trading;
-using ScenarioGrid.Models.Pricing;
 
 namespace ScenarioGrid.Models.Cryptography;
 
@@ -93,22 +92,22 @@ public sealed class ProverFleet(ProverFleet.Parameters p) : Component
     public Lane<Second> MendingTime { get; } = Lane.Output<Second>(p.RepairTime);
 
     /// <summary>Gas that all rollups had to be proven in the last tick, for the share that each pays.</summary>
-    [Bounds(0, double.PositiveInfinity)] public Lane<Gas> Load { get; } = Lane.Output<Gas>();
+    [Bounds(0)] public Lane<Gas> Load { get; } = Lane.Output<Gas>();
 
     /// <summary>Closed batches that are not proven.</summary>
-    [Bounds(0, double.PositiveInfinity)] public Lane<Gas> Queue { get; } = Lane.Output<Gas>(0, Over.Max);
+    [Bounds(0)] public Lane<Gas> Queue { get; } = Lane.Output<Gas>(0, Over.Max);
 
     /// <summary>Time until what is done now is proven, ten years at most.</summary>
     [Bounds(0, 10 * Tick.YearSeconds)] public Lane<Second> Latency { get; } = Lane.Output<Second>(0, Over.Mean);
 
     /// <summary>Cost of machines and proofs in the tick.</summary>
-    [Bounds(0, double.PositiveInfinity)] public Lane<Usd> ProvingCost { get; } = Lane.Output<Usd>(0, Over.Total);
+    [Bounds(0)] public Lane<Usd> ProvingCost { get; } = Lane.Output<Usd>(0, Over.Total);
 
     /// <summary>Breaks of the proofs per year, all systems at once.</summary>
-    [Bounds(0, double.PositiveInfinity)] public Lane<PerYear> Breaks { get; } = Lane.Output<PerYear>(0, Over.Mean);
+    [Bounds(0)] public Lane<PerYear> Breaks { get; } = Lane.Output<PerYear>(0, Over.Mean);
 
     /// <summary>What a false proof costs.</summary>
-    [Bounds(0, double.PositiveInfinity)] public Lane<Usd> ForgeryCost { get; } = Lane.Output<Usd>(0, Over.Min);
+    [Bounds(0)] public Lane<Usd> ForgeryCost { get; } = Lane.Output<Usd>(0, Over.Min);
 
     protected override void Start(in Tick tick, int i)
     {

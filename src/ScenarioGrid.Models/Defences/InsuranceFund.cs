@@ -1,5 +1,4 @@
-using ScenarioGrid.Models.Kernel;
-using ScenarioGrid.Models.Probability;
+using ScenarioGrid.Models.Formulas.Probability;
 
 namespace ScenarioGrid.Models.Defences;
 
@@ -81,31 +80,29 @@ public sealed class InsuranceFund(InsuranceFund.Parameters p) : Component
     [Enters("usd")] public Lane<Usd> Revalued { get; } = Lane.State<Usd>();
 
     /// <summary>Premiums of the protocols.</summary>
-    [Enters("usd")] [Bounds(0, double.PositiveInfinity)]
-    public Lane<Usd> Premium { get; } = Lane.Output<Usd>(0, Over.Total);
+    [Enters("usd")] [Bounds(0)] public Lane<Usd> Premium { get; } = Lane.Output<Usd>(0, Over.Total);
 
     /// <summary>Money left.</summary>
-    [Reserve] [Called("money of the fund")] [Holds("usd")] [Bounds(0, double.PositiveInfinity)]
+    [Reserve] [Called("money of the fund")] [Holds("usd")] [Bounds(0)]
     public Lane<Usd> Funds { get; } = Lane.Output<Usd>(0, Over.Min);
 
     /// <summary>Claims paid.</summary>
-    [Called("claims paid")] [Leaves("usd")] [Bounds(0, double.PositiveInfinity)]
+    [Called("claims paid")] [Leaves("usd")] [Bounds(0)]
     public Lane<Usd> Paid { get; } = Lane.Output<Usd>(0, Over.Total);
 
     /// <summary>Claims paid so far to users of each protocol.</summary>
-    [Bounds(0, double.PositiveInfinity)]
-    public LaneList<Usd> PaidTo { get; } = Lane.Outputs<Usd>("covered", Over.Final);
+    [Bounds(0)] public LaneList<Usd> PaidTo { get; } = Lane.Outputs<Usd>("covered", Over.Final);
 
     /// <summary>What users are short of after the fund has paid.</summary>
-    [Called("loss that users bear")] [Bounds(0, double.PositiveInfinity)]
+    [Called("loss that users bear")] [Bounds(0)]
     public Lane<Usd> Unpaid { get; } = Lane.Output<Usd>(0, Over.Final);
 
     /// <summary>Return that providers ask for the money left.</summary>
-    [Called("cost of capital")] [Bounds(0, double.PositiveInfinity)]
+    [Called("cost of capital")] [Bounds(0)]
     public Lane<Usd> CapitalCost { get; } = Lane.Output<Usd>(0, Over.Total);
 
     /// <summary>Premiums and the return on capital.</summary>
-    [Called("cost of cover")] [Bounds(0, double.PositiveInfinity)]
+    [Called("cost of cover")] [Bounds(0)]
     public Lane<Usd> CoverCost { get; } = Lane.Output<Usd>(0, Over.Total);
 
     /// <summary>Cost of cover so far.</summary>
@@ -113,7 +110,7 @@ public sealed class InsuranceFund(InsuranceFund.Parameters p) : Component
 
     /// <summary>Claims paid so far over the cost of cover so far: where the mean is above 1, cover is too cheap to
     /// last.</summary>
-    [Called("claims over the cost of cover")] [Bounds(0, double.PositiveInfinity)]
+    [Called("claims over the cost of cover")] [Bounds(0)]
     public Lane<Fraction> ClaimRatio { get; } = Lane.Output<Fraction>(0, Over.Final);
 
     /// <summary>1 once it had too little money for a claim.</summary>
@@ -131,7 +128,7 @@ public sealed class InsuranceFund(InsuranceFund.Parameters p) : Component
         Lane.Output<Usd>(Math.Min(Ruin.Capital(p.RuinTarget, p.MeanClaim, p.Loading), Endless), Over.Final);
 
     /// <summary>Money that pays the claims of a year but for the odds of the target.</summary>
-    [Called("reckoned capital for a year")] [Bounds(0, double.PositiveInfinity)]
+    [Called("reckoned capital for a year")] [Bounds(0)]
     public Lane<Usd> YearNeeded { get; } = Lane.Output<Usd>(Year(p).Quantile(1 - p.RuinTarget), Over.Final);
 
     /// <summary>Odds that the claims of a year are above capital and premiums.</summary>
@@ -140,7 +137,7 @@ public sealed class InsuranceFund(InsuranceFund.Parameters p) : Component
         Lane.Output<Fraction>(Math.Max(1 - Year(p).AtMost(OfYear(p)), 0), Over.Final);
 
     /// <summary>What the claims of a year have above capital and premiums in the mean.</summary>
-    [Called("reckoned claims unpaid a year")] [Bounds(0, double.PositiveInfinity)]
+    [Called("reckoned claims unpaid a year")] [Bounds(0)]
     public Lane<Usd> YearUnpaid { get; } = Lane.Output<Usd>(Math.Max(Year(p).Above(OfYear(p)), 0), Over.Final);
 
     protected override void Start(in Tick tick, int i) => (Funds[i], PriceLast[i]) = (p.Capital, Price[i]);

@@ -1,6 +1,5 @@
-using ScenarioGrid.Models.Kernel;
+using ScenarioGrid.Models.Formulas.Probability;
 using ScenarioGrid.Models.Parts.Response;
-using ScenarioGrid.Models.Probability;
 
 namespace ScenarioGrid.Models.Defences;
 
@@ -73,10 +72,10 @@ public sealed class OutflowGuard(OutflowGuard.Parameters p) : Component
     public Lane<Usd> StolenBefore { get; } = Lane.State<Usd>();
 
     /// <summary>Pauses begun though nothing had been stolen.</summary>
-    [Bounds(0, double.PositiveInfinity)] public Lane<Count> FalsePauses { get; } = Lane.Output<Count>(0, Over.Total);
+    [Bounds(0)] public Lane<Count> FalsePauses { get; } = Lane.Output<Count>(0, Over.Total);
 
     /// <summary>Alarms in a year in which nothing happens, were all transfers small and independent.</summary>
-    [Called("expected false alarms a year")] [Bounds(0, double.PositiveInfinity)]
+    [Called("expected false alarms a year")] [Bounds(0)]
     public Lane<PerYear> FalseAlarms { get; } = Lane.Output<PerYear>(0, Over.Final);
 
     protected override void Begin(in Tick tick)

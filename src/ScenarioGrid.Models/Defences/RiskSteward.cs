@@ -1,5 +1,4 @@
-using ScenarioGrid.Models.Kernel;
-using ScenarioGrid.Models.Pricing;
+using ScenarioGrid.Models.Formulas.Pricing;
 
 namespace ScenarioGrid.Models.Defences;
 
@@ -74,7 +73,7 @@ public sealed class RiskSteward(RiskSteward.Parameters p) : Component
     public Lane<Fraction> Share { get; } = Lane.Output<Fraction>(1, Over.Min);
 
     /// <summary>Changes of the caps.</summary>
-    [Bounds(0, double.PositiveInfinity)] public Lane<Count> Changes { get; } = Lane.Output<Count>(0, Over.Total);
+    [Bounds(0)] public Lane<Count> Changes { get; } = Lane.Output<Count>(0, Over.Total);
 
     protected override void Start(in Tick tick, int i) => DepthStart[i] = Depth(i);
 

@@ -1,5 +1,3 @@
-using ScenarioGrid.Models.Kernel;
-
 namespace ScenarioGrid.Models.Defences;
 
 /// <summary>How much service a system still gives while it is struck, how long it takes to be back, and how far a

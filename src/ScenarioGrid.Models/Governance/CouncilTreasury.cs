@@ -1,4 +1,3 @@
-using ScenarioGrid.Models.Kernel;
 using ScenarioGrid.Models.Parts.Custody;
 
 namespace ScenarioGrid.Models.Governance;
@@ -72,18 +71,17 @@ public sealed class CouncilTreasury(CouncilTreasury.Parameters p) : Component
     [Enters("usd")] public Lane<Usd> Revalued { get; } = Lane.State<Usd>();
 
     /// <summary>Value that went out in the tick.</summary>
-    [Leaves("usd")] [Bounds(0, double.PositiveInfinity)] public Lane<Usd> Outgoing { get; } = Lane.Output<Usd>();
+    [Leaves("usd")] [Bounds(0)] public Lane<Usd> Outgoing { get; } = Lane.Output<Usd>();
 
     /// <summary>1 while nothing is paid.</summary>
     [Called("share of time paused")] [Bounds(0, 1)]
     public Lane<Fraction> IsPaused { get; } = Lane.Output<Fraction>(0, Over.Mean);
 
     /// <summary>Value left.</summary>
-    [Holds("usd")] [Bounds(0, double.PositiveInfinity)]
-    public Lane<Usd> Funds { get; } = Lane.Output<Usd>(0, Over.Final);
+    [Holds("usd")] [Bounds(0)] public Lane<Usd> Funds { get; } = Lane.Output<Usd>(0, Over.Final);
 
     /// <summary>Bills that wait for signatures, limits or money.</summary>
-    [Called("unpaid bills")] [Bounds(0, double.PositiveInfinity)]
+    [Called("unpaid bills")] [Bounds(0)]
     public Lane<Usd> Unpaid { get; } = Lane.Output<Usd>(0, Over.Max);
 
     /// <summary>How long the value left pays the bills; ten years where it is longer.</summary>

@@ -1,4 +1,3 @@
-using ScenarioGrid.Models.Kernel;
 using ScenarioGrid.Models.Parts.Claims;
 using ScenarioGrid.Models.Parts.Custody;
 
@@ -67,23 +66,23 @@ public sealed class SecurityCouncil(SecurityCouncil.Parameters p) : Component
     public Lane<Fraction> Overlooks { get; } = Lane.Output<Fraction>(p.Blindness);
 
     /// <summary>Hostile upgrades per year that nobody stops.</summary>
-    [Called("hostile upgrades a year")] [Bounds(0, double.PositiveInfinity)]
+    [Called("hostile upgrades a year")] [Bounds(0)]
     public Lane<PerYear> CaptureRate { get; } = Lane.Output<PerYear>(0, Over.Mean);
 
     /// <summary>Hostile upgrades that took effect.</summary>
-    [Called("hostile upgrades")] [Bounds(0, double.PositiveInfinity)]
+    [Called("hostile upgrades")] [Bounds(0)]
     public Lane<Count> Captures { get; } = Lane.Output<Count>(0, Over.Total);
 
     /// <summary>What keys that are stolen now are worth: all that hangs on them, as often as nobody
     /// stops it.</summary>
-    [Bounds(0, double.PositiveInfinity)] public Lane<Usd> Prize { get; } = Lane.Output<Usd>();
+    [Bounds(0)] public Lane<Usd> Prize { get; } = Lane.Output<Usd>();
 
     /// <summary>What hung on the council when hostile upgrades took effect.</summary>
-    [Called("value taken by hostile upgrades")] [Bounds(0, double.PositiveInfinity)]
+    [Called("value taken by hostile upgrades")] [Bounds(0)]
     public Lane<Usd> Stolen { get; } = Lane.Output<Usd>(0, Over.Final);
 
     /// <summary>Hostile upgrades that were stopped.</summary>
-    [Bounds(0, double.PositiveInfinity)] public Lane<Count> Stops { get; } = Lane.Output<Count>(0, Over.Total);
+    [Bounds(0)] public Lane<Count> Stops { get; } = Lane.Output<Count>(0, Over.Total);
 
     protected override void Start(in Tick tick, int i)
     {

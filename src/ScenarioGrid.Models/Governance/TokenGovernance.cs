@@ -1,6 +1,5 @@
-using ScenarioGrid.Models.Kernel;
+using ScenarioGrid.Models.Formulas.Probability;
 using ScenarioGrid.Models.Parts.Custody;
-using ScenarioGrid.Models.Probability;
 
 namespace ScenarioGrid.Models.Governance;
 
@@ -140,19 +139,17 @@ public sealed class TokenGovernance(TokenGovernance.Parameters p) : Component
 
     /// <summary>Time that any decision takes, from the proposal until it is carried out; ten years where too few vote
     /// for a quorum.</summary>
-    [Bounds(0, double.PositiveInfinity)]
-    public Lane<Second> DecisionTime { get; } = Lane.Output<Second>(0, Over.Final);
+    [Bounds(0)] public Lane<Second> DecisionTime { get; } = Lane.Output<Second>(0, Over.Final);
 
     /// <summary>Chance that no guardian notices a harmful proposal of now before it is carried out.</summary>
     [Called("chance that nobody notices a harmful vote")]
     [Bounds(0, 1)] public Lane<Fraction> PassChance { get; } = Lane.Output<Fraction>(0, Over.Max);
 
     /// <summary>Value that a harmful proposal can still take.</summary>
-    [Bounds(0, double.PositiveInfinity)]
-    public Lane<Usd> Prize { get; } = Lane.Output<Usd>(Math.Max(p.Treasury - p.ExitLimit * p.Timelock, 0));
+    [Bounds(0)] public Lane<Usd> Prize { get; } = Lane.Output<Usd>(Math.Max(p.Treasury - p.ExitLimit * p.Timelock, 0));
 
     /// <summary>Value taken by captured votes.</summary>
-    [Called("value lost to a captured vote")] [Harm] [Bounds(0, double.PositiveInfinity)]
+    [Called("value lost to a captured vote")] [Harm] [Bounds(0)]
     public Lane<Usd> Stolen { get; } = Lane.Output<Usd>(0, Over.Final);
 
     /// <summary>1 where a harmful proposal was carried out.</summary>
@@ -160,7 +157,7 @@ public sealed class TokenGovernance(TokenGovernance.Parameters p) : Component
     public Lane<Fraction> IsCaptured { get; } = Lane.Output<Fraction>(0, Over.Final);
 
     /// <summary>Harmful proposals that guardians stopped.</summary>
-    [Bounds(0, double.PositiveInfinity)] public Lane<Count> Vetoes { get; } = Lane.Output<Count>(0, Over.Total);
+    [Bounds(0)] public Lane<Count> Vetoes { get; } = Lane.Output<Count>(0, Over.Total);
 
     protected override void Start(in Tick tick, int i)
     {

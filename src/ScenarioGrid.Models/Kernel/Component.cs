@@ -3,10 +3,8 @@ namespace ScenarioGrid.Models.Kernel;
 /// <summary>A model: parameters, lanes and one step. It knows no clock, file, logger or other component.</summary>
 public abstract class Component
 {
-    /// <summary>
-    /// Sets the lanes of a fresh block where their initial value is not one number. Runs before the first step, more
-    /// than once: first on nothing, then on what the others show at their start.
-    /// </summary>
+    /// <summary>Sets the lanes of a fresh block where their initial value is not one number. Runs before the first
+    /// step, more than once: first on nothing, then on what the others show at their start.</summary>
     public virtual void Start(in Tick tick)
     {
         for (var i = 0; i < tick.Vectors; i++)
@@ -84,17 +82,14 @@ public abstract class Attack : Component
 
     /// <summary>What stood in its way when it was last weighed: the number of an
     /// <see cref="Kernel.Obstacle"/>.</summary>
-    [Bounds(0, (int)Kernel.Obstacle.Horizon)]
-    public Lane<Count> Obstacle { get; } = Lane.Output<Count>(0, Over.Final);
+    [Bounds(0, (int)Kernel.Obstacle.Horizon)] public Lane<Count> Obstacle { get; } = Lane.Output<Count>(0, Over.Final);
 
     /// <summary>1 where it has succeeded: its mean is the probability of success.</summary>
     [Called("a successful attack", IsEvent = true)]
     [Bounds(0, 1)] public Lane<Fraction> Success { get; } = Lane.Output<Fraction>(0, Over.Final);
 
-    /// <summary>
-    /// Seconds from the start of the scenario to the first tick of the attack; set before
-    /// <see cref="Component.Start(in Tick)"/>.
-    /// </summary>
+    /// <summary>Seconds from the start of the scenario to the first tick of the attack; set before
+    /// <see cref="Component.Start(in Tick)"/>.</summary>
     public double Onset { get; set; }
 }
 
@@ -110,9 +105,8 @@ public abstract class Shock
     public abstract double At(double seconds, double severity);
 }
 
-/// <summary>
-/// Names a component kind. Its family, and so its stage and grain, is the last word of its namespace.
-/// </summary>
+/// <summary>Names a component kind. Its family, and so its stage and grain, is the last word of its
+/// namespace.</summary>
 [AttributeUsage(AttributeTargets.Class)]
 public sealed class ComponentAttribute(string name) : Attribute
 {

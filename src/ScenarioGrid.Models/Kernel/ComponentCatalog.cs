@@ -2,9 +2,8 @@ using System.Reflection;
 
 namespace ScenarioGrid.Models.Kernel;
 
-/// <summary>
-/// Every component, attack and shock found by attribute in the assemblies named; nothing is registered by hand.
-/// </summary>
+/// <summary>Every component, attack and shock found by attribute in the assemblies named; nothing is registered by
+/// hand.</summary>
 public sealed class ComponentCatalog
 {
     private readonly Dictionary<string, ComponentKind> _components = new(StringComparer.Ordinal);

@@ -3,10 +3,8 @@ using System.Reflection;
 
 namespace ScenarioGrid.Models.Kernel;
 
-/// <summary>
-/// A parameter of a kind: how it is written, bounded and set. Its value is one double (choices: the index; switches: 0
-/// or 1).
-/// </summary>
+/// <summary>A parameter of a kind: how it is written, bounded and set. Its value is one double (choices: the index;
+/// switches: 0 or 1).</summary>
 /// <param name="Name">As in the campaign file.</param>
 /// <param name="Unit">Unit of a quantity, null for switches and choices.</param>
 /// <param name="Low">Smallest allowed value in base units.</param>

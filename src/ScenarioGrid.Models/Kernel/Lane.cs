@@ -25,9 +25,8 @@ public enum LaneKind
     /// <summary>Turned by shocks; at its neutral value without them.</summary>
     Dial,
 
-    /// <summary>
-    /// A standard normal a tick, correlated with the factors of other instances as the scenario says.
-    /// </summary>
+    /// <summary>A standard normal a tick, correlated with the factors of other instances as the scenario
+    /// says.</summary>
     Factor,
 }
 
@@ -53,9 +52,8 @@ public enum Over
     Total,
 }
 
-/// <summary>
-/// One double per path of the block (times <see cref="Rows"/>): an input, a state or an output of a component.
-/// </summary>
+/// <summary>One double per path of the block (times <see cref="Rows"/>): an input, a state or an output of a
+/// component.</summary>
 public abstract class Lane
 {
     /// <summary>Rows of a table that is not wired: of a component by itself.</summary>
@@ -94,9 +92,8 @@ public abstract class Lane
     /// <summary>True for an input or push that has as many rows as the port at its other end.</summary>
     public bool IsTable { get; private init; }
 
-    /// <summary>
-    /// Where an input reads or a push writes: "slot.port", or "slot/slot.port" through another instance's slot.
-    /// </summary>
+    /// <summary>Where an input reads or a push writes: "slot.port", or "slot/slot.port" through another instance's
+    /// slot.</summary>
     public string? Route { get; }
 
     /// <summary>Value of an input whose slot is left out; null when the slot is required.</summary>

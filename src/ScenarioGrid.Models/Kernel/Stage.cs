@@ -1,9 +1,7 @@
 namespace ScenarioGrid.Models.Kernel;
 
-/// <summary>
-/// The order of a tick. An instance sees this tick's outputs of earlier stages, and last tick's of its own and later
-/// ones.
-/// </summary>
+/// <summary>The order of a tick. An instance sees this tick's outputs of earlier stages, and last tick's of its own and
+/// later ones.</summary>
 public enum Stage
 {
     Market,

@@ -3,10 +3,8 @@ using System.Runtime.CompilerServices;
 
 namespace ScenarioGrid.Models.Kernel;
 
-/// <summary>
-/// A vector of doubles, one per path, with the operators of a scalar: a loop body over <see cref="Vec"/> reads
-/// like the equation.
-/// </summary>
+/// <summary>A vector of doubles, one per path, with the operators of a scalar: a loop body over <see cref="Vec"/> reads
+/// like the equation.</summary>
 /// <remarks>
 /// Every operation is an IEEE 754 operation on each path by itself, so the bits do not depend on the processor.
 /// Nothing here adds, multiplies or compares across paths.

@@ -1,5 +1,3 @@
-using ScenarioGrid.Models.Kernel;
-
 namespace ScenarioGrid.Models.Margin;
 
 /// <summary>Perpetual positions that open and close at an oracle's price against a pool of liquidity, which pays

@@ -1,5 +1,3 @@
-using ScenarioGrid.Models.Kernel;
-
 namespace ScenarioGrid.Models.Markets;
 
 /// <summary>Recorded bars drawn in blocks: every path is a new history with the tails, the clustering and the

@@ -1,5 +1,4 @@
 using System.Runtime.CompilerServices;
-using ScenarioGrid.Models.Kernel;
 
 namespace ScenarioGrid.Models.Markets;
 

@@ -1,7 +1,6 @@
 using System.Runtime.CompilerServices;
-using ScenarioGrid.Models.Kernel;
-using ScenarioGrid.Models.Pricing;
-using ScenarioGrid.Models.Probability;
+using ScenarioGrid.Models.Formulas.Pricing;
+using ScenarioGrid.Models.Formulas.Probability;
 
 namespace ScenarioGrid.Models.Markets;
 
@@ -45,16 +44,13 @@ public record MarketParameters : IChecked
     /// <summary>Time in which an old return loses half of its weight in the realised volatility.</summary>
     [Bounds(1, 31_536_000)] public Quantity<Second> VolatilityHalfLife { get; init; } = new(3600);
 
-    /// <summary>
-    /// Share of price discovery on chain: 0 for an infinitely liquid outside market, 0.25 for majors in stress, 1
-    /// for a long-tail token.
-    /// </summary>
+    /// <summary>Share of price discovery on chain: 0 for an infinitely liquid outside market, 0.25 for majors in
+    /// stress, 1 for a long-tail token.</summary>
     [Bounds(0, 1)] public Quantity<Fraction> Feedback { get; init; } = new(0);
 
-    /// <summary>
-    /// Permanent impact of buying one daily volume, in daily standard deviations: 0.314 times the fourth root of the
-    /// days in which the whole supply is traded. Default: 24 days, ETH (law of equities, Almgren et al. 2005).
-    /// </summary>
+    /// <summary>Permanent impact of buying one daily volume, in daily standard deviations: 0.314 times the fourth root
+    /// of the days in which the whole supply is traded. Default: 24 days, ETH (law of equities, Almgren et al.
+    /// 2005).</summary>
     [Bounds(0, 100)] public Quantity<Number> Impact { get; init; } = new(0.695);
 
     /// <summary>Dollars traded a day in the whole market; must be given where there is feedback (ETH about 10 billion,
@@ -102,9 +98,8 @@ public record MarketParameters : IChecked
 /// <param name="factors">Normals that the process needs in a tick.</param>
 public abstract class Market(MarketParameters p, int factors = 1) : Component
 {
-    /// <summary>
-    /// The price stays within e^-100 and e^100 of the spot, so that no parameter can make it 0 or infinite.
-    /// </summary>
+    /// <summary>The price stays within e^-100 and e^100 of the spot, so that no parameter can make it 0 or
+    /// infinite.</summary>
     protected const double LogRange = 100;
 
     // Shared draws are common to all components of a scenario: these numbers belong to the markets.
@@ -145,50 +140,43 @@ public abstract class Market(MarketParameters p, int factors = 1) : Component
     public Lane<UsdPerToken> Peak { get; } = Lane.State<UsdPerToken>();
 
     /// <summary>Price of the token in dollars.</summary>
-    [Bounds(0, double.MaxValue)]
-    public Lane<UsdPerToken> Price { get; } = Lane.Output<UsdPerToken>(0, Over.Final);
+    [Bounds(0)] public Lane<UsdPerToken> Price { get; } = Lane.Output<UsdPerToken>(0, Over.Final);
 
     /// <summary>Realised volatility, exponentially weighted; mean over the ticks as a measure.</summary>
-    [Bounds(0, double.MaxValue)]
-    public Lane<Volatility> Volatility { get; } = Lane.Output<Volatility>(0, Over.Mean);
+    [Bounds(0)] public Lane<Volatility> Volatility { get; } = Lane.Output<Volatility>(0, Over.Mean);
 
     /// <summary>Fall of the price from its peak so far, as a share of the peak; the largest as a measure.</summary>
-    [Bounds(0, 1)]
-    public Lane<Fraction> Drawdown { get; } = Lane.Output<Fraction>(0, Over.Max);
+    [Bounds(0, 1)] public Lane<Fraction> Drawdown { get; } = Lane.Output<Fraction>(0, Over.Max);
 
     /// <summary>Multiple of the liquidity that venues of this market find; 1 where the process knows no
     /// regimes.</summary>
-    [Bounds(0.001, 100)]
-    public Lane<Number> LiquidityScale { get; } = Lane.Output<Number>(1);
+    [Bounds(0.001, 100)] public Lane<Number> LiquidityScale { get; } = Lane.Output<Number>(1);
 
     /// <summary>Multiple of the demand for blocks that comes with this market; 1 where the process knows no
     /// regimes.</summary>
-    [Bounds(0.001, 1000)]
-    public Lane<Number> DemandScale { get; } = Lane.Output<Number>(1);
+    [Bounds(0.001, 1000)] public Lane<Number> DemandScale { get; } = Lane.Output<Number>(1);
 
     /// <summary>Share of price discovery on chain: what the market takes over of a move that venues make.</summary>
     [Bounds(0, 1)] public Lane<Fraction> OnChainShare { get; } = Lane.Output<Fraction>(p.Feedback.Value);
 
     /// <summary>Variance per year of the moment, jumps included, without what shocks add: what makers of options
     /// expect of the next hours.</summary>
-    [Bounds(0, double.MaxValue)] public Lane<PerYear> VarianceNow { get; } = Lane.Output<PerYear>();
+    [Bounds(0)] public Lane<PerYear> VarianceNow { get; } = Lane.Output<PerYear>();
 
     /// <summary>Variance per year that it returns to.</summary>
-    [Bounds(0, double.MaxValue)] public Lane<PerYear> VarianceLater { get; } = Lane.Output<PerYear>();
+    [Bounds(0)] public Lane<PerYear> VarianceLater { get; } = Lane.Output<PerYear>();
 
     /// <summary>Speed of that return.</summary>
-    [Bounds(0, double.MaxValue)] public Lane<PerYear> VarianceReturn { get; } = Lane.Output<PerYear>();
+    [Bounds(0)] public Lane<PerYear> VarianceReturn { get; } = Lane.Output<PerYear>();
 
     /// <summary>Multiple of the volatility by shocks.</summary>
-    [Bounds(0, double.MaxValue)] public Lane<Number> VolatilityStress { get; } = Lane.Output<Number>(1);
+    [Bounds(0)] public Lane<Number> VolatilityStress { get; } = Lane.Output<Number>(1);
 
     /// <summary>Variance per year of the asset's own process in calm times, jumps included.</summary>
     protected abstract double OwnVariance { get; }
 
-    /// <summary>
-    /// What the expected price gains per year by convexity and own jumps, and so the log-price must lose; 0 for a
-    /// process that takes it back itself.
-    /// </summary>
+    /// <summary>What the expected price gains per year by convexity and own jumps, and so the log-price must lose; 0
+    /// for a process that takes it back itself.</summary>
     protected abstract double OwnGrowth { get; }
 
     /// <summary>Variance per year of the asset's own process at the start.</summary>

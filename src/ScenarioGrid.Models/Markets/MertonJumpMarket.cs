@@ -1,6 +1,5 @@
 using System.Runtime.CompilerServices;
-using ScenarioGrid.Models.Kernel;
-using ScenarioGrid.Models.Probability;
+using ScenarioGrid.Models.Formulas.Probability;
 
 namespace ScenarioGrid.Models.Markets;
 
@@ -34,14 +33,12 @@ public sealed class MertonJumpMarket(MertonJumpMarket.Parameters p) : Market(p)
 {
     public sealed record Parameters : MarketParameters
     {
-        /// <summary>
-        /// Volatility of the diffusion alone. Default: ETH 2020-2023, daily fit; a fit without jumps gives 0.93.
-        /// </summary>
+        /// <summary>Volatility of the diffusion alone. Default: ETH 2020-2023, daily fit; a fit without jumps gives
+        /// 0.93.</summary>
         [Bounds(0, 10)] public Quantity<Volatility> Volatility { get; init; } = new(0.69);
 
-        /// <summary>
-        /// Expected own jumps per year; 0 leaves geometric Brownian motion. Default: ETH 2020-2023, daily fit.
-        /// </summary>
+        /// <summary>Expected own jumps per year; 0 leaves geometric Brownian motion. Default: ETH 2020-2023, daily
+        /// fit.</summary>
         [Bounds(0, 10_000)] public Quantity<PerYear> JumpIntensity { get; init; } = new(46.4);
 
         /// <summary>Mean of the log of an own jump. Default: ETH 2020-2023, daily fit.</summary>

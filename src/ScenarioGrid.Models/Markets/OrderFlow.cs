@@ -1,5 +1,4 @@
-using ScenarioGrid.Models.Kernel;
-using ScenarioGrid.Models.Pricing;
+using ScenarioGrid.Models.Formulas.Pricing;
 
 namespace ScenarioGrid.Models.Markets;
 
@@ -102,10 +101,10 @@ public sealed class OrderFlow(OrderFlow.Parameters p) : Component
     public Lane<Number> Excess { get; } = Lane.State<Number>();
 
     /// <summary>Value that traders want to trade.</summary>
-    [Bounds(0, double.PositiveInfinity)] public Lane<Usd> Wanted { get; } = Lane.Output<Usd>(0, Over.Total);
+    [Bounds(0)] public Lane<Usd> Wanted { get; } = Lane.Output<Usd>(0, Over.Total);
 
     /// <summary>Value of what was traded.</summary>
-    [Bounds(0, double.PositiveInfinity)] public Lane<Usd> Traded { get; } = Lane.Output<Usd>(0, Over.Total);
+    [Bounds(0)] public Lane<Usd> Traded { get; } = Lane.Output<Usd>(0, Over.Total);
 
     /// <summary>What trades lost against the market price: fees, slippage, and prices that were behind. Below 0 where
     /// venues were behind in the traders' favour.</summary>

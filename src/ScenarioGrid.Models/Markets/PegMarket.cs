@@ -1,7 +1,6 @@
 using System.Runtime.CompilerServices;
-using ScenarioGrid.Models.Kernel;
-using ScenarioGrid.Models.Pricing;
-using ScenarioGrid.Models.Probability;
+using ScenarioGrid.Models.Formulas.Pricing;
+using ScenarioGrid.Models.Formulas.Probability;
 
 namespace ScenarioGrid.Models.Markets;
 
@@ -77,10 +76,8 @@ public sealed class PegMarket(PegMarket.Parameters p) : Market(p)
         /// <summary>Reserve at the start over the value of the supply at par.</summary>
         [Bounds(0, 2)] public Quantity<Fraction> ReserveRatio { get; init; } = new(1);
 
-        /// <summary>
-        /// Share of the holders that leaves per year and unit of gap below par: at 12 a day a gap of 5 % drives out
-        /// 2.5 % of the holders in an hour.
-        /// </summary>
+        /// <summary>Share of the holders that leaves per year and unit of gap below par: at 12 a day a gap of 5 %
+        /// drives out 2.5 % of the holders in an hour.</summary>
         [Bounds(0, 1e6)] public Quantity<PerYear> RunSpeed { get; init; } = new(4380);
 
         /// <summary>Gap below par that nobody minds (own assumption).</summary>
@@ -89,15 +86,12 @@ public sealed class PegMarket(PegMarket.Parameters p) : Market(p)
         /// <summary>Share of those who leave that sells on the market; the others redeem (own assumption).</summary>
         [Bounds(0, 1)] public Quantity<Fraction> SellShare { get; init; } = new(0.5);
 
-        /// <summary>
-        /// Fall of the log-price when the whole supply is sold; 0 where a venue takes the sales and sends its flow
-        /// back. Default: own assumption; above 0.09, with the other defaults, a run feeds itself.
-        /// </summary>
+        /// <summary>Fall of the log-price when the whole supply is sold; 0 where a venue takes the sales and sends its
+        /// flow back. Default: own assumption; above 0.09, with the other defaults, a run feeds itself.</summary>
         [Bounds(0, 100)] public Quantity<Number> RunImpact { get; init; } = new(0.05);
 
-        /// <summary>
-        /// Share of the first supply that the issuer can redeem per year. Default: 2.34 of 40 billion USDC in a day.
-        /// </summary>
+        /// <summary>Share of the first supply that the issuer can redeem per year. Default: 2.34 of 40 billion USDC in
+        /// a day.</summary>
         [Bounds(0, 1e6)] public Quantity<PerYear> RedemptionCapacity { get; init; } = new(21.4);
 
         /// <summary>Share of the supply that is a claim on the bridge: all of a wrapped token, a part of one that
@@ -117,10 +111,8 @@ public sealed class PegMarket(PegMarket.Parameters p) : Market(p)
         /// <summary>Volatility of the sister token without redemptions (own assumption).</summary>
         [Bounds(0, 10)] public Quantity<Volatility> SisterVolatility { get; init; } = new(1.2);
 
-        /// <summary>
-        /// Fall of the log of the sister's price per share of its supply minted and sold (own assumption: 0.3 per daily
-        /// volume, at 7 % of the supply a day).
-        /// </summary>
+        /// <summary>Fall of the log of the sister's price per share of its supply minted and sold (own assumption: 0.3
+        /// per daily volume, at 7 % of the supply a day).</summary>
         [Bounds(1, 100)] public Quantity<Number> SisterImpact { get; init; } = new(4.3);
     }
 
@@ -148,15 +140,13 @@ public sealed class PegMarket(PegMarket.Parameters p) : Market(p)
     [Holds("base")] public Lane<Token> Holders { get; } = Lane.State<Token>();
 
     /// <summary>Tokens that wait for redemption.</summary>
-    [Holds("base")] [Bounds(0, double.MaxValue)]
-    public Lane<Token> Queue { get; } = Lane.Output<Token>(0, Over.Max);
+    [Holds("base")] [Bounds(0)] public Lane<Token> Queue { get; } = Lane.Output<Token>(0, Over.Max);
 
     /// <summary>Tokens redeemed in the tick.</summary>
-    [Leaves("base")] [Bounds(0, double.MaxValue)]
-    public Lane<Token> Redeemed { get; } = Lane.Output<Token>(0, Over.Total);
+    [Leaves("base")] [Bounds(0)] public Lane<Token> Redeemed { get; } = Lane.Output<Token>(0, Over.Total);
 
     /// <summary>Tokens outstanding, those in the queue included.</summary>
-    [Bounds(0, double.MaxValue)] public Lane<Token> Supply { get; } = Lane.Output<Token>(0, Over.Final);
+    [Bounds(0)] public Lane<Token> Supply { get; } = Lane.Output<Token>(0, Over.Final);
 
     /// <summary>Reserve in tokens at par.</summary>
     public Lane<Token> Reserve { get; } = Lane.State<Token>();
@@ -171,7 +161,7 @@ public sealed class PegMarket(PegMarket.Parameters p) : Market(p)
     public Lane<Number> Pressure { get; } = Lane.State<Number>();
 
     /// <summary>Price over par; its lowest is the depth of the depeg.</summary>
-    [Bounds(0, double.MaxValue)] public Lane<Number> PegRatio { get; } = Lane.Output<Number>(1, Over.Min);
+    [Bounds(0)] public Lane<Number> PegRatio { get; } = Lane.Output<Number>(1, Over.Min);
 
     /// <summary>Share of the tokens outstanding that waits for redemption.</summary>
     [Bounds(0, 1)] public Lane<Fraction> Run { get; } = Lane.Output<Fraction>(0, Over.Max);
@@ -180,15 +170,13 @@ public sealed class PegMarket(PegMarket.Parameters p) : Market(p)
     [Bounds(0, 1)] public Lane<Fraction> Backing { get; } = Lane.Output<Fraction>(1, Over.Min);
 
     /// <summary>Time of the tick that the price is below par by more than the threshold of the run.</summary>
-    [Bounds(0, double.MaxValue)] public Lane<Second> DepegTime { get; } = Lane.Output<Second>(0, Over.Total);
+    [Bounds(0)] public Lane<Second> DepegTime { get; } = Lane.Output<Second>(0, Over.Total);
 
     /// <summary>Price of the sister token; what it starts at where there is none.</summary>
-    [Bounds(0, double.MaxValue)]
-    public Lane<UsdPerToken> SisterPrice { get; } = Lane.Output<UsdPerToken>(0, Over.Final);
+    [Bounds(0)] public Lane<UsdPerToken> SisterPrice { get; } = Lane.Output<UsdPerToken>(0, Over.Final);
 
     /// <summary>Sister tokens outstanding.</summary>
-    [Holds("sister")] [Bounds(0, double.MaxValue)]
-    public Lane<Token> SisterSupply { get; } = Lane.Output<Token>(0, Over.Final);
+    [Holds("sister")] [Bounds(0)] public Lane<Token> SisterSupply { get; } = Lane.Output<Token>(0, Over.Final);
 
     /// <summary>Sister tokens minted in the tick.</summary>
     [Enters("sister")] public Lane<Token> Minted { get; } = Lane.State<Token>();

@@ -1,6 +1,5 @@
 using System.Runtime.CompilerServices;
-using ScenarioGrid.Models.Kernel;
-using ScenarioGrid.Models.Probability;
+using ScenarioGrid.Models.Formulas.Probability;
 
 namespace ScenarioGrid.Models.Markets;
 
@@ -65,9 +64,8 @@ public sealed class RegimeMarket(RegimeMarket.Parameters p) : Market(p)
         /// <summary>Rate at which wild turns busy.</summary>
         [Bounds(0.01, 1e6)] public Quantity<PerYear> WildToBusy { get; init; } = new(1514);
 
-        /// <summary>
-        /// True when all markets with the same rates are in the same state at all times; false for a state of its own.
-        /// </summary>
+        /// <summary>True when all markets with the same rates are in the same state at all times; false for a state of
+        /// its own.</summary>
         public bool IsShared { get; init; } = true;
 
         /// <summary>Volatility while calm.</summary>
@@ -123,8 +121,7 @@ public sealed class RegimeMarket(RegimeMarket.Parameters p) : Market(p)
     }
 
     /// <summary>State of the tick: 0 calm, 1 busy, 2 wild.</summary>
-    [Bounds(0, 2)]
-    public Lane<Number> State { get; } = Lane.Output<Number>();
+    [Bounds(0, 2)] public Lane<Number> State { get; } = Lane.Output<Number>();
 
     /// <summary>1 while wild; its mean is the share of time.</summary>
     [Bounds(0, 1)]

@@ -1,5 +1,3 @@
-using ScenarioGrid.Models.Kernel;
-
 namespace ScenarioGrid.Models.Markets;
 
 /// <summary>The recorded price of an asset, played again bar by bar, with the movement inside the bars drawn

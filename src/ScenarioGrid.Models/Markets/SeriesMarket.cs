@@ -1,6 +1,5 @@
 using System.Runtime.CompilerServices;
-using ScenarioGrid.Models.Kernel;
-using ScenarioGrid.Models.Probability;
+using ScenarioGrid.Models.Formulas.Probability;
 using ScenarioGrid.Models.Records;
 
 namespace ScenarioGrid.Models.Markets;

@@ -1,6 +1,5 @@
 using System.Runtime.CompilerServices;
-using ScenarioGrid.Models.Kernel;
-using ScenarioGrid.Models.Probability;
+using ScenarioGrid.Models.Formulas.Probability;
 
 namespace ScenarioGrid.Models.Markets;
 
@@ -16,10 +15,8 @@ public record StochasticVolatilityParameters : MarketParameters
     /// <summary>Speed of the return; 3 per year is a half-life of 84 days.</summary>
     [Bounds(0.01, 1000)] public Quantity<PerYear> MeanReversion { get; init; } = new(3);
 
-    /// <summary>
-    /// How wildly the variance moves: xi of dV = ... + xi sqrt(V) dW. The variance reaches 0 where xi^2 is above twice
-    /// the mean times the speed, which is allowed.
-    /// </summary>
+    /// <summary>How wildly the variance moves: xi of dV = ... + xi sqrt(V) dW. The variance reaches 0 where xi^2 is
+    /// above twice the mean times the speed, which is allowed.</summary>
     [Bounds(1e-3, 10)] public Quantity<PerYear> VolatilityOfVariance { get; init; } = new(1.5);
 
     /// <summary>Correlation of variance and price; below 0 a fall comes with more volatility.</summary>
@@ -39,8 +36,7 @@ public abstract class StochasticVolatilityMarket(
     private const double ShareMost = 1 - 1.1102230246251565e-16;
 
     /// <summary>Variance per year of the diffusion at the end of the tick, before the volatility dial.</summary>
-    [Bounds(0, double.MaxValue)]
-    public Lane<PerYear> SpotVariance { get; } = Lane.State<PerYear>();
+    [Bounds(0)] public Lane<PerYear> SpotVariance { get; } = Lane.State<PerYear>();
 
     protected override double OwnVariance => p.VarianceMean + intensity * jumps.Variance;
 

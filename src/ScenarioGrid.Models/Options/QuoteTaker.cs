@@ -1,8 +1,7 @@
-using ScenarioGrid.Models.Kernel;
+using ScenarioGrid.Models.Formulas.Pricing;
+using ScenarioGrid.Models.Formulas.Probability;
 using ScenarioGrid.Models.Parts.Options;
 using ScenarioGrid.Models.Parts.Trading;
-using ScenarioGrid.Models.Pricing;
-using ScenarioGrid.Models.Probability;
 
 namespace ScenarioGrid.Models.Options;
 

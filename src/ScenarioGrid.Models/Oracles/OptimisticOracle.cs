@@ -1,4 +1,3 @@
-using ScenarioGrid.Models.Kernel;
 using ScenarioGrid.Models.Parts.Claims;
 using ScenarioGrid.Models.Parts.Prices;
 
@@ -84,21 +83,21 @@ public sealed class OptimisticOracle(OptimisticOracle.Parameters p) : Component
     [Bounds(0, 1)] public Lane<Fraction> FalseAccepted { get; } = Lane.Output<Fraction>(0, Over.Final);
 
     /// <summary>What a false price would take from the lenders.</summary>
-    [Called("value at stake")] [Bounds(0, double.PositiveInfinity)]
+    [Called("value at stake")] [Bounds(0)]
     public Lane<Usd> Tvl { get; } = Lane.Output<Usd>(0, Over.Max);
 
     /// <summary>Time until what is asserted now is answered.</summary>
     public Lane<Second> FinalityDelay { get; } = Lane.Output<Second>(p.Disputes.Window);
 
     /// <summary>What could be taken from lenders when false prices were answered; thieves take it there.</summary>
-    [Called("value exposed by false prices")] [Bounds(0, double.PositiveInfinity)]
+    [Called("value exposed by false prices")] [Bounds(0)]
     public Lane<Usd> Stolen { get; } = Lane.Output<Usd>(0, Over.Final);
 
     /// <summary>Assertions that were disputed.</summary>
-    [Bounds(0, double.PositiveInfinity)] public Lane<Count> Disputed { get; } = Lane.Output<Count>(0, Over.Total);
+    [Bounds(0)] public Lane<Count> Disputed { get; } = Lane.Output<Count>(0, Over.Total);
 
     /// <summary>Cost of those who watch in the tick.</summary>
-    [Bounds(0, double.PositiveInfinity)] public Lane<Usd> WatchingCost { get; } = Lane.Output<Usd>(0, Over.Total);
+    [Bounds(0)] public Lane<Usd> WatchingCost { get; } = Lane.Output<Usd>(0, Over.Total);
 
     protected override void Start(in Tick tick, int i)
     {

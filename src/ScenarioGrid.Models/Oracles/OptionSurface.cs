@@ -1,4 +1,3 @@
-using ScenarioGrid.Models.Kernel;
 using ScenarioGrid.Models.Parts.Options;
 using ScenarioGrid.Models.Parts.Trading;
 
@@ -107,11 +106,11 @@ public sealed class OptionSurface(OptionSurface.Parameters p) : Component
 
     /// <summary>Implied volatility at the money, 30 days from expiry.</summary>
     [Called("implied volatility")]
-    [Bounds(0, double.PositiveInfinity)] public Lane<Volatility> MonthVolatility { get; } =
+    [Bounds(0)] public Lane<Volatility> MonthVolatility { get; } =
         Lane.Output<Volatility>(0, Over.Max);
 
     /// <summary>Gas paid for publications.</summary>
-    [Bounds(0, double.PositiveInfinity)] public Lane<Usd> GasPaid { get; } = Lane.Output<Usd>(0, Over.Total);
+    [Bounds(0)] public Lane<Usd> GasPaid { get; } = Lane.Output<Usd>(0, Over.Total);
 
     protected override void Start(in Tick tick, int i) => Publish(i, Vec.Equal(0, 0));
 

@@ -1,9 +1,8 @@
 using System.Runtime.CompilerServices;
-using ScenarioGrid.Models.Kernel;
+using ScenarioGrid.Models.Formulas.Probability;
 using ScenarioGrid.Models.Parts.Prices;
 using ScenarioGrid.Models.Parts.Services;
 using ScenarioGrid.Models.Parts.Trading;
-using ScenarioGrid.Models.Probability;
 
 namespace ScenarioGrid.Models.Oracles;
 
@@ -195,10 +194,10 @@ public sealed class PushFeed(PushFeed.Parameters p) : Component
     public Lane<Second> SinceUp { get; } = Lane.State<Second>();
 
     /// <summary>Pushes landed.</summary>
-    [Bounds(0, double.PositiveInfinity)] public Lane<Count> Pushes { get; } = Lane.Output<Count>(0, Over.Total);
+    [Bounds(0)] public Lane<Count> Pushes { get; } = Lane.Output<Count>(0, Over.Total);
 
     /// <summary>Gas paid for pushes.</summary>
-    [Bounds(0, double.PositiveInfinity)] public Lane<Usd> PushCost { get; } = Lane.Output<Usd>(0, Over.Total);
+    [Bounds(0)] public Lane<Usd> PushCost { get; } = Lane.Output<Usd>(0, Over.Total);
 
     /// <summary>1 while too few nodes are up for a report; share of time as a measure.</summary>
     [Bounds(0, 1)] public Lane<Fraction> WithoutQuorum { get; } = Lane.Output<Fraction>(0, Over.Mean);

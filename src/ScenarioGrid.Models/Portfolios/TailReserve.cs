@@ -1,6 +1,5 @@
-using ScenarioGrid.Models.Kernel;
-using ScenarioGrid.Models.Pricing;
-using ScenarioGrid.Models.Probability;
+using ScenarioGrid.Models.Formulas.Pricing;
+using ScenarioGrid.Models.Formulas.Probability;
 
 namespace ScenarioGrid.Models.Portfolios;
 

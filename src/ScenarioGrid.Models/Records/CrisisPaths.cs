@@ -1,5 +1,3 @@
-using ScenarioGrid.Models.Kernel;
-
 namespace ScenarioGrid.Models.Records;
 
 /// <summary>A crisis whose price path is recorded.</summary>
@@ -34,9 +32,8 @@ public enum CrisisAsset
     Btc,
 }
 
-/// <summary>
-/// Recorded price ratios of crises: close of each block over the price at the start, and the low inside one block.
-/// </summary>
+/// <summary>Recorded price ratios of crises: close of each block over the price at the start, and the low inside one
+/// block.</summary>
 /// <remarks>
 /// <para>Source: recomputed from hourly closes, ETH/USD of Gemini and BTC/USD of Bitfinex, 2020-01 to 2023-06. Where
 /// the price at the end of a block hides the low inside it, the low is kept with the number of its block, from

@@ -1,5 +1,3 @@
-using ScenarioGrid.Models.Kernel;
-
 namespace ScenarioGrid.Models.Records;
 
 /// <summary>Series that need no file: the recorded falls of <see cref="CrisisShape"/>, in bars of their own

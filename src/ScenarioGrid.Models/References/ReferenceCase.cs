@@ -2,10 +2,8 @@ using System.Globalization;
 
 namespace ScenarioGrid.Models.References;
 
-/// <summary>
-/// One published or independently computed number that a model must reach, and how close it comes; a line of the
-/// tables beside this file. The tests hold it, <c>explain</c> and the model pages print it.
-/// </summary>
+/// <summary>One published or independently computed number that a model must reach, and how close it comes; a line of
+/// the tables beside this file. The tests hold it, <c>explain</c> and the model pages print it.</summary>
 /// <param name="Id">Name of the case: "A1".</param>
 /// <param name="Kinds">Component kinds that rest on it.</param>
 /// <param name="Case">What is computed, from what input.</param>
@@ -20,10 +18,9 @@ public sealed record ReferenceCase(
 {
     private const int Columns = 7;
 
-    /// <summary>
-    /// Reads lines "id | kinds | case | expected | tolerance | error | source"; several numbers and kinds are parted by
-    /// spaces, lines that are empty or start with # are skipped. An error "-" is one that nobody can reach here.
-    /// </summary>
+    /// <summary>Reads lines "id | kinds | case | expected | tolerance | error | source"; several numbers and kinds are
+    /// parted by spaces, lines that are empty or start with # are skipped. An error "-" is one that nobody can reach
+    /// here.</summary>
     /// <exception cref="FormatException">A line has not seven columns, or a number is none.</exception>
     public static IReadOnlyList<ReferenceCase> Parse(IEnumerable<string> lines) =>
         [.. lines.Where(l => l.Trim() is { Length: > 0 } text && text[0] != '#').Select(Line)];

@@ -1,4 +1,3 @@
-using ScenarioGrid.Models.Kernel;
 using ScenarioGrid.Models.Parts.Blocks;
 using ScenarioGrid.Models.Parts.Claims;
 
@@ -57,7 +56,7 @@ public sealed class ValidityRollup(ValidityRollup.Parameters p) : Component
 
     /// <summary>Longest time until a transaction in a block was final.</summary>
     [Called("longest time to settle")]
-    [Bounds(0, double.PositiveInfinity)] public Lane<Second> SettlementMax { get; } = Lane.Output<Second>(0, Over.Max);
+    [Bounds(0)] public Lane<Second> SettlementMax { get; } = Lane.Output<Second>(0, Over.Max);
 
     protected override void Start(in Tick tick, int i)
     {

@@ -1,7 +1,6 @@
 using System.Runtime.CompilerServices;
-using ScenarioGrid.Models.Kernel;
+using ScenarioGrid.Models.Formulas.Pricing;
 using ScenarioGrid.Models.Parts.Trading;
-using ScenarioGrid.Models.Pricing;
 
 namespace ScenarioGrid.Models.Routes;
 
@@ -71,10 +70,10 @@ public sealed class VenueRoute(VenueRoute.Parameters p) : Component
     public Lane<Usd> Buy { get; } = Lane.Inbox<Usd>();
 
     /// <summary>Base that the first venue holds.</summary>
-    [Bounds(0, double.PositiveInfinity)] public Lane<Token> ReserveBase { get; } = Lane.Output<Token>();
+    [Bounds(0)] public Lane<Token> ReserveBase { get; } = Lane.Output<Token>();
 
     /// <summary>Dollars that the second venue holds.</summary>
-    [Bounds(0, double.PositiveInfinity)] public Lane<Usd> ReserveQuote { get; } = Lane.Output<Usd>();
+    [Bounds(0)] public Lane<Usd> ReserveQuote { get; } = Lane.Output<Usd>();
 
     /// <summary>Marginal price of the way through both, before fees.</summary>
     public Lane<UsdPerToken> Spot { get; } = Lane.Output<UsdPerToken>(1);
@@ -93,12 +92,10 @@ public sealed class VenueRoute(VenueRoute.Parameters p) : Component
     public Lane<Count> Latency { get; } = Lane.Output<Count>(1);
 
     /// <summary>Base that sellers may bring, net of fees, until the price is at each point of the ladder.</summary>
-    [Bounds(0, double.PositiveInfinity)]
-    public Lane<Token> SellDepths { get; } = Lane.Output<Token>(rows: LiquidityLadder.Points);
+    [Bounds(0)] public Lane<Token> SellDepths { get; } = Lane.Output<Token>(rows: LiquidityLadder.Points);
 
     /// <summary>Dollars that buyers may bring, net of fees, until it is.</summary>
-    [Bounds(0, double.PositiveInfinity)]
-    public Lane<Usd> BuyDepths { get; } = Lane.Output<Usd>(rows: LiquidityLadder.Points);
+    [Bounds(0)] public Lane<Usd> BuyDepths { get; } = Lane.Output<Usd>(rows: LiquidityLadder.Points);
 
     /// <summary>Average price of what was sold; the marginal price after fees if nothing.</summary>
     public Lane<UsdPerToken> AverageSellPrice { get; } = Lane.Output<UsdPerToken>();
@@ -116,18 +113,16 @@ public sealed class VenueRoute(VenueRoute.Parameters p) : Component
     [Bounds(0, 1)] public Lane<Fraction> BuyFill { get; } = Lane.Output<Fraction>();
 
     /// <summary>Base sold by orders in this tick.</summary>
-    [Enters("base")] [Bounds(0, double.PositiveInfinity)]
-    public Lane<Token> SoldBase { get; } = Lane.Output<Token>();
+    [Enters("base")] [Bounds(0)] public Lane<Token> SoldBase { get; } = Lane.Output<Token>();
 
     /// <summary>Dollars paid out for it.</summary>
-    [Leaves("usd")] [Bounds(0, double.PositiveInfinity)] public Lane<Usd> Proceeds { get; } = Lane.Output<Usd>();
+    [Leaves("usd")] [Bounds(0)] public Lane<Usd> Proceeds { get; } = Lane.Output<Usd>();
 
     /// <summary>Dollars spent by orders in this tick.</summary>
-    [Enters("usd")] [Bounds(0, double.PositiveInfinity)] public Lane<Usd> SpentQuote { get; } = Lane.Output<Usd>();
+    [Enters("usd")] [Bounds(0)] public Lane<Usd> SpentQuote { get; } = Lane.Output<Usd>();
 
     /// <summary>Base paid out for them.</summary>
-    [Leaves("base")] [Bounds(0, double.PositiveInfinity)]
-    public Lane<Token> BoughtBase { get; } = Lane.Output<Token>();
+    [Leaves("base")] [Bounds(0)] public Lane<Token> BoughtBase { get; } = Lane.Output<Token>();
 
     /// <summary>Largest shortfall of what orders got against the spot before them, fees included.</summary>
     [Bounds(0, 1)] [OnlyWith(nameof(SoldBase))] [OnlyWith(nameof(SpentQuote))]

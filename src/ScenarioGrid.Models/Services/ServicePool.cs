@@ -1,6 +1,5 @@
-using ScenarioGrid.Models.Kernel;
+using ScenarioGrid.Models.Formulas.Pricing;
 using ScenarioGrid.Models.Parts.Services;
-using ScenarioGrid.Models.Pricing;
 
 namespace ScenarioGrid.Models.Services;
 
@@ -120,54 +119,47 @@ public sealed class ServicePool : Component
     public Lane<Count> CriticalAnswers { get; } = Lane.State<Count>();
 
     /// <summary>Requests that wait or are served.</summary>
-    [Holds("requests")] [Bounds(0, double.PositiveInfinity)]
-    public Lane<Count> Waiting { get; } = Lane.Output<Count>(0, Over.Max);
+    [Holds("requests")] [Bounds(0)] public Lane<Count> Waiting { get; } = Lane.Output<Count>(0, Over.Max);
 
     /// <summary>Tries made in the tick, first and further ones.</summary>
-    [Enters("requests")] [Bounds(0, double.PositiveInfinity)]
-    public Lane<Count> Tries { get; } = Lane.Output<Count>(0, Over.Total);
+    [Enters("requests")] [Bounds(0)] public Lane<Count> Tries { get; } = Lane.Output<Count>(0, Over.Total);
 
     /// <summary>Tries of the tick served to the end, whether their clients still waited or not.</summary>
-    [Leaves("requests")] [Bounds(0, double.PositiveInfinity)]
-    public Lane<Count> Served { get; } = Lane.Output<Count>(0, Over.Total);
+    [Leaves("requests")] [Bounds(0)] public Lane<Count> Served { get; } = Lane.Output<Count>(0, Over.Total);
 
     /// <summary>Tries of the tick turned away: by limit, throttle, breaker or a full queue.</summary>
-    [Leaves("requests")] [Bounds(0, double.PositiveInfinity)]
-    public Lane<Count> Rejected { get; } = Lane.Output<Count>(0, Over.Total);
+    [Leaves("requests")] [Bounds(0)] public Lane<Count> Rejected { get; } = Lane.Output<Count>(0, Over.Total);
 
     /// <summary>Tries of the tick lost at dead servers: in flight when they died, or sent before it was
     /// noticed.</summary>
-    [Leaves("requests")] [Bounds(0, double.PositiveInfinity)]
-    public Lane<Count> LostInFlight { get; } = Lane.Output<Count>(0, Over.Total);
+    [Leaves("requests")] [Bounds(0)] public Lane<Count> LostInFlight { get; } = Lane.Output<Count>(0, Over.Total);
 
     /// <summary>Further tries of the tick.</summary>
-    [Bounds(0, double.PositiveInfinity)] public Lane<Count> Retries { get; } = Lane.Output<Count>(0, Over.Total);
+    [Bounds(0)] public Lane<Count> Retries { get; } = Lane.Output<Count>(0, Over.Total);
 
     /// <summary>Tries per second, first and further ones.</summary>
-    [Bounds(0, double.PositiveInfinity)]
-    public Lane<PerSecond> Arrivals { get; } = Lane.Output<PerSecond>(0, Over.Mean);
+    [Bounds(0)] public Lane<PerSecond> Arrivals { get; } = Lane.Output<PerSecond>(0, Over.Mean);
 
     /// <summary>Share of the capacity of the servers in use that is used.</summary>
     [Bounds(0, 1)] [MeanOver(nameof(Capacity))]
     public Lane<Fraction> Utilisation { get; } = Lane.Output<Fraction>(0, Over.Mean);
 
     /// <summary>Median time of a request, network included.</summary>
-    [Bounds(0, double.PositiveInfinity)] [MeanOver(nameof(Answers))] [Called("delay of a usual request")]
+    [Bounds(0)] [MeanOver(nameof(Answers))] [Called("delay of a usual request")]
     public Lane<Second> P50 { get; } = Lane.Output<Second>(0, Over.Mean);
 
     /// <summary>99 % quantile of the time of a request, network included; another one by tailShare.</summary>
-    [Bounds(0, double.PositiveInfinity)] [MeanOver(nameof(Answers))] [Called("delay of the slowest requests")]
+    [Bounds(0)] [MeanOver(nameof(Answers))] [Called("delay of the slowest requests")]
     public Lane<Second> P99 { get; } = Lane.Output<Second>(0, Over.Mean);
 
     /// <summary>99 % quantile of the time of a critical request; another one by tailShare.</summary>
-    [Bounds(0, double.PositiveInfinity)] [MeanOver(nameof(CriticalAnswers))]
+    [Bounds(0)] [MeanOver(nameof(CriticalAnswers))]
     [Called("delay of the slowest critical requests")]
     public Lane<Second> CriticalP99 { get; } = Lane.Output<Second>(0, Over.Mean);
 
     /// <summary>Its largest value of any tick.</summary>
-    [Bounds(0, double.PositiveInfinity)] [Called("longest delay of critical requests")]
-    [OnlyWith(nameof(CriticalAnswers))]
-    public Lane<Second> CriticalP99Max { get; } = Lane.Output<Second>(0, Over.Max);
+    [Bounds(0)] [Called("longest delay of critical requests")]
+    [OnlyWith(nameof(CriticalAnswers))] public Lane<Second> CriticalP99Max { get; } = Lane.Output<Second>(0, Over.Max);
 
     /// <summary>Mean time of a critical request that is answered.</summary>
     [Bounds(0, DelayMost)] [MeanOver(nameof(CriticalAnswers))]
@@ -199,17 +191,17 @@ public sealed class ServicePool : Component
     public Lane<Fraction> Availability { get; } = Lane.Output<Fraction>(1, Over.Mean);
 
     /// <summary>Requests sent to the busiest server over the mean of those in use, counted over the window.</summary>
-    [Bounds(0, double.PositiveInfinity)] public Lane<Number> Fairness { get; } = Lane.Output<Number>(1, Over.Mean);
+    [Bounds(0)] public Lane<Number> Fairness { get; } = Lane.Output<Number>(1, Over.Mean);
 
     /// <summary>Deviation of the queue lengths over that of independent queues of the same mean: above 1 they herd.
     /// </summary>
-    [Bounds(0, double.PositiveInfinity)] public Lane<Number> HerdIndex { get; } = Lane.Output<Number>(0, Over.Mean);
+    [Bounds(0)] public Lane<Number> HerdIndex { get; } = Lane.Output<Number>(0, Over.Mean);
 
     /// <summary>Time from the end of the last shock until failures and tries again are rare.</summary>
-    [Bounds(0, double.PositiveInfinity)] public Lane<Second> RecoveryTime { get; } = Lane.Output<Second>(0, Over.Max);
+    [Bounds(0)] public Lane<Second> RecoveryTime { get; } = Lane.Output<Second>(0, Over.Max);
 
     /// <summary>Tries that one more try brings because it makes others late.</summary>
-    [Bounds(0, double.PositiveInfinity)] public Lane<Number> RetryGain { get; } = Lane.Output<Number>(0, Over.Max);
+    [Bounds(0)] public Lane<Number> RetryGain { get; } = Lane.Output<Number>(0, Over.Max);
 
     /// <summary>1 while, ten minutes after the last shock, tries are still a tenth more than fresh requests.</summary>
     [Bounds(0, 1)] public Lane<Fraction> Metastable { get; } = Lane.Output<Fraction>(0, Over.Mean);
@@ -218,10 +210,10 @@ public sealed class ServicePool : Component
     [Bounds(0, DelayMost)] public Lane<Second> DrainTime { get; } = Lane.Output<Second>(0, Over.Max);
 
     /// <summary>Requests of the tick served by a compromised server.</summary>
-    [Bounds(0, double.PositiveInfinity)] public Lane<Count> Tainted { get; } = Lane.Output<Count>(0, Over.Total);
+    [Bounds(0)] public Lane<Count> Tainted { get; } = Lane.Output<Count>(0, Over.Total);
 
     /// <summary>Mean move of the price while a critical request is under way: what a stale quote loses.</summary>
-    [Bounds(0, double.PositiveInfinity)] [MeanOver(nameof(CriticalTries))]
+    [Bounds(0)] [MeanOver(nameof(CriticalTries))]
     public Lane<Fraction> StaleLoss { get; } = Lane.Output<Fraction>(0, Over.Mean);
 
     public override void Start(in Tick tick)

@@ -1,5 +1,3 @@
-using ScenarioGrid.Models.Kernel;
-
 namespace ScenarioGrid.Models.Shocks;
 
 /// <summary>A chain that makes no blocks for a while.</summary>

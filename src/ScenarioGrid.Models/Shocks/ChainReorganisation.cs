@@ -1,5 +1,3 @@
-using ScenarioGrid.Models.Kernel;
-
 namespace ScenarioGrid.Models.Shocks;
 
 /// <summary>A chain that undoes its last blocks.</summary>

@@ -1,5 +1,3 @@
-using ScenarioGrid.Models.Kernel;
-
 namespace ScenarioGrid.Models.Shocks;
 
 /// <summary>Somebody finds a faster way to forge the proofs of a system, until it is replaced.</summary>

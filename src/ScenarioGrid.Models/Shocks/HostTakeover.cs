@@ -1,5 +1,3 @@
-using ScenarioGrid.Models.Kernel;
-
 namespace ScenarioGrid.Models.Shocks;
 
 /// <summary>Somebody takes over a shared host and lies to all who believe it.</summary>

@@ -1,5 +1,3 @@
-using ScenarioGrid.Models.Kernel;
-
 namespace ScenarioGrid.Models.Shocks;
 
 /// <summary>Whatever can be halted stands still for a while: a lending market, a venue, an oracle, a bridge.</summary>

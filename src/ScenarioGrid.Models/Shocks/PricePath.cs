@@ -1,4 +1,3 @@
-using ScenarioGrid.Models.Kernel;
 using ScenarioGrid.Models.Parts.Time;
 using ScenarioGrid.Models.Records;
 
@@ -33,9 +32,8 @@ public sealed class PricePath(PricePath.Parameters p) : Shock
         /// <summary>Whose price of that time.</summary>
         public CrisisAsset Asset { get; init; }
 
-        /// <summary>
-        /// Time in which half of the log-shift left at the end of the record is taken back; 0 holds it for good.
-        /// </summary>
+        /// <summary>Time in which half of the log-shift left at the end of the record is taken back; 0 holds it for
+        /// good.</summary>
         [Bounds(0, 315_360_000)] public Quantity<Second> ReleaseHalfLife { get; init; } = new(0);
 
         public IEnumerable<(string Parameter, string Message)> Check()

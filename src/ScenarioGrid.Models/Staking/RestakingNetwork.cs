@@ -1,6 +1,5 @@
-using ScenarioGrid.Models.Kernel;
+using ScenarioGrid.Models.Formulas.Pricing;
 using ScenarioGrid.Models.Parts.Claims;
-using ScenarioGrid.Models.Pricing;
 
 namespace ScenarioGrid.Models.Staking;
 
@@ -87,7 +86,7 @@ public sealed class RestakingNetwork(RestakingNetwork.Parameters p) : Component
 
     /// <summary>Value that hangs on restaked stake.</summary>
     [Called("value of restaked services")]
-    [Bounds(0, double.MaxValue)] public Lane<Usd> Value { get; } = Lane.Output<Usd>(0, Over.Final);
+    [Bounds(0)] public Lane<Usd> Value { get; } = Lane.Output<Usd>(0, Over.Final);
 
     /// <summary>What it adds to the yield of all stake.</summary>
     public Lane<PerYear> Reward { get; } = Lane.Output<PerYear>(0, Over.Mean);
@@ -106,7 +105,7 @@ public sealed class RestakingNetwork(RestakingNetwork.Parameters p) : Component
 
     /// <summary>Value that attacks have taken after a fault.</summary>
     [Harm] [Called("value taken in cascades")]
-    [Bounds(0, double.MaxValue)] public Lane<Usd> Stolen { get; } = Lane.Output<Usd>(0, Over.Final);
+    [Bounds(0)] public Lane<Usd> Stolen { get; } = Lane.Output<Usd>(0, Over.Final);
 
     protected override void Start(in Tick tick, int i) => Publish(i, 0);
 

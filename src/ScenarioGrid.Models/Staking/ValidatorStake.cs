@@ -1,6 +1,5 @@
-using ScenarioGrid.Models.Kernel;
+using ScenarioGrid.Models.Formulas.Pricing;
 using ScenarioGrid.Models.Parts.Claims;
-using ScenarioGrid.Models.Pricing;
 
 namespace ScenarioGrid.Models.Staking;
 
@@ -131,14 +130,14 @@ public sealed class ValidatorStake(ValidatorStake.Parameters p) : Component
 
     /// <summary>Staked tokens.</summary>
     [Called("staked tokens")]
-    [Bounds(0, double.MaxValue)] public Lane<Token> Staked { get; } = Lane.Output<Token>(0, Over.Final);
+    [Bounds(0)] public Lane<Token> Staked { get; } = Lane.Output<Token>(0, Over.Final);
 
     /// <summary>Those whose owners want to leave.</summary>
-    [Bounds(0, double.MaxValue)] public Lane<Token> Leaving { get; } = Lane.Output<Token>(0, Over.Max);
+    [Bounds(0)] public Lane<Token> Leaving { get; } = Lane.Output<Token>(0, Over.Max);
 
     /// <summary>Time until who wants to leave now is free.</summary>
     [Called("time to unstake")]
-    [Bounds(0, double.MaxValue)] public Lane<Second> ExitDelay { get; } = Lane.Output<Second>(0, Over.Mean);
+    [Bounds(0)] public Lane<Second> ExitDelay { get; } = Lane.Output<Second>(0, Over.Mean);
 
     /// <summary>Share by which a claim on staked tokens is cheaper than tokens.</summary>
     [Bounds(0, 1)] public Lane<Fraction> Discount { get; } = Lane.Output<Fraction>(0, Over.Max);
@@ -151,14 +150,14 @@ public sealed class ValidatorStake(ValidatorStake.Parameters p) : Component
 
     /// <summary>What a third of the stake loses if it corrupts the chain.</summary>
     [Called("cost of corrupting the chain")]
-    [Bounds(0, double.MaxValue)] public Lane<Usd> Cost { get; } = Lane.Output<Usd>(0, Over.Min);
+    [Bounds(0)] public Lane<Usd> Cost { get; } = Lane.Output<Usd>(0, Over.Min);
 
     /// <summary>What it could take.</summary>
-    [Bounds(0, double.MaxValue)] public Lane<Usd> AtStake { get; } = Lane.Output<Usd>(0, Over.Max);
+    [Bounds(0)] public Lane<Usd> AtStake { get; } = Lane.Output<Usd>(0, Over.Max);
 
     /// <summary>Price below which the stake no longer covers what hangs on it.</summary>
     [Called("price at which stake covers no more")]
-    [Bounds(0, double.MaxValue)] public Lane<UsdPerToken> CoverPrice { get; } = Lane.Output<UsdPerToken>(0, Over.Max);
+    [Bounds(0)] public Lane<UsdPerToken> CoverPrice { get; } = Lane.Output<UsdPerToken>(0, Over.Max);
 
     /// <summary>1 while the cost is below what could be taken.</summary>
     [Called("share of time uncovered")]
@@ -166,18 +165,18 @@ public sealed class ValidatorStake(ValidatorStake.Parameters p) : Component
 
     /// <summary>Times a year that a third of the stake attacks, as things are.</summary>
     [Called("expected attacks by validators a year")]
-    [Bounds(0, double.MaxValue)] public Lane<PerYear> CorruptionRate { get; } = Lane.Output<PerYear>(0, Over.Mean);
+    [Bounds(0)] public Lane<PerYear> CorruptionRate { get; } = Lane.Output<PerYear>(0, Over.Mean);
 
     /// <summary>Honest stake lost to faults on average.</summary>
-    [Bounds(0, double.MaxValue)] public Lane<Usd> ExpectedFaults { get; } = Lane.Output<Usd>(0, Over.Total);
+    [Bounds(0)] public Lane<Usd> ExpectedFaults { get; } = Lane.Output<Usd>(0, Over.Total);
 
     /// <summary>Honest stake lost to faults.</summary>
     [Harm] [Called("honest stake slashed")]
-    [Bounds(0, double.MaxValue)] public Lane<Usd> Slashed { get; } = Lane.Output<Usd>(0, Over.Total);
+    [Bounds(0)] public Lane<Usd> Slashed { get; } = Lane.Output<Usd>(0, Over.Total);
 
     /// <summary>Value taken by who corrupted the chain.</summary>
     [Harm] [Called("value taken by corrupt validators")]
-    [Bounds(0, double.MaxValue)] public Lane<Usd> Stolen { get; } = Lane.Output<Usd>(0, Over.Final);
+    [Bounds(0)] public Lane<Usd> Stolen { get; } = Lane.Output<Usd>(0, Over.Final);
 
     /// <summary>1 where the chain was corrupted: nothing hangs on it any more.</summary>
     [Called("a corrupted chain", IsEvent = true)]

@@ -1,6 +1,5 @@
-using ScenarioGrid.Models.Kernel;
+using ScenarioGrid.Models.Formulas.Pricing;
 using ScenarioGrid.Models.Parts.Trading;
-using ScenarioGrid.Models.Pricing;
 
 namespace ScenarioGrid.Models.Venues;
 
@@ -102,7 +101,7 @@ public sealed class ConcentratedLiquidityVenue : Venue
     [Bounds(0, 1)] public Lane<Fraction> InRange { get; } = Lane.Output<Fraction>(1, Over.Mean);
 
     /// <summary>What moving ranges cost the providers.</summary>
-    [Bounds(0, double.PositiveInfinity)] public Lane<Usd> RecentreSpent { get; } = Lane.Output<Usd>(0, Over.Total);
+    [Bounds(0)] public Lane<Usd> RecentreSpent { get; } = Lane.Output<Usd>(0, Over.Total);
 
     /// <summary>Times that providers moved their ranges.</summary>
     [Bounds(0, 1)] public Lane<Count> Recentred { get; } = Lane.Output<Count>(0, Over.Total);

@@ -1,6 +1,5 @@
-using ScenarioGrid.Models.Kernel;
+using ScenarioGrid.Models.Formulas.Pricing;
 using ScenarioGrid.Models.Parts.Trading;
-using ScenarioGrid.Models.Pricing;
 
 namespace ScenarioGrid.Models.Venues;
 
@@ -50,8 +49,7 @@ public sealed class ConstantProductVenue : Venue
     public LiquidityPool LiquidityPool { get; }
 
     /// <summary>Quote that sellers can take before the spot is down by 100 bps, smallest of any tick.</summary>
-    [Reserve]
-    public Lane<Usd> Depth { get; } = Lane.Output<Usd>(0, Over.Min);
+    [Reserve] public Lane<Usd> Depth { get; } = Lane.Output<Usd>(0, Over.Min);
 
     /// <summary>Spot at the start.</summary>
     public Lane<UsdPerToken> SpotStart { get; } = Lane.State<UsdPerToken>(1);

@@ -1,4 +1,3 @@
-using ScenarioGrid.Models.Kernel;
 using ScenarioGrid.Models.Parts.Trading;
 
 namespace ScenarioGrid.Models.Venues;
@@ -19,7 +18,7 @@ namespace ScenarioGrid.Models.Venues;
 /// flight     x, y, a, b *= (multiple(t)/multiple(t-1))^ammFlight
 /// </code>
 /// <para>A pool that quotes orders (ammQuoting: orders) trades at those alone, ammOrders a side from where it stood
-/// when it placed them, see <see cref="Pricing.PostedOrders"/>. Until ammRefresh has passed, fills on one side do not
+/// when it placed them, see <c>PostedOrders</c>. Until ammRefresh has passed, fills on one side do not
 /// move the orders on the other, and nothing stands beyond the last; arbitrageurs take those that the market has
 /// passed.</para>
 /// <para>Fees go to the providers and do not stay in the pool, so k only moves by their flight (and rises in a
@@ -117,10 +116,10 @@ public sealed class HybridVenue : Venue
     public GasBill GasBill { get; } = new();
 
     /// <summary>Base reserve of the pool.</summary>
-    [Bounds(0, double.PositiveInfinity)] public Lane<Token> PoolBase { get; } = Lane.Output<Token>();
+    [Bounds(0)] public Lane<Token> PoolBase { get; } = Lane.Output<Token>();
 
     /// <summary>Quote reserve of the pool.</summary>
-    [Bounds(0, double.PositiveInfinity)] public Lane<Usd> PoolQuote { get; } = Lane.Output<Usd>();
+    [Bounds(0)] public Lane<Usd> PoolQuote { get; } = Lane.Output<Usd>();
 
     /// <summary>Share of takers' matched volume so far that the pool filled.</summary>
     [Called("share filled by the pool")]

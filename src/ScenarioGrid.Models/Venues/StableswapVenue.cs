@@ -1,6 +1,5 @@
-using ScenarioGrid.Models.Kernel;
+using ScenarioGrid.Models.Formulas.Pricing;
 using ScenarioGrid.Models.Parts.Trading;
-using ScenarioGrid.Models.Pricing;
 
 namespace ScenarioGrid.Models.Venues;
 
@@ -73,10 +72,10 @@ public sealed class StableswapVenue : Venue
     public Lane<UsdPerToken> QuotePrice { get; } = Lane.Input<UsdPerToken>("quoteMarket.price", absent: 1);
 
     /// <summary>Moving average of the spot in quote coins up to the last tick, at the price of that coin.</summary>
-    [Bounds(0, double.PositiveInfinity)] public Lane<UsdPerToken> Ema { get; } = Lane.Output<UsdPerToken>(1);
+    [Bounds(0)] public Lane<UsdPerToken> Ema { get; } = Lane.Output<UsdPerToken>(1);
 
     /// <summary>The invariant D: value of the pool if all coins were at par.</summary>
-    [Bounds(0, double.PositiveInfinity)] public Lane<Usd> Invariant { get; } = Lane.Output<Usd>(1, Over.Final);
+    [Bounds(0)] public Lane<Usd> Invariant { get; } = Lane.Output<Usd>(1, Over.Final);
 
     /// <summary>Largest share of the base in the pool, at par: above that of one coin, which is a half of two, the
     /// market wants to be rid of it.</summary>
@@ -84,8 +83,7 @@ public sealed class StableswapVenue : Venue
 
     /// <summary>Fall of the price, as a share of the peg, per rise of the base's share in the pool: from 1 on, those
     /// who leave push the price down by more than they shift the pool.</summary>
-    [Bounds(0, double.PositiveInfinity)]
-    public Lane<Number> DepegGain { get; } = Lane.Output<Number>(0, Over.Max);
+    [Bounds(0)] public Lane<Number> DepegGain { get; } = Lane.Output<Number>(0, Over.Max);
 
     /// <summary>Gain or loss of the quote held as its price moved.</summary>
     [Enters("usd")] public Lane<Usd> Revalued { get; } = Lane.State<Usd>();

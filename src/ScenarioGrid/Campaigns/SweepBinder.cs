@@ -1,6 +1,6 @@
 using System.Globalization;
+using ScenarioGrid.Models.Formulas.Probability;
 using ScenarioGrid.Models.Kernel;
-using ScenarioGrid.Models.Probability;
 
 namespace ScenarioGrid.Campaigns;
 

@@ -1,5 +1,5 @@
 using System.Numerics;
-using ScenarioGrid.Models.Probability;
+using ScenarioGrid.Models.Formulas.Probability;
 
 namespace ScenarioGrid.Measures;
 

@@ -1,8 +1,8 @@
 using ScenarioGrid.Campaigns;
 using ScenarioGrid.Cells;
 using ScenarioGrid.Measures;
+using ScenarioGrid.Models.Formulas.Pricing;
 using ScenarioGrid.Models.Kernel;
-using ScenarioGrid.Models.Pricing;
 
 namespace ScenarioGrid.Scenarios;
 

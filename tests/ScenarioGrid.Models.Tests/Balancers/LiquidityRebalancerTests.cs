@@ -1,6 +1,6 @@
 using ScenarioGrid.Models.Balancers;
+using ScenarioGrid.Models.Formulas.Pricing;
 using ScenarioGrid.Models.Kernel;
-using ScenarioGrid.Models.Pricing;
 using ScenarioGrid.Models.Tests.Kernel;
 using Parameters = ScenarioGrid.Models.Balancers.LiquidityRebalancer.Parameters;
 

@@ -1,7 +1,7 @@
 using ScenarioGrid.Models.Balancers;
+using ScenarioGrid.Models.Formulas.Pricing;
 using ScenarioGrid.Models.Kernel;
 using ScenarioGrid.Models.Parts.Routing;
-using ScenarioGrid.Models.Pricing;
 using ScenarioGrid.Models.Tests.Kernel;
 using Parameters = ScenarioGrid.Models.Balancers.OptimalRouter.Parameters;
 

@@ -1,6 +1,6 @@
 using ScenarioGrid.Models.Cryptography;
+using ScenarioGrid.Models.Formulas.Pricing;
 using ScenarioGrid.Models.Kernel;
-using ScenarioGrid.Models.Pricing;
 using ScenarioGrid.Models.Tests.Kernel;
 using static ScenarioGrid.Models.Tests.Kernel.StandardErrors;
 

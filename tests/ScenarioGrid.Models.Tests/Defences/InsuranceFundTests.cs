@@ -1,7 +1,7 @@
 using ScenarioGrid.Models.Defences;
 using ScenarioGrid.Models.Kernel;
+using ScenarioGrid.Models.Tests.Formulas.Probability;
 using ScenarioGrid.Models.Tests.Kernel;
-using ScenarioGrid.Models.Tests.Probability;
 
 namespace ScenarioGrid.Models.Tests.Defences;
 

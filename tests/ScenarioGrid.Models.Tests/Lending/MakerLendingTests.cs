@@ -1,6 +1,6 @@
+using ScenarioGrid.Models.Formulas.Pricing;
 using ScenarioGrid.Models.Kernel;
 using ScenarioGrid.Models.Lending;
-using ScenarioGrid.Models.Pricing;
 using ScenarioGrid.Models.Records;
 using ScenarioGrid.Models.Shocks;
 using ScenarioGrid.Models.Tests.Kernel;

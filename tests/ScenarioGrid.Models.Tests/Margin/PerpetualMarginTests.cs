@@ -1,7 +1,7 @@
+using ScenarioGrid.Models.Formulas.Pricing;
 using ScenarioGrid.Models.Kernel;
 using ScenarioGrid.Models.Margin;
 using ScenarioGrid.Models.Parts.Credit;
-using ScenarioGrid.Models.Pricing;
 using static ScenarioGrid.Models.Tests.Margin.MarginRig;
 
 namespace ScenarioGrid.Models.Tests.Margin;

@@ -1,5 +1,5 @@
+using ScenarioGrid.Models.Formulas.Pricing;
 using ScenarioGrid.Models.Markets;
-using ScenarioGrid.Models.Pricing;
 
 namespace ScenarioGrid.Models.Tests.Markets;
 

@@ -1,6 +1,6 @@
+using ScenarioGrid.Models.Formulas.Probability;
 using ScenarioGrid.Models.Kernel;
 using ScenarioGrid.Models.Markets;
-using ScenarioGrid.Models.Probability;
 using ScenarioGrid.Models.Tests.Kernel;
 
 namespace ScenarioGrid.Models.Tests.Markets;

@@ -1,6 +1,6 @@
+using ScenarioGrid.Models.Formulas.Pricing;
 using ScenarioGrid.Models.Kernel;
 using ScenarioGrid.Models.Markets;
-using ScenarioGrid.Models.Pricing;
 
 namespace ScenarioGrid.Models.Tests.Markets;
 

@@ -1,7 +1,7 @@
+using ScenarioGrid.Models.Formulas.Pricing;
 using ScenarioGrid.Models.Kernel;
 using ScenarioGrid.Models.Options;
 using ScenarioGrid.Models.Parts.Options;
-using ScenarioGrid.Models.Pricing;
 using ScenarioGrid.Models.Tests.Kernel;
 
 namespace ScenarioGrid.Models.Tests.Options;

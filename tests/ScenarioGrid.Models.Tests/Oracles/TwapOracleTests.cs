@@ -1,6 +1,6 @@
+using ScenarioGrid.Models.Formulas.Pricing;
 using ScenarioGrid.Models.Kernel;
 using ScenarioGrid.Models.Oracles;
-using ScenarioGrid.Models.Pricing;
 using ScenarioGrid.Models.Tests.Kernel;
 using Parameters = ScenarioGrid.Models.Oracles.TwapOracle.Parameters;
 

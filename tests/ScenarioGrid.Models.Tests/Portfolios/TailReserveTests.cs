@@ -1,7 +1,7 @@
+using ScenarioGrid.Models.Formulas.Pricing;
 using ScenarioGrid.Models.Kernel;
 using ScenarioGrid.Models.Markets;
 using ScenarioGrid.Models.Portfolios;
-using ScenarioGrid.Models.Pricing;
 using ScenarioGrid.Models.Tests.Kernel;
 using ScenarioGrid.Models.Tests.Markets;
 

@@ -1,4 +1,4 @@
-using ScenarioGrid.Models.Probability;
+using ScenarioGrid.Models.Formulas.Probability;
 namespace ScenarioGrid.Models.Tests.References;
 
 /// <summary>Chance of at least k successes in n exchangeable trials that share a random probability of

@@ -1,5 +1,5 @@
+using ScenarioGrid.Models.Formulas.Probability;
 using ScenarioGrid.Models.Kernel;
-using ScenarioGrid.Models.Probability;
 
 namespace ScenarioGrid.Models.Tests.References;
 

@@ -1,4 +1,4 @@
-using ScenarioGrid.Models.Tests.Probability;
+using ScenarioGrid.Models.Tests.Formulas.Probability;
 
 namespace ScenarioGrid.Models.Tests.References;
 

@@ -1,6 +1,6 @@
 using ScenarioGrid.Models.Chains;
+using ScenarioGrid.Models.Formulas.Probability;
 using ScenarioGrid.Models.Kernel;
-using ScenarioGrid.Models.Probability;
 
 namespace ScenarioGrid.Models.Tests.References;
 

@@ -1,4 +1,4 @@
-using ScenarioGrid.Models.Pricing;
+using ScenarioGrid.Models.Formulas.Pricing;
 using ScenarioGrid.Models.Tests.References;
 
 namespace ScenarioGrid.Models.Tests.References;

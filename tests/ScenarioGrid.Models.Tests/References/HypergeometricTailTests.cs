@@ -1,6 +1,6 @@
-using ScenarioGrid.Models.Probability;
+using ScenarioGrid.Models.Formulas.Probability;
 
-using ScenarioGrid.Models.Tests.Probability;
+using ScenarioGrid.Models.Tests.Formulas.Probability;
 
 namespace ScenarioGrid.Models.Tests.References;
 

@@ -1,5 +1,5 @@
 using ScenarioGrid.Models.Kernel;
-using ScenarioGrid.Models.Tests.Probability;
+using ScenarioGrid.Models.Tests.Formulas.Probability;
 
 namespace ScenarioGrid.Models.Tests.References;
 

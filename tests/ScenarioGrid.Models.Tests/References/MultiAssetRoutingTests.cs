@@ -1,6 +1,6 @@
 using Pool = ScenarioGrid.Models.Tests.References.MultiAssetRouting.Pool;
 using ScenarioGrid.Models.Kernel;
-using ScenarioGrid.Models.Pricing;
+using ScenarioGrid.Models.Formulas.Pricing;
 using ScenarioGrid.Models.Tests.References;
 
 namespace ScenarioGrid.Models.Tests.References;

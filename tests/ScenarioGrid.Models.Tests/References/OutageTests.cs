@@ -1,4 +1,4 @@
-using ScenarioGrid.Models.Queueing;
+using ScenarioGrid.Models.Formulas.Queueing;
 using ScenarioGrid.Models.Tests.References;
 
 namespace ScenarioGrid.Models.Tests.References;

@@ -1,5 +1,5 @@
+using ScenarioGrid.Models.Formulas.Pricing;
 using ScenarioGrid.Models.Kernel;
-using ScenarioGrid.Models.Pricing;
 
 namespace ScenarioGrid.Models.Tests.References;
 

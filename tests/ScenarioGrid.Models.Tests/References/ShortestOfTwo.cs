@@ -1,4 +1,4 @@
-using ScenarioGrid.Models.Queueing;
+using ScenarioGrid.Models.Formulas.Queueing;
 namespace ScenarioGrid.Models.Tests.References;
 
 /// <summary>Two equal servers with a line each; every request joins the shorter line.</summary>

@@ -1,4 +1,4 @@
-using ScenarioGrid.Models.Queueing;
+using ScenarioGrid.Models.Formulas.Queueing;
 namespace ScenarioGrid.Models.Tests.References;
 
 /// <summary>One server with Poisson arrivals, first come first served.</summary>

@@ -1,4 +1,4 @@
-using ScenarioGrid.Models.Probability;
+using ScenarioGrid.Models.Formulas.Probability;
 namespace ScenarioGrid.Models.Tests.References;
 
 /// <summary>Runs of successes in independent trials: consecutive blocks of one proposer.</summary>

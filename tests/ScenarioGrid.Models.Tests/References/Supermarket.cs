@@ -1,4 +1,4 @@
-using ScenarioGrid.Models.Queueing;
+using ScenarioGrid.Models.Formulas.Queueing;
 using ScenarioGrid.Models.Kernel;
 
 namespace ScenarioGrid.Models.Tests.References;

@@ -1,7 +1,7 @@
-using ScenarioGrid.Models.Queueing;
+using ScenarioGrid.Models.Formulas.Queueing;
 using ScenarioGrid.Models.Tests.References;
 
-using ScenarioGrid.Models.Tests.Queueing;
+using ScenarioGrid.Models.Tests.Formulas.Queueing;
 
 namespace ScenarioGrid.Models.Tests.References;
 

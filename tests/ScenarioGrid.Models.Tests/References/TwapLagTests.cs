@@ -1,5 +1,5 @@
+using ScenarioGrid.Models.Formulas.Pricing;
 using ScenarioGrid.Models.Kernel;
-using ScenarioGrid.Models.Pricing;
 using ScenarioGrid.Models.Tests.References;
 
 namespace ScenarioGrid.Models.Tests.References;

@@ -1,4 +1,4 @@
-using ScenarioGrid.Models.Probability;
+using ScenarioGrid.Models.Formulas.Probability;
 namespace ScenarioGrid.Models.Tests.References;
 
 /// <summary>Chance that independent events of unequal probability, each with a whole weight, together reach a

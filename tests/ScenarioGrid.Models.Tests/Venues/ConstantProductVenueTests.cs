@@ -1,6 +1,6 @@
+using ScenarioGrid.Models.Formulas.Pricing;
 using ScenarioGrid.Models.Kernel;
 using ScenarioGrid.Models.Parts.Trading;
-using ScenarioGrid.Models.Pricing;
 using static ScenarioGrid.Models.Tests.Kernel.StandardErrors;
 using static ScenarioGrid.Models.Tests.Parts.Trading.VenueParts;
 

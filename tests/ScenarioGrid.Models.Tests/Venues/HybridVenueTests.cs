@@ -1,6 +1,6 @@
+using ScenarioGrid.Models.Formulas.Pricing;
 using ScenarioGrid.Models.Kernel;
 using ScenarioGrid.Models.Parts.Trading;
-using ScenarioGrid.Models.Pricing;
 using ScenarioGrid.Models.Tests.Kernel;
 using ScenarioGrid.Models.Venues;
 using Parameters = ScenarioGrid.Models.Venues.HybridVenue.Parameters;

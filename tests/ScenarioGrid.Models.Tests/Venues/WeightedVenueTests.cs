@@ -1,5 +1,5 @@
+using ScenarioGrid.Models.Formulas.Pricing;
 using ScenarioGrid.Models.Parts.Trading;
-using ScenarioGrid.Models.Pricing;
 using ScenarioGrid.Models.Tests.Kernel;
 using ScenarioGrid.Models.Tests.Parts.Trading;
 using ScenarioGrid.Models.Venues;

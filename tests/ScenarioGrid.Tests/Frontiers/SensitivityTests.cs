@@ -1,5 +1,5 @@
-using ScenarioGrid.Models.Probability;
 using ScenarioGrid.Frontiers;
+using ScenarioGrid.Models.Formulas.Probability;
 
 namespace ScenarioGrid.Tests.Frontiers;
 

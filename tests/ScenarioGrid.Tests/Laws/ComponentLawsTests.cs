@@ -47,6 +47,14 @@ public class ComponentLawsTests
             select $"{kind.Name}.{port.Name}: no component has the port of '{port.Route}'");
     }
 
+    /// <summary>Where paths are too few an interval ends at the bound of its measure, and reports print it.</summary>
+    [Fact]
+    public void No_huge_number_stands_for_a_bound_that_a_port_does_not_have() => Assert.Empty(
+        from kind in Catalog.Components.Values
+        from port in kind.Ports
+        where new[] { port.Low, port.High }.Any(bound => double.IsFinite(bound) && Math.Abs(bound) > 1e18)
+        select $"{kind.Name}.{port.Name}");
+
     [Fact]
     public void Defaults_keep_the_rules_between_parameters()
     {

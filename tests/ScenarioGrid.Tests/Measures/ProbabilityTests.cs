@@ -1,5 +1,5 @@
 using ScenarioGrid.Measures;
-using ScenarioGrid.Models.Probability;
+using ScenarioGrid.Models.Formulas.Probability;
 
 namespace ScenarioGrid.Tests.Measures;
 

@@ -1,6 +1,6 @@
 using System.Globalization;
 using ScenarioGrid.Campaigns;
-using ScenarioGrid.Models.Pricing;
+using ScenarioGrid.Models.Formulas.Pricing;
 using ScenarioGrid.Tests.Bands;
 
 namespace ScenarioGrid.Tests.Scenarios;

@@ -1,7 +1,7 @@
 using ScenarioGrid.Campaigns;
 using ScenarioGrid.Measures;
+using ScenarioGrid.Models.Formulas.Probability;
 using ScenarioGrid.Models.Kernel;
-using ScenarioGrid.Models.Probability;
 using ScenarioGrid.Scenarios;
 
 namespace ScenarioGrid.Tests.Scenarios;

@@ -2,7 +2,7 @@ using ScenarioGrid.Campaigns;
 using ScenarioGrid.Cells;
 using ScenarioGrid.Frontiers;
 using ScenarioGrid.Measures;
-using ScenarioGrid.Models.Probability;
+using ScenarioGrid.Models.Formulas.Probability;
 using ScenarioGrid.Searches;
 
 namespace ScenarioGrid.Tests.Searches;

@@ -1,5 +1,3 @@
-using ScenarioGrid.Models.Kernel;
-
 namespace ScenarioGrid.Models.Parts.Blocks;
 
 /// <summary>Parameters of <see cref="Confirmations"/>.</summary>
@@ -36,7 +34,7 @@ public sealed class Confirmations(ConfirmationParameters p) : Part
     public Lane<Block> ReorgDepth { get; } = Lane.Input<Block>("chain.reorgDepth", absent: 0);
 
     /// <summary>Value paid for deposits that were undone after they had counted, so far.</summary>
-    [Harm] [Called("value lost to deposits undone")] [Bounds(0, double.PositiveInfinity)]
+    [Harm] [Called("value lost to deposits undone")] [Bounds(0)]
     public Lane<Usd> Undone { get; } = Lane.Output<Usd>(0, Over.Final);
 
     /// <summary>Time until a deposit counts.</summary>

@@ -1,5 +1,3 @@
-using ScenarioGrid.Models.Kernel;
-
 namespace ScenarioGrid.Models.Parts.Blocks;
 
 /// <summary>Parameters of <see cref="Exits"/>.</summary>
@@ -60,16 +58,13 @@ public sealed class Exits(ExitParameters p, double hold) : Part
     public Lane<Second> CohortAge { get; } = Lane.State<Second>();
 
     /// <summary>Exits that wait out the hold by age, youngest first.</summary>
-    [Holds("usd")]
-    public Lane<Usd> Waiting { get; } = Lane.State<Usd>(0, Cohorts + 1);
+    [Holds("usd")] public Lane<Usd> Waiting { get; } = Lane.State<Usd>(0, Cohorts + 1);
 
     /// <summary>Exits asked for, not yet under a root.</summary>
-    [Holds("usd")]
-    public Lane<Usd> Requested { get; } = Lane.State<Usd>();
+    [Holds("usd")] public Lane<Usd> Requested { get; } = Lane.State<Usd>();
 
     /// <summary>Exits that are final and wait for block space.</summary>
-    [Holds("usd")]
-    public Lane<Usd> Matured { get; } = Lane.Output<Usd>();
+    [Holds("usd")] public Lane<Usd> Matured { get; } = Lane.Output<Usd>();
 
     /// <summary>Time that exits now on their way have been paused.</summary>
     public Lane<Second> Paused { get; } = Lane.State<Second>();
@@ -78,39 +73,33 @@ public sealed class Exits(ExitParameters p, double hold) : Part
     public Lane<Second> Quiet { get; } = Lane.State<Second>();
 
     /// <summary>Value that came in during the tick.</summary>
-    [Enters("usd")]
-    public Lane<Usd> Entered { get; } = Lane.State<Usd>();
+    [Enters("usd")] public Lane<Usd> Entered { get; } = Lane.State<Usd>();
 
     /// <summary>Value that went out during the tick: exits and loot.</summary>
-    [Leaves("usd")]
-    public Lane<Usd> Left { get; } = Lane.State<Usd>();
+    [Leaves("usd")] public Lane<Usd> Left { get; } = Lane.State<Usd>();
 
     /// <summary>Value locked and not leaving.</summary>
-    [Holds("usd")] [Bounds(0, double.PositiveInfinity)] [Called("value locked")]
+    [Holds("usd")] [Bounds(0)] [Called("value locked")]
     public Lane<Usd> Tvl { get; } = Lane.Output<Usd>(0, Over.Final);
 
     /// <summary>Time until an exit asked for now is paid, the slowest of those in flight.</summary>
-    [Bounds(0, double.PositiveInfinity)]
-    public Lane<Second> WithdrawalDelay { get; } = Lane.Output<Second>(0, Over.Mean);
+    [Bounds(0)] public Lane<Second> WithdrawalDelay { get; } = Lane.Output<Second>(0, Over.Mean);
 
     /// <summary>The longest of those times over the path.</summary>
-    [Bounds(0, double.PositiveInfinity)]
-    public Lane<Second> WithdrawalDelayMax { get; } = Lane.Output<Second>(0, Over.Max);
+    [Bounds(0)] public Lane<Second> WithdrawalDelayMax { get; } = Lane.Output<Second>(0, Over.Max);
 
     /// <summary>Value of all exits that wait: asked for, on hold, or matured.</summary>
-    [Bounds(0, double.PositiveInfinity)]
-    public Lane<Usd> ExitQueue { get; } = Lane.Output<Usd>(0, Over.Max);
+    [Bounds(0)] public Lane<Usd> ExitQueue { get; } = Lane.Output<Usd>(0, Over.Max);
 
     /// <summary>Capital cost of the exit queue so far.</summary>
-    [Bounds(0, double.PositiveInfinity)] [Called("cost of locked capital")]
+    [Bounds(0)] [Called("cost of locked capital")]
     public Lane<Usd> LockedCost { get; } = Lane.Output<Usd>(0, Over.Final);
 
     /// <summary>Fees paid for fast exits in the tick.</summary>
-    [Bounds(0, double.PositiveInfinity)]
-    public Lane<Usd> FastExitFee { get; } = Lane.Output<Usd>(0, Over.Total);
+    [Bounds(0)] public Lane<Usd> FastExitFee { get; } = Lane.Output<Usd>(0, Over.Total);
 
     /// <summary>Value stolen so far.</summary>
-    [Bounds(0, double.PositiveInfinity)] [Harm] [Called("value stolen")]
+    [Bounds(0)] [Harm] [Called("value stolen")]
     public Lane<Usd> Stolen { get; } = Lane.Output<Usd>(0, Over.Final);
 
     /// <summary>Share of what everybody had that was stolen.</summary>

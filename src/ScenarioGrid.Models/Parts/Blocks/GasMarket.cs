@@ -1,5 +1,3 @@
-using ScenarioGrid.Models.Kernel;
-
 namespace ScenarioGrid.Models.Parts.Blocks;
 
 /// <summary>Parameters of <see cref="GasMarket"/>.</summary>
@@ -100,10 +98,10 @@ public sealed class GasMarket(GasMarketParameters p) : Part
     public Lane<Number> LogDemand { get; } = Lane.State<Number>();
 
     /// <summary>Base fee after the last block; of a sharded chain on the shard of its home app.</summary>
-    [Bounds(0, double.MaxValue)] public Lane<Gwei> BaseFee { get; } = Lane.Output<Gwei>();
+    [Bounds(0)] public Lane<Gwei> BaseFee { get; } = Lane.Output<Gwei>();
 
     /// <summary>Tip that is just included, on the same shard.</summary>
-    [Bounds(0, double.MaxValue)] public Lane<Gwei> Tip { get; } = Lane.Output<Gwei>();
+    [Bounds(0)] public Lane<Gwei> Tip { get; } = Lane.Output<Gwei>();
 
     /// <summary>Gas used over the target of the blocks of this tick.</summary>
     [Bounds(0, 20)] public Lane<Fraction> Utilisation { get; } = Lane.Output<Fraction>(1);

@@ -1,5 +1,3 @@
-using ScenarioGrid.Models.Kernel;
-
 namespace ScenarioGrid.Models.Parts.Blocks;
 
 /// <summary>What a chain or a rollup offers those who live on it: whatever they read is here, under one name.</summary>
@@ -29,20 +27,20 @@ public sealed class Host(Over finality) : Part
     [Bounds(0, 1)] public Lane<Fraction> IsUp { get; } = Lane.Output<Fraction>(1, Over.Mean);
 
     /// <summary>Blocks made in this tick, in expectation over missed slots; of a sharded chain by each shard.</summary>
-    [Bounds(0, double.MaxValue)] public Lane<Block> Blocks { get; } = Lane.Output<Block>();
+    [Bounds(0)] public Lane<Block> Blocks { get; } = Lane.Output<Block>();
 
     /// <summary>Price of gas; mean over the ticks as a measure.</summary>
-    [Bounds(0, double.MaxValue)] public Lane<Gwei> GasPrice { get; } = Lane.Output<Gwei>(0, Over.Mean);
+    [Bounds(0)] public Lane<Gwei> GasPrice { get; } = Lane.Output<Gwei>(0, Over.Mean);
 
     /// <summary>Price of gas; the highest as a measure.</summary>
-    [Bounds(0, double.MaxValue)] public Lane<Gwei> GasPriceMax { get; } = Lane.Output<Gwei>(0, Over.Max);
+    [Bounds(0)] public Lane<Gwei> GasPriceMax { get; } = Lane.Output<Gwei>(0, Over.Max);
 
     /// <summary>Price of the token that pays for gas.</summary>
-    [Bounds(0, double.MaxValue)] public Lane<UsdPerToken> NativePrice { get; } = Lane.Output<UsdPerToken>();
+    [Bounds(0)] public Lane<UsdPerToken> NativePrice { get; } = Lane.Output<UsdPerToken>();
 
     /// <summary>Rise of the gas price, in percent, when protocols use one percent more gas: their share of the demand
     /// over its elasticity.</summary>
-    [Bounds(0, double.PositiveInfinity)] public Lane<Number> FeeResponse { get; } = Lane.Output<Number>();
+    [Bounds(0)] public Lane<Number> FeeResponse { get; } = Lane.Output<Number>();
 
     /// <summary>Probability per block that a standard bid is included; of a sharded chain, one over the expected delay
     /// of its home app in slots, messages to other shards and repetitions included.</summary>
@@ -60,7 +58,7 @@ public sealed class Host(Over finality) : Part
     [Bounds(0, DelayLimit)] public Lane<Second> DelayMax { get; } = Lane.Output<Second>(0, Over.Max);
 
     /// <summary>Expected time until a transaction included now is final.</summary>
-    [Bounds(0, double.MaxValue)] public Lane<Second> FinalityDelay { get; } = Lane.Output<Second>(0, finality);
+    [Bounds(0)] public Lane<Second> FinalityDelay { get; } = Lane.Output<Second>(0, finality);
 
     /// <summary>Blocks that a shock or an attacker undoes, in the tick in which it rises.</summary>
     public Lane<Block> Reorg { get; } = Lane.Dial<Block>(0);
@@ -69,10 +67,10 @@ public sealed class Host(Over finality) : Part
     public Lane<Block> ReorgBefore { get; } = Lane.State<Block>();
 
     /// <summary>Blocks undone in the tick.</summary>
-    [Bounds(0, double.MaxValue)] public Lane<Block> ReorgDepth { get; } = Lane.Output<Block>();
+    [Bounds(0)] public Lane<Block> ReorgDepth { get; } = Lane.Output<Block>();
 
     /// <summary>Time from block to block.</summary>
-    [Bounds(0, double.MaxValue)] public Lane<Second> BlockInterval { get; } = Lane.Output<Second>();
+    [Bounds(0)] public Lane<Second> BlockInterval { get; } = Lane.Output<Second>();
 
     /// <summary>Counts the time of a halt, and the blocks undone.</summary>
     public void Run(int i, Mask up, double seconds)

@@ -1,5 +1,3 @@
-using ScenarioGrid.Models.Kernel;
-
 namespace ScenarioGrid.Models.Parts.Blocks;
 
 /// <summary>Parameters of <see cref="Reversals"/>.</summary>
@@ -40,7 +38,7 @@ public sealed class Reversals(ReversalParameters p) : Part
     [Bounds(0, Endless)] public Lane<Block> SureDepth { get; } = Lane.Output<Block>();
 
     /// <summary>What a block pays who makes it.</summary>
-    [Bounds(0, double.MaxValue)] public Lane<Usd> BlockReward { get; } = Lane.Output<Usd>();
+    [Bounds(0)] public Lane<Usd> BlockReward { get; } = Lane.Output<Usd>();
 
     /// <summary>Accidents per year.</summary>
     public Lane<PerYear> Accidents { get; } = Lane.Output<PerYear>(p.AccidentRate);

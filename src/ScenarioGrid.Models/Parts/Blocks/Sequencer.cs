@@ -1,4 +1,3 @@
-using ScenarioGrid.Models.Kernel;
 using ScenarioGrid.Models.Parts.Services;
 
 namespace ScenarioGrid.Models.Parts.Blocks;
@@ -138,24 +137,22 @@ public sealed class Sequencer(SequencerParameters p) : Part
     public Lane<Count> Posted { get; } = Lane.State<Count>();
 
     /// <summary>Gas that waits for the sequencer.</summary>
-    [Bounds(0, double.PositiveInfinity)] public Lane<Gas> Queue { get; } = Lane.Output<Gas>();
+    [Bounds(0)] public Lane<Gas> Queue { get; } = Lane.Output<Gas>();
 
     /// <summary>Gas executed over the capacity.</summary>
     [Bounds(0, 1)] public Lane<Fraction> Utilisation { get; } = Lane.Output<Fraction>(0, Over.Mean);
 
     /// <summary>Transactions given up in the tick.</summary>
-    [Bounds(0, double.PositiveInfinity)]
-    public Lane<Count> DroppedTransactions { get; } = Lane.Output<Count>(0, Over.Total);
+    [Bounds(0)] public Lane<Count> DroppedTransactions { get; } = Lane.Output<Count>(0, Over.Total);
 
     /// <summary>Time since the oldest transaction that is not posted: so much is lost with the sequencer.</summary>
-    [Bounds(0, double.PositiveInfinity)] public Lane<Second> UnpostedAge { get; } = Lane.Output<Second>(0, Over.Max);
+    [Bounds(0)] public Lane<Second> UnpostedAge { get; } = Lane.Output<Second>(0, Over.Max);
 
     /// <summary>Cost of the batches of the tick.</summary>
-    [Bounds(0, double.PositiveInfinity)] public Lane<Usd> BatchCost { get; } = Lane.Output<Usd>(0, Over.Total);
+    [Bounds(0)] public Lane<Usd> BatchCost { get; } = Lane.Output<Usd>(0, Over.Total);
 
     /// <summary>Cost of the last batch for each of its transactions.</summary>
-    [Bounds(0, double.PositiveInfinity)] [MeanOver(nameof(Posted))]
-    public Lane<Usd> TransactionCost { get; } = Lane.Output<Usd>(0, Over.Mean);
+    [Bounds(0)] [MeanOver(nameof(Posted))] public Lane<Usd> TransactionCost { get; } = Lane.Output<Usd>(0, Over.Mean);
 
     /// <summary>Fills the delay buffer.</summary>
     public void Start(int i) => Buffer[i] = p.BufferMost;

@@ -1,5 +1,4 @@
-using ScenarioGrid.Models.Kernel;
-using ScenarioGrid.Models.Probability;
+using ScenarioGrid.Models.Formulas.Probability;
 
 namespace ScenarioGrid.Models.Parts.Blocks;
 
@@ -152,10 +151,10 @@ public sealed class ShardBalancer(ShardBalancerParameters p) : Part
     [Bounds(1, 64)] public Lane<Number> ImbalanceMax { get; } = Lane.Output<Number>(1, Over.Max);
 
     /// <summary>Apps that the balancer began to move or split in this tick.</summary>
-    [Bounds(0, double.MaxValue)] public Lane<Count> Migrations { get; } = Lane.Output<Count>(0, Over.Total);
+    [Bounds(0)] public Lane<Count> Migrations { get; } = Lane.Output<Count>(0, Over.Total);
 
     /// <summary>Cost of moving or splitting them.</summary>
-    [Bounds(0, double.MaxValue)] public Lane<Usd> MigrationCost { get; } = Lane.Output<Usd>(0, Over.Total);
+    [Bounds(0)] public Lane<Usd> MigrationCost { get; } = Lane.Output<Usd>(0, Over.Total);
 
     /// <summary>The hot app comes to shard 0, the home app to its own, every other one to a shard drawn for the path;
     /// then the balancer does what it does in a calm, at no cost.</summary>

@@ -1,5 +1,3 @@
-using ScenarioGrid.Models.Kernel;
-
 namespace ScenarioGrid.Models.Parts.Claims;
 
 /// <summary>What a challenge window, its watchers and its builders come to.</summary>

@@ -1,5 +1,3 @@
-using ScenarioGrid.Models.Kernel;
-
 namespace ScenarioGrid.Models.Parts.Claims;
 
 /// <summary>Parameters of <see cref="Disputes"/>.</summary>
@@ -161,40 +159,32 @@ public sealed class Disputes(DisputesParameters p, double capitalCost) : Part
     public Lane<Second> GriefLeft { get; } = Lane.State<Second>();
 
     /// <summary>Bonds of open claims and challenges.</summary>
-    [Holds("usd")] [Bounds(0, double.PositiveInfinity)]
-    public Lane<Usd> BondsLocked { get; } = Lane.Output<Usd>(0, Over.Max);
+    [Holds("usd")] [Bounds(0)] public Lane<Usd> BondsLocked { get; } = Lane.Output<Usd>(0, Over.Max);
 
     /// <summary>1 while a false claim is live.</summary>
-    [Bounds(0, 1)]
-    public Lane<Fraction> ClaimIsLive { get; } = Lane.Output<Fraction>();
+    [Bounds(0, 1)] public Lane<Fraction> ClaimIsLive { get; } = Lane.Output<Fraction>();
 
     /// <summary>Probability that a false claim of now passes although nobody censors: watchers asleep, late, or a game
     /// that errs.</summary>
-    [Bounds(0, 1)]
-    public Lane<Fraction> FraudOdds { get; } = Lane.Output<Fraction>();
+    [Bounds(0, 1)] public Lane<Fraction> FraudOdds { get; } = Lane.Output<Fraction>();
 
     /// <summary>Moves that refute a claim, for those who would keep them out of the blocks.</summary>
     public Lane<Count> MovesOwed { get; } = Lane.Output<Count>(p.Moves);
 
     /// <summary>Value that a false claim could take.</summary>
-    [Bounds(0, double.PositiveInfinity)]
-    public Lane<Usd> Claimable { get; } = Lane.Output<Usd>();
+    [Bounds(0)] public Lane<Usd> Claimable { get; } = Lane.Output<Usd>();
 
     /// <summary>False claims made in the tick.</summary>
-    [Bounds(0, 1)]
-    public Lane<Count> FalseClaims { get; } = Lane.Output<Count>(0, Over.Total);
+    [Bounds(0, 1)] public Lane<Count> FalseClaims { get; } = Lane.Output<Count>(0, Over.Total);
 
     /// <summary>Disputes open, those of honest roots among them.</summary>
-    [Bounds(0, 2)]
-    public Lane<Count> OpenDisputes { get; } = Lane.Output<Count>(0, Over.Mean);
+    [Bounds(0, 2)] public Lane<Count> OpenDisputes { get; } = Lane.Output<Count>(0, Over.Mean);
 
     /// <summary>Bonds of refuted claims so far.</summary>
-    [Bounds(0, double.PositiveInfinity)]
-    public Lane<Usd> Slashed { get; } = Lane.Output<Usd>(0, Over.Final);
+    [Bounds(0)] public Lane<Usd> Slashed { get; } = Lane.Output<Usd>(0, Over.Final);
 
     /// <summary>Bonds burned by false challenges so far.</summary>
-    [Bounds(0, double.PositiveInfinity)]
-    public Lane<Usd> GriefBurn { get; } = Lane.Output<Usd>(0, Over.Final);
+    [Bounds(0)] public Lane<Usd> GriefBurn { get; } = Lane.Output<Usd>(0, Over.Final);
 
     /// <summary>Bonds posted in the tick.</summary>
     [Enters("usd")] public Lane<Usd> BondsIn { get; } = Lane.State<Usd>();

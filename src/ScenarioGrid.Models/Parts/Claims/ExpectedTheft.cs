@@ -1,5 +1,3 @@
-using ScenarioGrid.Models.Kernel;
-
 namespace ScenarioGrid.Models.Parts.Claims;
 
 /// <summary>Thefts by the odds: what has been taken once is gone.</summary>
@@ -15,7 +13,7 @@ public sealed class ExpectedTheft : Part
     public Lane<Fraction> Untaken { get; } = Lane.State<Fraction>(1);
 
     /// <summary>Value lost to attacks on average, by the odds, whether any happens on a path or not.</summary>
-    [Bounds(0, double.MaxValue)] public Lane<Usd> ExpectedLoss { get; } = Lane.Output<Usd>(0, Over.Total);
+    [Bounds(0)] public Lane<Usd> ExpectedLoss { get; } = Lane.Output<Usd>(0, Over.Total);
 
     /// <summary>Counts a time in which all of a value is taken at a rate per year.</summary>
     public void Count(int i, Vec value, Vec rate, double years)

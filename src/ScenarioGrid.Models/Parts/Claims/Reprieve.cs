@@ -1,5 +1,3 @@
-using ScenarioGrid.Models.Kernel;
-
 namespace ScenarioGrid.Models.Parts.Claims;
 
 /// <summary>A harm that takes effect after a delay, unless people notice it before and stop it.</summary>

@@ -1,5 +1,3 @@
-using ScenarioGrid.Models.Kernel;
-
 namespace ScenarioGrid.Models.Parts.Claims;
 
 /// <summary>Whether those who could cheat do.</summary>

@@ -1,5 +1,4 @@
-using ScenarioGrid.Models.Kernel;
-using ScenarioGrid.Models.Pricing;
+using ScenarioGrid.Models.Formulas.Pricing;
 
 namespace ScenarioGrid.Models.Parts.Claims;
 
@@ -64,11 +63,10 @@ public sealed class Trust : Part
     public Lane<Usd> Forgery { get; } = Lane.State<Usd>();
 
     /// <summary>Its share of what the prover costs.</summary>
-    [Bounds(0, double.PositiveInfinity)] public Lane<Usd> ProofCost { get; } = Lane.Output<Usd>(0, Over.Total);
+    [Bounds(0)] public Lane<Usd> ProofCost { get; } = Lane.Output<Usd>(0, Over.Total);
 
     /// <summary>Value that false claims and hostile upgrades steal in the tick, in expectation.</summary>
-    [Bounds(0, double.PositiveInfinity)]
-    public Lane<Usd> ExpectedLoss { get; } = Lane.Output<Usd>(0, Over.Total);
+    [Bounds(0)] public Lane<Usd> ExpectedLoss { get; } = Lane.Output<Usd>(0, Over.Total);
 
     /// <summary>Begins with the proofs as they are.</summary>
     public void Start(int i) => Forgery[i] = ForgeryCost[i];

@@ -1,5 +1,3 @@
-using ScenarioGrid.Models.Kernel;
-
 namespace ScenarioGrid.Models.Parts.Credit;
 
 /// <summary>How the price of a Dutch auction falls.</summary>

@@ -1,5 +1,3 @@
-using ScenarioGrid.Models.Kernel;
-
 namespace ScenarioGrid.Models.Parts.Credit;
 
 /// <summary>What the users of a protocol are short of, and what somebody who covers it pays them.</summary>
@@ -12,5 +10,5 @@ public sealed class Cover : Part
     public Lane<Usd> CoverLeft { get; } = Lane.Inbox<Usd>();
 
     /// <summary>Claims of users that nothing stands behind, as far as it is known; at the end all of them.</summary>
-    [Bounds(0, double.PositiveInfinity)] public Lane<Usd> Shortfall { get; } = Lane.Output<Usd>();
+    [Bounds(0)] public Lane<Usd> Shortfall { get; } = Lane.Output<Usd>();
 }

@@ -1,5 +1,3 @@
-using ScenarioGrid.Models.Kernel;
-
 namespace ScenarioGrid.Models.Parts.Credit;
 
 /// <summary>Depositors of a pool that lends their money: who leaves, runs, waits and comes back.</summary>

@@ -1,5 +1,3 @@
-using ScenarioGrid.Models.Kernel;
-
 namespace ScenarioGrid.Models.Parts.Credit;
 
 /// <summary>Equal positions that may be liquidated: those of a cohort, or the loan of an attacker.</summary>

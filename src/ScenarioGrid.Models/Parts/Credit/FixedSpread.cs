@@ -1,5 +1,3 @@
-using ScenarioGrid.Models.Kernel;
-
 namespace ScenarioGrid.Models.Parts.Credit;
 
 /// <summary>Closed forms of over-collateralised debt and of liquidations that pay a fixed bonus.</summary>

@@ -1,5 +1,3 @@
-using ScenarioGrid.Models.Kernel;
-
 namespace ScenarioGrid.Models.Parts.Credit;
 
 /// <summary>Money that is lent: cash, what its owners are owed, interest, and who bears a loss.</summary>

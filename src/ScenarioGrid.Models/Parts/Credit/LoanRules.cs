@@ -1,5 +1,3 @@
-using ScenarioGrid.Models.Kernel;
-
 namespace ScenarioGrid.Models.Parts.Credit;
 
 /// <summary>What a protocol fixes for its loans.</summary>

@@ -1,5 +1,3 @@
-using ScenarioGrid.Models.Kernel;
-
 namespace ScenarioGrid.Models.Parts.Credit;
 
 /// <summary>Loans against one token: interest, who borrows, who liquidates, and who bears a loss. How a position is

@@ -1,5 +1,3 @@
-using ScenarioGrid.Models.Kernel;
-
 namespace ScenarioGrid.Models.Parts.Credit;
 
 /// <summary>A rate per year of 365 days that rises with utilisation, first slowly, and from a kink on fast.</summary>

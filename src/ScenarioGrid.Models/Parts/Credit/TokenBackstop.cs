@@ -1,5 +1,3 @@
-using ScenarioGrid.Models.Kernel;
-
 namespace ScenarioGrid.Models.Parts.Credit;
 
 /// <summary>Tokens that a protocol can sell to bear a loss: a stake of others, then newly minted ones.</summary>

@@ -1,4 +1,3 @@
-using ScenarioGrid.Models.Kernel;
 using ScenarioGrid.Models.Parts.Blocks;
 using ScenarioGrid.Models.Parts.Credit;
 using ScenarioGrid.Models.Parts.Services;
@@ -124,19 +123,17 @@ public sealed class Escrow(EscrowParameters p) : Part
     public Lane<UsdPerToken> PriceLast { get; } = Lane.State<UsdPerToken>(1);
 
     /// <summary>Value that came in during the tick: deposits, and the change of value of what is locked.</summary>
-    [Enters("usd")]
-    public Lane<Usd> Entered { get; } = Lane.State<Usd>();
+    [Enters("usd")] public Lane<Usd> Entered { get; } = Lane.State<Usd>();
 
     /// <summary>Value that went out during the tick: transfers, loot and deposits undone.</summary>
-    [Leaves("usd")] [Bounds(0, double.PositiveInfinity)]
-    public Lane<Usd> Outgoing { get; } = Lane.Output<Usd>();
+    [Leaves("usd")] [Bounds(0)] public Lane<Usd> Outgoing { get; } = Lane.Output<Usd>();
 
     /// <summary>Value locked.</summary>
     [Holds("usd")]
-    [Bounds(0, double.PositiveInfinity)] public Lane<Usd> Locked { get; } = Lane.Output<Usd>(0, Over.Final);
+    [Bounds(0)] public Lane<Usd> Locked { get; } = Lane.Output<Usd>(0, Over.Final);
 
     /// <summary>Value of the claims on it on the other chain.</summary>
-    [Bounds(0, double.PositiveInfinity)] public Lane<Usd> Minted { get; } = Lane.Output<Usd>(0, Over.Final);
+    [Bounds(0)] public Lane<Usd> Minted { get; } = Lane.Output<Usd>(0, Over.Final);
 
     /// <summary>Locked by minted value: 1 while every claim is covered.</summary>
     [Reserve] [Bounds(0, 1)] public Lane<Fraction> Backing { get; } = Lane.Output<Fraction>(1, Over.Min);
@@ -146,26 +143,25 @@ public sealed class Escrow(EscrowParameters p) : Part
 
     /// <summary>Share of a loss of backing that comes back while a transfer takes its way, because those who know of it
     /// leave at par.</summary>
-    [Bounds(0, double.PositiveInfinity)]
-    public Lane<Number> RunGain { get; } = Lane.Output<Number>(0, Over.Max);
+    [Bounds(0)] public Lane<Number> RunGain { get; } = Lane.Output<Number>(0, Over.Max);
 
     /// <summary>Stolen value by the value locked at the start.</summary>
-    [Bounds(0, double.PositiveInfinity)] public Lane<Fraction> LossRate { get; } = Lane.Output<Fraction>(0, Over.Final);
+    [Bounds(0)] public Lane<Fraction> LossRate { get; } = Lane.Output<Fraction>(0, Over.Final);
 
     /// <summary>Time until a transfer asked for now arrives: finality, signing, and the queue before it.</summary>
-    [Bounds(0, double.PositiveInfinity)] public Lane<Second> Delay { get; } = Lane.Output<Second>(0, Over.Mean);
+    [Bounds(0)] public Lane<Second> Delay { get; } = Lane.Output<Second>(0, Over.Mean);
 
     /// <summary>The longest of those times over the path.</summary>
-    [Bounds(0, double.PositiveInfinity)] public Lane<Second> DelayMax { get; } = Lane.Output<Second>(0, Over.Max);
+    [Bounds(0)] public Lane<Second> DelayMax { get; } = Lane.Output<Second>(0, Over.Max);
 
     /// <summary>Value of transfers that wait, those held for their size among them.</summary>
-    [Bounds(0, double.PositiveInfinity)] public Lane<Usd> Queue { get; } = Lane.Output<Usd>(0, Over.Max);
+    [Bounds(0)] public Lane<Usd> Queue { get; } = Lane.Output<Usd>(0, Over.Max);
 
     /// <summary>Value of transfers held for their size.</summary>
-    [Bounds(0, double.PositiveInfinity)] public Lane<Usd> Held { get; } = Lane.Output<Usd>(0, Over.Max);
+    [Bounds(0)] public Lane<Usd> Held { get; } = Lane.Output<Usd>(0, Over.Max);
 
     /// <summary>Seconds of the tick in which no transfer could leave.</summary>
-    [Bounds(0, double.PositiveInfinity)] public Lane<Second> Downtime { get; } = Lane.Output<Second>(0, Over.Total);
+    [Bounds(0)] public Lane<Second> Downtime { get; } = Lane.Output<Second>(0, Over.Total);
 
     /// <summary>1 while the bridge is paused.</summary>
     [Called("share of time paused")]
@@ -173,11 +169,11 @@ public sealed class Escrow(EscrowParameters p) : Part
 
     /// <summary>Capital cost of the transfers that waited so far.</summary>
     [Called("cost of waiting capital")]
-    [Bounds(0, double.PositiveInfinity)] public Lane<Usd> LivenessCost { get; } = Lane.Output<Usd>(0, Over.Final);
+    [Bounds(0)] public Lane<Usd> LivenessCost { get; } = Lane.Output<Usd>(0, Over.Final);
 
     /// <summary>What it costs to vouch for transfers: keys, headers, proofs.</summary>
     [Called("cost of running the bridge")]
-    [Bounds(0, double.PositiveInfinity)] public Lane<Usd> RunningCost { get; } = Lane.Output<Usd>(0, Over.Total);
+    [Bounds(0)] public Lane<Usd> RunningCost { get; } = Lane.Output<Usd>(0, Over.Total);
 
     /// <summary>Locks the value.</summary>
     public void Start(int i)

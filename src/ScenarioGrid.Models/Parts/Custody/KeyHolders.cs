@@ -1,4 +1,3 @@
-using ScenarioGrid.Models.Kernel;
 using ScenarioGrid.Models.Parts.Time;
 
 namespace ScenarioGrid.Models.Parts.Custody;
@@ -118,11 +117,11 @@ public sealed class KeyHolders(KeyParameters p) : Part
     public Lane<PerYear> Renewals { get; } = Lane.Output<PerYear>(p.KeyRotation);
 
     /// <summary>Times a year that enough keys get into wrong hands without an attack, in the long run.</summary>
-    [Called("times a year that enough keys get into wrong hands")] [Bounds(0, double.PositiveInfinity)]
+    [Called("times a year that enough keys get into wrong hands")] [Bounds(0)]
     public Lane<PerYear> KeyTheftRate { get; } = Lane.Output<PerYear>(KeyOdds.TheftsPerYear(p), Over.Final);
 
     /// <summary>What all organisations spend on renewing their keys by plan, breached or not.</summary>
-    [Called("cost of renewing keys")] [Bounds(0, double.PositiveInfinity)]
+    [Called("cost of renewing keys")] [Bounds(0)]
     public Lane<Usd> KeyCost { get; } = Lane.Output<Usd>(0, Over.Total);
 
     /// <summary>Paths on which thieves can sign.</summary>

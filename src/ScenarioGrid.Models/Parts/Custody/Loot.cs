@@ -1,12 +1,10 @@
-using ScenarioGrid.Models.Kernel;
-
 namespace ScenarioGrid.Models.Parts.Custody;
 
 /// <summary>What thieves took.</summary>
 public sealed class Loot : Part
 {
     /// <summary>Value stolen so far.</summary>
-    [Harm] [Called("value stolen")] [Bounds(0, double.PositiveInfinity)]
+    [Harm] [Called("value stolen")] [Bounds(0)]
     public Lane<Usd> Stolen { get; } = Lane.Output<Usd>(0, Over.Final);
 
     /// <summary>1 from the first theft on: its mean is the probability of one.</summary>

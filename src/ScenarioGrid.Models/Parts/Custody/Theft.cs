@@ -1,4 +1,3 @@
-using ScenarioGrid.Models.Kernel;
 using ScenarioGrid.Models.Parts.Claims;
 
 namespace ScenarioGrid.Models.Parts.Custody;
@@ -49,11 +48,11 @@ public sealed class Theft(TheftParameters p) : Part
     public Lane<Second> DrainLeft { get; } = Lane.State<Second>();
 
     /// <summary>What a theft that is noticed in the usual time would bring, less what it costs the thieves.</summary>
-    [Bounds(0, double.PositiveInfinity)] public Lane<Usd> Prize { get; } = Lane.Output<Usd>();
+    [Bounds(0)] public Lane<Usd> Prize { get; } = Lane.Output<Usd>();
 
     /// <summary>What thieves take in the tick in expectation, without an attack: thefts too rare for any path count in
     /// it.</summary>
-    [Bounds(0, double.PositiveInfinity)] public Lane<Usd> ExpectedLoss { get; } = Lane.Output<Usd>(0, Over.Total);
+    [Bounds(0)] public Lane<Usd> ExpectedLoss { get; } = Lane.Output<Usd>(0, Over.Total);
 
     /// <summary>Begins where those who hold enough keys dare; paths on which a theft runs.</summary>
     /// <param name="tick">The tick.</param>

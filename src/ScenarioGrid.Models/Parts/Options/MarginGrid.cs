@@ -1,5 +1,3 @@
-using ScenarioGrid.Models.Kernel;
-
 namespace ScenarioGrid.Models.Parts.Options;
 
 /// <summary>A scenario of a margin grid.</summary>

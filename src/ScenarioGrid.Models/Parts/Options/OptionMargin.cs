@@ -1,5 +1,3 @@
-using ScenarioGrid.Models.Kernel;
-
 namespace ScenarioGrid.Models.Parts.Options;
 
 /// <summary>How an exchange of options takes margin.</summary>

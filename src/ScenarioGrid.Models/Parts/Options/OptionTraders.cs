@@ -1,5 +1,3 @@
-using ScenarioGrid.Models.Kernel;
-
 namespace ScenarioGrid.Models.Parts.Options;
 
 /// <summary>Parameters of <see cref="OptionTraders"/>.</summary>

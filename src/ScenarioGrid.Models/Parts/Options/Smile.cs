@@ -1,5 +1,3 @@
-using ScenarioGrid.Models.Kernel;
-
 namespace ScenarioGrid.Models.Parts.Options;
 
 /// <summary>The implied volatility that a surface quotes: eight numbers, from which every expiry and strike

@@ -1,5 +1,3 @@
-using ScenarioGrid.Models.Kernel;
-
 namespace ScenarioGrid.Models.Parts.Options;
 
 /// <summary>Margin of options by rules: every leg on its own, but never more than an expiry can cost.</summary>

@@ -1,5 +1,3 @@
-using ScenarioGrid.Models.Kernel;
-
 namespace ScenarioGrid.Models.Parts.Prices;
 
 /// <summary>Parameters of <see cref="OracleAnswer"/>.</summary>
@@ -26,14 +24,13 @@ public sealed class OracleAnswer(OracleAnswerParameters p) : Part
     public Lane<Fraction> Halted { get; } = Lane.Dial<Fraction>(0);
 
     /// <summary>Price that the oracle answers.</summary>
-    [Bounds(0, double.PositiveInfinity)]
-    public Lane<UsdPerToken> Price { get; } = Lane.Output<UsdPerToken>(1, Over.Final);
+    [Bounds(0)] public Lane<UsdPerToken> Price { get; } = Lane.Output<UsdPerToken>(1, Over.Final);
 
     /// <summary>1 while the price may be used, 0 while it is stale or frozen.</summary>
     [Bounds(0, 1)] public Lane<Fraction> IsFresh { get; } = Lane.Output<Fraction>(1);
 
     /// <summary>Age of what the price rests on.</summary>
-    [Bounds(0, double.PositiveInfinity)] public Lane<Second> Age { get; } = Lane.Output<Second>(0, Over.Max);
+    [Bounds(0)] public Lane<Second> Age { get; } = Lane.Output<Second>(0, Over.Max);
 
     /// <summary>ln of the price over the market price (over the spot where no market is named).</summary>
     public Lane<Number> Error { get; } = Lane.Output<Number>();

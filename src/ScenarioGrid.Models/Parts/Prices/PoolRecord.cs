@@ -1,5 +1,3 @@
-using ScenarioGrid.Models.Kernel;
-
 namespace ScenarioGrid.Models.Parts.Prices;
 
 /// <summary>How an oracle averages the prices of its venue, as it tells those who would move it.</summary>
@@ -81,7 +79,7 @@ public sealed class PoolRecord(PoolRecordParameters p) : Part
     [Bounds(0, 4)] public Lane<Count> Averaging { get; } = Lane.Output<Count>();
 
     /// <summary>Most that ln of the recorded price moves in a tick; 0 is no limit.</summary>
-    [Bounds(0, double.PositiveInfinity)] public Lane<Number> MoveLimit { get; } = Lane.Output<Number>();
+    [Bounds(0)] public Lane<Number> MoveLimit { get; } = Lane.Output<Number>();
 
     /// <summary>Ticks of 1.0001 that the record moves at most in a tick of the clock; 0 is no limit.</summary>
     public double LimitOf(in Tick tick) => p.Truncation * Math.Max(1, tick.Seconds / BlockSeconds);

@@ -1,5 +1,3 @@
-using ScenarioGrid.Models.Kernel;
-
 namespace ScenarioGrid.Models.Parts.Response;
 
 /// <summary>Parameters of <see cref="Responders"/>.</summary>
@@ -55,10 +53,10 @@ public sealed class Responders(ResponderParameters p) : Part
     public Lane<Fraction> IsPaused { get; } = Lane.Output<Fraction>(0, Over.Mean);
 
     /// <summary>Pauses begun.</summary>
-    [Bounds(0, double.PositiveInfinity)] public Lane<Count> Pauses { get; } = Lane.Output<Count>(0, Over.Total);
+    [Bounds(0)] public Lane<Count> Pauses { get; } = Lane.Output<Count>(0, Over.Total);
 
     /// <summary>What guardians and pauses cost.</summary>
-    [Called("cost of guardians and pauses")] [Bounds(0, double.PositiveInfinity)]
+    [Called("cost of guardians and pauses")] [Bounds(0)]
     public Lane<Usd> GuardCost { get; } = Lane.Output<Usd>(0, Over.Total);
 
     /// <summary>Counts the time of the tick in which somebody is at work.</summary>

@@ -1,5 +1,4 @@
-using ScenarioGrid.Models.Kernel;
-using ScenarioGrid.Models.Pricing;
+using ScenarioGrid.Models.Formulas.Pricing;
 
 namespace ScenarioGrid.Models.Parts.Routing;
 
@@ -27,12 +26,10 @@ public sealed class MergedVenues(VenueQuotes venues, RoutingPolicy policy) : Par
 
     /// <summary>Base, net of fee, that lowers the spot by 10, 50, 100, 200 and 1000 bps and to 1/1.25, 1/2 and 1/10,
     /// all venues together; 0 without ladders.</summary>
-    [Bounds(0, double.PositiveInfinity)]
-    public Lane<Token> SellDepths { get; } = Lane.Output<Token>(rows: Points);
+    [Bounds(0)] public Lane<Token> SellDepths { get; } = Lane.Output<Token>(rows: Points);
 
     /// <summary>Quote, net of fee, that raises the spot as far, all venues together; 0 without ladders.</summary>
-    [Bounds(0, double.PositiveInfinity)]
-    public Lane<Usd> BuyDepths { get; } = Lane.Output<Usd>(rows: Points);
+    [Bounds(0)] public Lane<Usd> BuyDepths { get; } = Lane.Output<Usd>(rows: Points);
 
     /// <summary>Quote reserves over base reserves; over ladders the mean spot, weighted by depth.</summary>
     public Lane<UsdPerToken> Spot { get; } = Lane.Output<UsdPerToken>(1);

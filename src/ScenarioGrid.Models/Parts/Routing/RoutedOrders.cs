@@ -1,4 +1,3 @@
-using ScenarioGrid.Models.Kernel;
 using ScenarioGrid.Models.Parts.Trading;
 
 namespace ScenarioGrid.Models.Parts.Routing;
@@ -14,12 +13,10 @@ public sealed class RoutedOrders : Part
     [Enters("usd")] public Lane<Usd> Buy { get; } = Lane.Inbox<Usd>();
 
     /// <summary>Base that waits for its next try.</summary>
-    [Holds("base")] [Bounds(0, double.PositiveInfinity)]
-    public Lane<Token> BacklogBase { get; } = Lane.Output<Token>();
+    [Holds("base")] [Bounds(0)] public Lane<Token> BacklogBase { get; } = Lane.Output<Token>();
 
     /// <summary>Quote that waits for its next try.</summary>
-    [Holds("usd")] [Bounds(0, double.PositiveInfinity)]
-    public Lane<Usd> BacklogQuote { get; } = Lane.Output<Usd>();
+    [Holds("usd")] [Bounds(0)] public Lane<Usd> BacklogQuote { get; } = Lane.Output<Usd>();
 
     /// <summary>Largest value that waited unfilled.</summary>
     public Lane<Usd> Backlog { get; } = Lane.Output<Usd>(0, Over.Max);

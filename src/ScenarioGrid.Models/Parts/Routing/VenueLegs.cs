@@ -1,5 +1,3 @@
-using ScenarioGrid.Models.Kernel;
-
 namespace ScenarioGrid.Models.Parts.Routing;
 
 /// <summary>Orders of one side at several venues: tokens to sell, or dollars to spend.</summary>

@@ -1,5 +1,3 @@
-using ScenarioGrid.Models.Kernel;
-
 namespace ScenarioGrid.Models.Parts.Services;
 
 /// <summary>What keeps requests away from servers that cannot serve them.</summary>

@@ -1,5 +1,3 @@
-using ScenarioGrid.Models.Kernel;
-
 namespace ScenarioGrid.Models.Parts.Services;
 
 /// <summary>Whom a system believes about the world, and on whom it runs: one host, or two that must agree.</summary>
@@ -19,7 +17,7 @@ public sealed class Hosting : Part
     public HostView Second { get; } = new("secondHost", isUp: 0, falseShare: 1, mark: -1);
 
     /// <summary>What the hosts cost; one that is named twice costs once.</summary>
-    [Bounds(0, double.PositiveInfinity)] public Lane<Usd> HostingCost { get; } = Lane.Output<Usd>(0, Over.Total);
+    [Bounds(0)] public Lane<Usd> HostingCost { get; } = Lane.Output<Usd>(0, Over.Total);
 
     /// <summary>Where somebody answers.</summary>
     public Mask IsUp(int i) => First.IsUp[i] + Second.IsUp[i] > 0;

@@ -1,6 +1,5 @@
 using System.Runtime.CompilerServices;
-using ScenarioGrid.Models.Kernel;
-using ScenarioGrid.Models.Queueing;
+using ScenarioGrid.Models.Formulas.Queueing;
 
 namespace ScenarioGrid.Models.Parts.Services;
 

@@ -1,5 +1,3 @@
-using ScenarioGrid.Models.Kernel;
-
 namespace ScenarioGrid.Models.Parts.Services;
 
 /// <summary>How long clients wait, and how often they try again.</summary>

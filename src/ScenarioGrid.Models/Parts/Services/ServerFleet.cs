@@ -1,5 +1,3 @@
-using ScenarioGrid.Models.Kernel;
-
 namespace ScenarioGrid.Models.Parts.Services;
 
 /// <summary>How many servers there are, how they fail and come back, and who notices.</summary>
@@ -128,8 +126,7 @@ public sealed class ServerFleet(ServerFleetParameters p) : Part
     public Lane<Second> Alarm { get; } = Lane.State<Second>(0, RowsOf(p));
 
     /// <summary>Failures of the tick from which the copy could not take over.</summary>
-    [Bounds(0, double.PositiveInfinity)]
-    public Lane<Count> FailoversFailed { get; } = Lane.Output<Count>(0, Over.Total);
+    [Bounds(0)] public Lane<Count> FailoversFailed { get; } = Lane.Output<Count>(0, Over.Total);
 
     /// <summary>Racks in use, ordered, time until the order arrives, time until the next cut.</summary>
     public Lane<Number> Scaling { get; } = Lane.State<Number>(0, 4);
@@ -141,8 +138,7 @@ public sealed class ServerFleet(ServerFleetParameters p) : Part
     [Bounds(0, 4096)] public Lane<Count> ServersInUse { get; } = Lane.Output<Count>(0, Over.Mean);
 
     /// <summary>Price of the servers so far.</summary>
-    [Bounds(0, double.PositiveInfinity)]
-    public Lane<Usd> ServerCost { get; } = Lane.Output<Usd>(0, Over.Final);
+    [Bounds(0)] public Lane<Usd> ServerCost { get; } = Lane.Output<Usd>(0, Over.Final);
 
     public void Start(double busy)
     {

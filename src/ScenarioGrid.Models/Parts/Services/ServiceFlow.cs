@@ -1,5 +1,3 @@
-using ScenarioGrid.Models.Kernel;
-
 namespace ScenarioGrid.Models.Parts.Services;
 
 /// <summary>What happens to the requests of some paths in a tick.</summary>

@@ -1,5 +1,3 @@
-using ScenarioGrid.Models.Kernel;
-
 namespace ScenarioGrid.Models.Parts.Time;
 
 /// <summary>What was added in the last 24 hours, in whole hours, rounded to the strict side.</summary>

@@ -1,13 +1,10 @@
-using ScenarioGrid.Models.Kernel;
-
 namespace ScenarioGrid.Models.Parts.Time;
 
 /// <summary>The shapes in time that shocks are made of.</summary>
 public static class Decay
 {
-    /// <summary>
-    /// What is left after a time: 1 before it began, then 2^(-seconds/halfLife), and 0 where the half-life is 0.
-    /// </summary>
+    /// <summary>What is left after a time: 1 before it began, then 2^(-seconds/halfLife), and 0 where the half-life is
+    /// 0.</summary>
     public static double Left(double seconds, double halfLife)
     {
         if (seconds < 0)

@@ -1,5 +1,3 @@
-using ScenarioGrid.Models.Kernel;
-
 namespace ScenarioGrid.Models.Parts.Time;
 
 /// <summary>Events at a rate that may change, in continuous time: a quiet tick needs no random number.</summary>

@@ -1,5 +1,3 @@
-using ScenarioGrid.Models.Kernel;
-
 namespace ScenarioGrid.Models.Parts.Trading;
 
 /// <summary>Who comes first at a price, and when.</summary>

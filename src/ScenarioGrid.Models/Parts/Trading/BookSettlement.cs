@@ -1,5 +1,3 @@
-using ScenarioGrid.Models.Kernel;
-
 namespace ScenarioGrid.Models.Parts.Trading;
 
 /// <summary>Matches of a book on their way to the chain, where some of them fail.</summary>
@@ -17,10 +15,10 @@ public sealed class BookSettlement(BookParameters p) : Part
     private double _kept;
 
     /// <summary>Value matched in the book whose settlement failed.</summary>
-    [Bounds(0, double.PositiveInfinity)] public Lane<Usd> FailedSettlements { get; } = Lane.Output<Usd>(0, Over.Total);
+    [Bounds(0)] public Lane<Usd> FailedSettlements { get; } = Lane.Output<Usd>(0, Over.Total);
 
     /// <summary>Value matched in the book that is not settled on the chain yet.</summary>
-    [Bounds(0, double.PositiveInfinity)] public Lane<Usd> Unsettled { get; } = Lane.Output<Usd>(0, Over.Max);
+    [Bounds(0)] public Lane<Usd> Unsettled { get; } = Lane.Output<Usd>(0, Over.Max);
 
     public void Begin(in Tick tick) =>
         _kept = p.SettlementLatency > 0 ? LaneMath.Exp(-tick.Seconds / p.SettlementLatency) : 0;

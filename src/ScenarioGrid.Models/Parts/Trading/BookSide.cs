@@ -1,5 +1,4 @@
-using ScenarioGrid.Models.Kernel;
-using ScenarioGrid.Models.Pricing;
+using ScenarioGrid.Models.Formulas.Pricing;
 
 namespace ScenarioGrid.Models.Parts.Trading;
 
@@ -54,7 +53,7 @@ public sealed class BookSide<TSide> : Part
     public Lane<Token> Sizes { get; }
 
     /// <summary>Base that trades took from a shape, or gave to it, and makers have not put right.</summary>
-    [Bounds(0, double.PositiveInfinity)] public Lane<Token> Impact { get; } = Lane.State<Token>();
+    [Bounds(0)] public Lane<Token> Impact { get; } = Lane.State<Token>();
 
     /// <summary>Best price that makers quote, whether anything is left there or not.</summary>
     public Vec Top { get; set; }

@@ -1,5 +1,4 @@
-using ScenarioGrid.Models.Kernel;
-using ScenarioGrid.Models.Pricing;
+using ScenarioGrid.Models.Formulas.Pricing;
 
 namespace ScenarioGrid.Models.Parts.Trading;
 
@@ -43,12 +42,10 @@ public sealed class Exchange(bool isLadder, int arbitrageLag = 1) : Part
     public Lane<Number> LiquidityMultiple { get; } = Lane.Dial<Number>(1);
 
     /// <summary>Base held: in a pool, and behind the asks of a book.</summary>
-    [Holds("base")] [Bounds(0, double.PositiveInfinity)]
-    public Lane<Token> ReserveBase { get; } = Lane.Output<Token>();
+    [Holds("base")] [Bounds(0)] public Lane<Token> ReserveBase { get; } = Lane.Output<Token>();
 
     /// <summary>Quote held: in a pool, and behind the bids of a book.</summary>
-    [Holds("usd")] [Bounds(0, double.PositiveInfinity)]
-    public Lane<Usd> ReserveQuote { get; } = Lane.Output<Usd>();
+    [Holds("usd")] [Bounds(0)] public Lane<Usd> ReserveQuote { get; } = Lane.Output<Usd>();
 
     /// <summary>Price before fee at the end of the tick: the marginal one of a pool; of a book the middle of the best
     /// bid and ask, or the makers' price where one is missing.</summary>
@@ -68,16 +65,16 @@ public sealed class Exchange(bool isLadder, int arbitrageLag = 1) : Part
     [Bounds(0, 1)] public Lane<Fraction> BuyFill { get; } = Lane.Output<Fraction>();
 
     /// <summary>Base sold by orders in this tick.</summary>
-    [Bounds(0, double.PositiveInfinity)] public Lane<Token> SoldBase { get; } = Lane.Output<Token>();
+    [Bounds(0)] public Lane<Token> SoldBase { get; } = Lane.Output<Token>();
 
     /// <summary>Quote paid out for it.</summary>
-    [Bounds(0, double.PositiveInfinity)] public Lane<Usd> Proceeds { get; } = Lane.Output<Usd>();
+    [Bounds(0)] public Lane<Usd> Proceeds { get; } = Lane.Output<Usd>();
 
     /// <summary>Quote spent by orders in this tick.</summary>
-    [Bounds(0, double.PositiveInfinity)] public Lane<Usd> SpentQuote { get; } = Lane.Output<Usd>();
+    [Bounds(0)] public Lane<Usd> SpentQuote { get; } = Lane.Output<Usd>();
 
     /// <summary>Base paid out for it.</summary>
-    [Bounds(0, double.PositiveInfinity)] public Lane<Token> BoughtBase { get; } = Lane.Output<Token>();
+    [Bounds(0)] public Lane<Token> BoughtBase { get; } = Lane.Output<Token>();
 
     /// <summary>1 while orders are taken: 0 while trading is stopped, the chain is down or the breaker of a pool is
     /// open, and without its sequencer for a book that has no pool.</summary>
@@ -96,13 +93,11 @@ public sealed class Exchange(bool isLadder, int arbitrageLag = 1) : Part
 
     /// <summary>Base that sellers may bring, net of fee, until the best price is 10, 50, 100, 200 and 1000 bps below
     /// the spot, and at 1/1.25, 1/2 and 1/10 of it; 0 for a constant product.</summary>
-    [Bounds(0, double.PositiveInfinity)]
-    public Lane<Token> SellDepths { get; } = Lane.Output<Token>(rows: LiquidityLadder.Points);
+    [Bounds(0)] public Lane<Token> SellDepths { get; } = Lane.Output<Token>(rows: LiquidityLadder.Points);
 
     /// <summary>Quote that buyers may bring, net of fee, until the best price is as many bps above the spot, and at
     /// 1.25, 2 and 10 times of it; 0 for a constant product.</summary>
-    [Bounds(0, double.PositiveInfinity)]
-    public Lane<Usd> BuyDepths { get; } = Lane.Output<Usd>(rows: LiquidityLadder.Points);
+    [Bounds(0)] public Lane<Usd> BuyDepths { get; } = Lane.Output<Usd>(rows: LiquidityLadder.Points);
 
     /// <summary>Base that came in; what passes straight through to another is left out.</summary>
     [Enters("base")] public Lane<Token> BaseIn { get; } = Lane.Output<Token>();
@@ -121,10 +116,10 @@ public sealed class Exchange(bool isLadder, int arbitrageLag = 1) : Part
 
     /// <summary>Volume of orders and users, and of arbitrageurs at a pool; what crosses is counted once for each
     /// side.</summary>
-    [Bounds(0, double.PositiveInfinity)] public Lane<Usd> Volume { get; } = Lane.Output<Usd>(0, Over.Total);
+    [Bounds(0)] public Lane<Usd> Volume { get; } = Lane.Output<Usd>(0, Over.Total);
 
     /// <summary>Fees: those of a book, and those that stayed in a pool, arbitrageurs' fees among them.</summary>
-    [Bounds(0, double.PositiveInfinity)] public Lane<Usd> Fees { get; } = Lane.Output<Usd>(0, Over.Total);
+    [Bounds(0)] public Lane<Usd> Fees { get; } = Lane.Output<Usd>(0, Over.Total);
 
     /// <summary>Largest shortfall of what orders got against the spot before them, fee included: of those that sold or
     /// of those that bought.</summary>

@@ -1,5 +1,4 @@
-using ScenarioGrid.Models.Kernel;
-using ScenarioGrid.Models.Pricing;
+using ScenarioGrid.Models.Formulas.Pricing;
 
 namespace ScenarioGrid.Models.Parts.Trading;
 
@@ -329,7 +328,7 @@ public sealed class PoolReport : Part
 {
     /// <summary>Quote that sellers can take before the spot is down by 100 bps, smallest of any tick.</summary>
     [Called("depth within 1 %")]
-    [Reserve] [Bounds(0, double.PositiveInfinity)] public Lane<Usd> Depth100 { get; } = Lane.Output<Usd>(0, Over.Min);
+    [Reserve] [Bounds(0)] public Lane<Usd> Depth100 { get; } = Lane.Output<Usd>(0, Over.Min);
 
     /// <summary>Return of the providers beyond holding the same coins and trading them at the market price: what
     /// trades of users, orders and arbitrageurs left, over the value of the pool.</summary>
@@ -337,7 +336,7 @@ public sealed class PoolReport : Part
     public Lane<Fraction> LpReturn { get; } = Lane.Output<Fraction>(0, Over.Total);
 
     /// <summary>Largest value of orders in one tick that the pool did not take.</summary>
-    [Bounds(0, double.PositiveInfinity)] public Lane<Usd> Unfilled { get; } = Lane.Output<Usd>(0, Over.Max);
+    [Bounds(0)] public Lane<Usd> Unfilled { get; } = Lane.Output<Usd>(0, Over.Max);
 
     /// <summary>Tells of a tick that began, but for liquidity moved, with these holdings.</summary>
     public void Publish(Exchange exchange, int i, (Vec Base, Vec Quote) before, Vec feesPaid)

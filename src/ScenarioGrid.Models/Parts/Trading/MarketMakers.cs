@@ -1,5 +1,4 @@
-using ScenarioGrid.Models.Kernel;
-using ScenarioGrid.Models.Pricing;
+using ScenarioGrid.Models.Formulas.Pricing;
 
 namespace ScenarioGrid.Models.Parts.Trading;
 
@@ -37,15 +36,13 @@ public sealed class MarketMakers(BookParameters p) : Part
 
     /// <summary>Share of a fall that comes back because makers withdraw from it and sales cost more: withdrawal by
     /// drawdown, times what sellers lose, times what the market takes over.</summary>
-    [Bounds(0, double.PositiveInfinity)]
-    public Lane<Number> FlightGain { get; } = Lane.Output<Number>(0, Over.Max);
+    [Bounds(0)] public Lane<Number> FlightGain { get; } = Lane.Output<Number>(0, Over.Max);
 
     /// <summary>Half-spread that makers quote.</summary>
     [Bounds(0, 0.25)] public Lane<Fraction> QuotedHalfSpread { get; } = Lane.Output<Fraction>(0, Over.Mean);
 
     /// <summary>Depth of the book as a multiple of calm depth, as makers want it; smallest of any tick.</summary>
-    [Bounds(0, double.PositiveInfinity)]
-    public Lane<Number> DepthMultiple { get; } = Lane.Output<Number>(1, Over.Min);
+    [Bounds(0)] public Lane<Number> DepthMultiple { get; } = Lane.Output<Number>(1, Over.Min);
 
     /// <summary>The makers' view of the price.</summary>
     public Lane<UsdPerToken> Anchor { get; } = Lane.State<UsdPerToken>(1);

@@ -1,5 +1,4 @@
-using ScenarioGrid.Models.Kernel;
-using ScenarioGrid.Models.Pricing;
+using ScenarioGrid.Models.Formulas.Pricing;
 
 namespace ScenarioGrid.Models.Parts.Trading;
 
@@ -84,10 +83,10 @@ public sealed class OrderBook : Part
 
     /// <summary>Quote that sellers can take before the best bid is 100 bps below the spot, mean over time.</summary>
     [Called("depth within 1 %")]
-    [Bounds(0, double.PositiveInfinity)] public Lane<Usd> Depth100 { get; } = Lane.Output<Usd>(0, Over.Mean);
+    [Bounds(0)] public Lane<Usd> Depth100 { get; } = Lane.Output<Usd>(0, Over.Mean);
 
     /// <summary>The same, smallest of any tick.</summary>
-    [Reserve] [Bounds(0, double.PositiveInfinity)] public Lane<Usd> Depth { get; } = Lane.Output<Usd>(0, Over.Min);
+    [Reserve] [Bounds(0)] public Lane<Usd> Depth { get; } = Lane.Output<Usd>(0, Over.Min);
 
     /// <summary>Depth at 100 bps of both sides, at least a millionth of the capital.</summary>
     public Lane<Usd> BothDepths { get; } = Lane.State<Usd>();
@@ -98,15 +97,14 @@ public sealed class OrderBook : Part
     public Lane<Number> CapitalPerDepth { get; } = Lane.Output<Number>(0, Over.Mean);
 
     /// <summary>Time in which a taker finds no bid or no ask.</summary>
-    [Bounds(0, double.PositiveInfinity)]
-    public Lane<Second> TimeWithoutQuotes { get; } = Lane.Output<Second>(0, Over.Total);
+    [Bounds(0)] public Lane<Second> TimeWithoutQuotes { get; } = Lane.Output<Second>(0, Over.Total);
 
     /// <summary>Orders filled by one leg at a worse price than the other still offered: must be 0.</summary>
     [Bounds(0, 0)] public Lane<Count> TradeThroughs { get; } = Lane.Output<Count>(0, Over.Total);
 
     /// <summary>Loss of the makers to those who take their stale quotes.</summary>
     [Called("loss of market makers")]
-    [Bounds(0, double.PositiveInfinity)] public Lane<Usd> MakerLoss { get; } = Lane.Output<Usd>(0, Over.Total);
+    [Bounds(0)] public Lane<Usd> MakerLoss { get; } = Lane.Output<Usd>(0, Over.Total);
 
     /// <summary>Gain of the makers on what takers trade with them, at the market price; below 0 when it has
     /// moved.</summary>

@@ -1,5 +1,3 @@
-using ScenarioGrid.Models.Kernel;
-
 namespace ScenarioGrid.Models.Parts.Trading;
 
 /// <summary>Where the levels of one side stand, relative to its best price, and how the depth is spread over

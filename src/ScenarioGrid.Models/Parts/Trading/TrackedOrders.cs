@@ -1,5 +1,3 @@
-using ScenarioGrid.Models.Kernel;
-
 namespace ScenarioGrid.Models.Parts.Trading;
 
 /// <summary>One maker's order at the best price of each side, and its place in the queue.</summary>
@@ -11,7 +9,7 @@ public sealed class TrackedOrders(BookParameters p) : Part
     [Bounds(0, 1)] public Lane<Fraction> QueueAhead { get; } = Lane.Output<Fraction>(0, Over.Mean);
 
     /// <summary>Value of the tracked orders that was filled.</summary>
-    [Bounds(0, double.PositiveInfinity)] public Lane<Usd> TrackedFills { get; } = Lane.Output<Usd>(0, Over.Total);
+    [Bounds(0)] public Lane<Usd> TrackedFills { get; } = Lane.Output<Usd>(0, Over.Total);
 
     /// <summary>Tracked order at the best ask, and what stands before it.</summary>
     public Lane<Token> TrackedAsk { get; } = Lane.State<Token>(0, 2);

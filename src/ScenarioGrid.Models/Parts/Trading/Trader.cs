@@ -1,5 +1,3 @@
-using ScenarioGrid.Models.Kernel;
-
 namespace ScenarioGrid.Models.Parts.Trading;
 
 /// <summary>Somebody with dollars and tokens who buys and sells at a venue.</summary>

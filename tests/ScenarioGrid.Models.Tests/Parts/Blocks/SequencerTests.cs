@@ -1,6 +1,6 @@
 using ScenarioGrid.Models.Chains;
+using ScenarioGrid.Models.Formulas.Pricing;
 using ScenarioGrid.Models.Parts.Blocks;
-using ScenarioGrid.Models.Pricing;
 using ScenarioGrid.Models.Rollups;
 using ScenarioGrid.Models.Tests.Kernel;
 

@@ -1,5 +1,5 @@
+using ScenarioGrid.Models.Formulas.Pricing;
 using ScenarioGrid.Models.Parts.Credit;
-using ScenarioGrid.Models.Pricing;
 
 namespace ScenarioGrid.Models.Tests.Parts.Credit;
 

@@ -1,8 +1,8 @@
+using ScenarioGrid.Models.Formulas.Probability;
 using ScenarioGrid.Models.Kernel;
 using ScenarioGrid.Models.Parts.Custody;
-using ScenarioGrid.Models.Probability;
+using ScenarioGrid.Models.Tests.Formulas.Probability;
 using ScenarioGrid.Models.Tests.Kernel;
-using ScenarioGrid.Models.Tests.Probability;
 
 namespace ScenarioGrid.Models.Tests.Parts.Custody;
 

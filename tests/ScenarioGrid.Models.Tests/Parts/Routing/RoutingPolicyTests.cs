@@ -1,7 +1,7 @@
 using ScenarioGrid.Models.Balancers;
+using ScenarioGrid.Models.Formulas.Pricing;
 using ScenarioGrid.Models.Kernel;
 using ScenarioGrid.Models.Parts.Routing;
-using ScenarioGrid.Models.Pricing;
 using static ScenarioGrid.Models.Tests.Balancers.RouterRig;
 
 namespace ScenarioGrid.Models.Tests.Parts.Routing;

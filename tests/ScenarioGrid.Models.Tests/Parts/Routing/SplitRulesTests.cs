@@ -1,6 +1,6 @@
 using ScenarioGrid.Models.Kernel;
 using ScenarioGrid.Models.Parts.Routing;
-using static ScenarioGrid.Models.Tests.Pricing.OptimalSplitTests;
+using static ScenarioGrid.Models.Tests.Formulas.Pricing.OptimalSplitTests;
 
 namespace ScenarioGrid.Models.Tests.Parts.Routing;
 

@@ -1,6 +1,6 @@
 using ScenarioGrid.Models.Parts.Services;
 using ScenarioGrid.Models.Services;
-using ScenarioGrid.Models.Tests.Queueing;
+using ScenarioGrid.Models.Tests.Formulas.Queueing;
 using static ScenarioGrid.Models.Tests.Services.PoolRig;
 
 namespace ScenarioGrid.Models.Tests.Parts.Services;

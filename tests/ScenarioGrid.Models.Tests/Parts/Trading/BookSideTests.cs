@@ -1,5 +1,5 @@
+using ScenarioGrid.Models.Formulas.Pricing;
 using ScenarioGrid.Models.Parts.Trading;
-using ScenarioGrid.Models.Pricing;
 using ScenarioGrid.Models.Venues;
 using static ScenarioGrid.Models.Tests.Venues.OrderBookVenueTests;
 

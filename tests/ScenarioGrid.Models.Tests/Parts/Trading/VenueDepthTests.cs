@@ -4,7 +4,7 @@ using ScenarioGrid.Models.Oracles;
 using ScenarioGrid.Models.Parts.Trading;
 using ScenarioGrid.Models.Tests.Kernel;
 using static ScenarioGrid.Models.Tests.Attacks.TwapManipulationTests;
-using LiquidityLadder = ScenarioGrid.Models.Pricing.LiquidityLadder;
+using LiquidityLadder = ScenarioGrid.Models.Formulas.Pricing.LiquidityLadder;
 
 namespace ScenarioGrid.Models.Tests.Parts.Trading;
 

@@ -1,0 +1,85 @@
+namespace ScenarioGrid.Models.Formulas.Pricing;
+
+/// <summary>How blocks are proven.</summary>
+public enum ProofSystem
+{
+    /// <summary>No proof.</summary>
+    None,
+
+    /// <summary>Groth16 over the curve BN254.</summary>
+    Groth,
+
+    /// <summary>Groth16 over the curve BLS12-381.</summary>
+    GrothBls,
+
+    /// <summary>PLONK with KZG commitments over BN254.</summary>
+    Plonk,
+
+    /// <summary>A STARK verified as it is.</summary>
+    Stark,
+}
+
+/// <summary>What has to be broken to forge a proof.</summary>
+public enum Hardness
+{
+    /// <summary>The curve BN254.</summary>
+    Bn254,
+
+    /// <summary>The curve BLS12-381.</summary>
+    Bls12381,
+
+    /// <summary>A hash function.</summary>
+    Hash,
+}
+
+/// <summary>What a proof system gives, and what its proofs cost on the chain.</summary>
+/// <param name="Rests">What it rests on.</param>
+/// <param name="Bits">log2 of the operations that a forger needs.</param>
+/// <param name="VerifyGas">Gas of the verification.</param>
+/// <param name="Bytes">Calldata of a proof.</param>
+/// <param name="WrapSeconds">Time after the last block is proven until the proof can be posted.</param>
+public sealed record ProofScheme(
+    Hardness Rests, double Bits, double VerifyGas, double Bytes, double WrapSeconds)
+{
+    private const double TransactionGas = 21_000, Selector = 4, InputBytes = 32;
+
+    /// <summary>Cost of an operation of a forger: 17 J per 10^12 at 0.05 USD/kWh (unverified).</summary>
+    public const double OperationUsd = 17 / 1e12 / 3.6e6 * 0.05;
+
+    /// <summary>The schemes.</summary>
+    /// <remarks>
+    /// Sources: bits of BN254 and BLS12-381: IRTF draft on pairing-friendly curves; gas of pairings and
+    /// multiplications: EIP-1108 and EIP-2537; PLONK, STARK (200 KiB, 2.5M gas, 50 to 128 bits proven) and the times to
+    /// wrap a proof: unverified.
+    /// </remarks>
+    public static ProofScheme Of(ProofSystem system) => system switch
+    {
+        ProofSystem.Groth => new(Hardness.Bn254, 100, Groth16Gas(1), Selector + 256 + InputBytes, 30),
+        ProofSystem.GrothBls =>
+            new(Hardness.Bls12381, 120, BlsPairingGas(4) + 12_000 + 375, Selector + 512 + InputBytes, 60),
+        ProofSystem.Plonk => new(Hardness.Bn254, 100, 300_000, Selector + 800 + InputBytes, 300),
+        ProofSystem.Stark => new(Hardness.Hash, 96, 2_500_000, Selector + 204_800 + InputBytes, 0),
+        _ => new(Hardness.Hash, 0, 0, 0, 0),
+    };
+
+    /// <summary>Gas of the transaction that verifies a proof, all bytes of which count as non-zero.</summary>
+    public double Gas => Bytes > 0 ? PostingGas(0, Bytes, VerifyGas) : 0;
+
+    /// <summary>Cost of forging a proof by brute force, in dollars.</summary>
+    /// <param name="lost">Bits that an attack on the system saves.</param>
+    public Vec ForgeryUsd(Vec lost) => LaneMath.Exp(LaneMath.Log(2) * Vec.Max(Bits - lost, 0)) * OperationUsd;
+
+    /// <summary>Gas of the verification of Groth16 over BN254: four pairings, and a multiplication and an addition for
+    /// each public input (EIP-1108).</summary>
+    public static double Groth16Gas(double inputs) => 45_000 + 34_000 * 4 + inputs * (6000 + 150);
+
+    /// <summary>Gas of k pairings over BLS12-381 (EIP-2537).</summary>
+    public static double BlsPairingGas(double pairings) => 37_700 + 32_600 * pairings;
+
+    /// <summary>Gas of a transaction with data (EIP-7623).</summary>
+    public static double PostingGas(double zeroBytes, double otherBytes, double executionGas)
+    {
+        var tokens = zeroBytes + 4 * otherBytes;
+        return TransactionGas + Math.Max(4 * tokens + executionGas, 10 * tokens);
+    }
+}

@@ -1,0 +1,190 @@
+namespace ScenarioGrid.Models.Formulas.Pricing;
+
+/// <summary>One coin x against m = n - 1 others that hold the same each, y/m.</summary>
+/// <remarks>
+/// <code>
+/// Ann (x + y) + D = Ann D + D G                     G = D^n / (n x (n y/m)^m)
+/// price      = (Ann + D G/x) / (Ann + D G m/y)
+/// x given y  : a quadratic, as in the contract
+/// y given x  : Newton's steps from below, where the curve is concave, and so never past the root
+/// x, y given the price, in units of D:
+///   with u = Ann x/G, w = Ann y/(m G):   price = (1 + 1/u)/(1 + 1/w),   u + m w = 1 + (Ann - 1)/G
+///   so a quadratic gives u and w for a G, and Newton's steps in ln G find the one with G n x (n y/m)^m = 1
+/// </code>
+/// <para>Source: own derivation from the invariant of <see cref="StableSwap"/>.</para>
+/// </remarks>
+public readonly struct StableBasket(double ann, int coins) : IStableCurve<StableBasket>
+{
+    /// <summary>Prices beyond these are taken as these, as for two coins.</summary>
+    private const double PriceMin = 1e-12, PriceMax = 1e12;
+
+    /// <summary>Below this share of a balance a difference of balances has lost a digit.</summary>
+    private const double Little = 0.1;
+
+    private readonly int _others = coins - 1;
+    private readonly double _even = coins / (coins - 1.0);
+
+    public static StableBasket Of(double ann, int coins) => new(ann, coins);
+
+    public Vec Invariant(Vec x, Vec y, Vec guess)
+    {
+        Vec sum = ann * (x + y), d = guess;
+        var isOpen = x > 0;
+        for (var step = 0; step < StableSwap.IterationsMax && isOpen.Any; step++)
+        {
+            var dp = d * Product(x, y, d);
+            var next = (sum + coins * dp) * d / ((ann - 1) * d + (coins + 1) * dp);
+            var isLast = Vec.Abs(next - d) <= StableSwap.LastStep * next;
+            d = Vec.Select(isOpen, next, d);
+            isOpen &= !isLast;
+        }
+
+        return Vec.Select(isOpen | !(x > 0), double.NaN, d);
+    }
+
+    public Vec Price(Vec x, Vec y, Vec d)
+    {
+        var dp = d * Product(x, y, d);
+        return (ann + dp / x) / (ann + dp * _others / y);
+    }
+
+    public Vec First(Vec y, Vec d) => StableSwap.PositiveRoot(y + d * (1 / ann) - d, Constant(y, d));
+
+    public Vec Others(Vec x, Vec d)
+    {
+        // In units of D and for one of the others: rise y + shift = c / y^m, whose left part less the right is concave.
+        var share = x / d;
+        Vec rise = ann * _others, shift = ann * (share - 1) + 1, c = 1 / (share * Power(coins, coins));
+        var y = Below(rise, shift, c);
+        var isOpen = x > 0;
+        for (var step = 0; step < StableSwap.IterationsMax && isOpen.Any; step++)
+        {
+            var pull = c / Power(y, _others);
+            var next = y - (rise * y + shift - pull) / (rise + _others * pull / y);
+            var isLast = Vec.Abs(next - y) <= StableSwap.LastStep * next;
+            y = Vec.Select(isOpen, next, y);
+            isOpen &= !isLast;
+        }
+
+        return Vec.Select(isOpen, double.NaN, y * _others * d);
+    }
+
+    public (Vec Out, Vec Left) Sell(Vec input, Vec x, Vec y, Vec d)
+    {
+        // The share s that is paid out solves s = input (Ann + DG/(x + input)) / weight(s): one step of it gives back
+        // the digits that the difference has lost.
+        var after = x + input;
+        var left = Others(after, d);
+        Vec share = 1 - left / y, kept = 1 - share, dp = d * Product(x, y, d);
+        var weight = ann * y + dp * x * Series(kept) / (after * Power(kept, _others));
+        var little = input * (ann + dp / after) / weight * y;
+        var isLittle = share < Little;
+        return (Vec.Select(isLittle, little, y - left), Vec.Select(isLittle, y - little, left));
+    }
+
+    public (Vec Out, Vec Left) Buy(Vec input, Vec x, Vec y, Vec d)
+    {
+        var after = y + input;
+        var sum = 2 * x + after + d * (1 / ann) - d;
+        var product = input * (x + Constant(y, d) * Series(y / after) / after);
+        var paid = 2 * product / (sum + Vec.Sqrt(Vec.Max(sum * sum - 4 * product, 0)));
+        return (paid, Vec.Select(paid < 0.5 * x, x - paid, First(after, d)));
+    }
+
+    /// <inheritdoc/>
+    /// <remarks>The ratio is G, which is 1 where the pool is balanced.</remarks>
+    public (Vec First, Vec Others) At(Vec price, ref Vec ratio)
+    {
+        price = Vec.Clamp(price, PriceMin, PriceMax);
+        var g = ratio;
+        var isOpen = price > 0;
+        for (var step = 0; step < StableSwap.IterationsMax && isOpen.Any; step++)
+        {
+            var (x, y, slope) = Point(price, g);
+            var change = LaneMath.Log(Product(x, y, 1) / g) / slope;
+            g = Vec.Select(isOpen, g * LaneMath.Exp(change), g);
+            isOpen &= Vec.Abs(change) > StableSwap.LastStep;
+        }
+
+        ratio = g;
+        var (first, others, _) = Point(price, g);
+        return (Vec.Select(isOpen, double.NaN, first), Vec.Select(isOpen, double.NaN, others));
+    }
+
+    public Vec Elasticity(Vec x, Vec y)
+    {
+        Vec g = Product(x, y, 1), one = y / _others;
+        Vec fx = ann + g / x, fy = ann + g / one, price = fx / fy;
+        var dfx = g / x * (price / one - 2 / x);
+        var dfy = g / one * (_even * price / one - 1 / x);
+        return -fx / (dfx - price * dfy);
+    }
+
+    public Vec PricePerShare(Vec x, Vec y, Vec price)
+    {
+        var all = x + y;
+        return price / Elasticity(x, y) * all * all / (y + price * x);
+    }
+
+    /// <summary>A start below the root of rise y + shift = c/y^m, and within a factor of two of it.</summary>
+    private Vec Below(Vec rise, Vec shift, Vec c)
+    {
+        var log = LaneMath.Log(c);
+        var steep = LaneMath.Exp((log - LaneMath.Log(rise)) * (1.0 / coins));
+        var isScarce = shift > 0;
+        if (isScarce.None)
+        {
+            return Vec.Max(-shift / rise, steep);
+        }
+
+        var flat = LaneMath.Exp((log - LaneMath.Log(Vec.Select(isScarce, shift, 1))) * (1.0 / _others));
+        return Vec.Select(isScarce, 0.5 * Vec.Min(steep, flat), Vec.Max(-shift / rise, steep));
+    }
+
+    /// <summary>Balances over D that have a price at a G, on the curve or not, and how ln(G n x (n y/m)^m) rises with
+    /// ln G: by 1 to n + 1.</summary>
+    private (Vec First, Vec Others, Vec Slope) Point(Vec price, Vec g)
+    {
+        // In the coin there is more of, so that nothing cancels: price < 1 makes it the first one.
+        var isCheap = price < 1;
+        Vec k = Vec.Select(isCheap, price, 1 / price), gap = 1 - k;
+        Vec many = Vec.Select(isCheap, 1, _others), few = Vec.Select(isCheap, _others, 1);
+        Vec excess = (ann - 1) / g, sum = 1 + excess, b = many + few * k - sum * gap;
+        var root = Vec.Sqrt(b * b + 4 * many * gap * sum);
+        var more = Vec.Select(b > 0, 2 * sum / (root + b), 0.5 * (root - b) / (many * gap));
+        var inverse = 1 / (1 + gap * more);
+        var less = k * more * inverse;
+        var slope = coins + 1 - (many + few * inverse) * excess / (many * more + few * less * inverse);
+        var scale = g * (1 / ann);
+        return (Vec.Select(isCheap, more, less) * scale, Vec.Select(isCheap, less, more) * _others * scale, slope);
+    }
+
+    /// <summary>D^n / (n x (n y/m)^m), which is 1 where all balances are the same.</summary>
+    private Vec Product(Vec x, Vec y, Vec d) => d / (coins * x) * Power(d / (_even * y), _others);
+
+    /// <summary>The constant of the quadratic in the first balance.</summary>
+    private Vec Constant(Vec y, Vec d) => d * d * (1 / (coins * ann)) * Power(d / (_even * y), _others);
+
+    /// <summary>1 + r + ... + r^(m-1), which is (1 - r^m)/(1 - r).</summary>
+    private Vec Series(Vec r)
+    {
+        Vec sum = 1;
+        for (var k = 1; k < _others; k++)
+        {
+            sum = sum * r + 1;
+        }
+
+        return sum;
+    }
+
+    private static Vec Power(Vec x, int exponent)
+    {
+        var power = x;
+        for (var k = 1; k < exponent; k++)
+        {
+            power *= x;
+        }
+
+        return power;
+    }
+}

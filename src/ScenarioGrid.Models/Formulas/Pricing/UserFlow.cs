@@ -1,0 +1,67 @@
+namespace ScenarioGrid.Models.Formulas.Pricing;
+
+/// <summary>Trades of uninformed users on one side of a venue: a Poisson number of log-normal sizes, cut by the
+/// depth.</summary>
+/// <remarks>
+/// <code>
+/// size  = min(median exp(1.5 z), cap),      cap = 5 % of the quote that lifts the price by 100 bps
+/// trades ~ Poisson(value / E[size])
+/// sum   = trades E[size] exp(s z - s^2/2),  s^2 = ln(1 + Var[size]/E[size]^2/trades)
+/// </code>
+/// <para>The sum has the mean and variance of the sum of cut log-normals (Fenton and Wilkinson's match).</para>
+/// </remarks>
+public readonly record struct UserFlow
+{
+    private const double Deviation = 1.5, ShareOfDepth = 0.05;
+
+    private readonly double _mean;
+    private readonly double _spread;
+
+    /// <param name="reserveQuote">Quote reserve that sets the cut, positive.</param>
+    /// <param name="median">Median size before the cut, in quote, positive.</param>
+    /// <param name="value">Mean value of the side's trades in one tick, in quote, at least 0.</param>
+    public UserFlow(double reserveQuote, double median, double value)
+    {
+        var ratio = ShareOfDepth * ConstantProduct.BuyDepth(reserveQuote) / median;
+        var scaled = LaneMath.Log(ratio) / Deviation;
+        const double S = Deviation;
+        var mean = LaneMath.Exp(0.5 * S * S) * Gaussian.Cdf(scaled - S) + ratio * Gaussian.Cdf(-scaled);
+        var square = LaneMath.Exp(2 * S * S) * Gaussian.Cdf(scaled - 2 * S)
+            + ratio * ratio * Gaussian.Cdf(-scaled);
+        _mean = mean * median;
+        _spread = Math.Max(square / (mean * mean) - 1, 0);
+        Trades = value / _mean;
+    }
+
+    /// <summary>Mean number of trades of the side in one tick.</summary>
+    public double Trades { get; }
+
+    /// <summary>True when there are no users.</summary>
+    public bool IsOff => Trades == 0;
+
+    /// <summary>Draws what users buy and sell in a tick, in quote.</summary>
+    /// <param name="words">Random numbers of the tick.</param>
+    /// <param name="buys">Mean number of buys.</param>
+    /// <param name="sells">Mean number of sells.</param>
+    /// <param name="buy">Value bought.</param>
+    /// <param name="sell">Value sold.</param>
+    /// <returns>Number of trades.</returns>
+    public Vec Draw(in Words4 words, Vec buys, Vec sells, out Vec buy, out Vec sell)
+    {
+        buys = Counts.Poisson(buys, words.Coarse0);
+        sells = Counts.Poisson(sells, words.Coarse1);
+        var trades = buys + sells;
+        var any = (trades > 0).Any;
+        buy = any ? Sum(buys, words.Coarse2) : 0;
+        sell = any ? Sum(sells, words.Coarse3) : 0;
+        return trades;
+    }
+
+    /// <summary>Quote value of a whole number of trades; 0 for none.</summary>
+    public Vec Sum(Vec trades, Vec uniform)
+    {
+        var variance = LaneMath.Log1p(_spread / Vec.Max(trades, 1));
+        var z = Gaussian.Inverse(uniform);
+        return trades * _mean * LaneMath.Exp(Vec.Sqrt(variance) * z - 0.5 * variance);
+    }
+}

@@ -1,0 +1,65 @@
+using ScenarioGrid.Models.Formulas.Pricing;
+
+namespace ScenarioGrid.Models.Tests.Formulas.Pricing;
+
+/// <summary>Options on stocks are options on their forward: spot exp((rate - dividend) T), discounted.</summary>
+public class Black76Tests
+{
+    /// <summary>E. G. Haug, "The Complete Guide to Option Pricing Formulas" (2007), by QuantLib's tests; further digits
+    /// by independent evaluation.</summary>
+    [Theory]
+    [InlineData(1, 60, 65, 0.08, 0, 0.25, 0.30, 2.1333684449162)]
+    [InlineData(-1, 100, 95, 0.10, 0.05, 0.5, 0.20, 2.464787646755821)]
+    [InlineData(-1, 75, 70, 0.10, 0.05, 0.5, 0.35, 4.086953828635354)]
+    [InlineData(1, 42, 40, 0.04, 0.08, 0.75, 0.35, 5.09754771772616)]
+    [InlineData(1, 110, 100, 0.10, 0.10, 0.5, 0.35, 15.30859976108044)]
+    [InlineData(1, 100, 100, 0.05, 0, 1, 0.20, 10.450583572185567)]
+    [InlineData(1, 42, 40, 0.10, 0, 0.5, 0.20, 4.7594223928715)]
+    [InlineData(-1, 42, 40, 0.10, 0, 0.5, 0.20, 0.80859937290009)]
+    public void Prices_are_the_published_ones(
+        double sign, double spot, double strike, double rate, double dividend, double years, double volatility,
+        double expected)
+    {
+        var forward = spot * Math.Exp((rate - dividend) * years);
+        Assert.Equal(expected, Math.Exp(-rate * years) * Price(sign, forward, strike, volatility, years), 1e-12 * spot);
+    }
+
+    /// <summary>Far from the money and just before the end: independent evaluation with 36 digits.</summary>
+    [Theory]
+    [InlineData(100, 200, 7.0 / 365, 0.5, 6.57662905529009e-24, 1e-11)]
+    [InlineData(100, 100, 1 / 31_536_000.0, 0.8, 0.0056832498478089, 1e-11)]
+    [InlineData(100, 400, 10, 3, 99.9995838484536, 1e-13)]
+    public void Far_and_near_are_as_exact(
+        double forward, double strike, double years, double volatility, double expected, double relative) =>
+        Assert.Equal(expected, Price(1, forward, strike, volatility, years), relative * expected);
+
+    [Fact]
+    public void Calls_less_puts_are_forward_less_strike() =>
+        Gen.Select(Gen.Double[-2, 2], Gen.Double[0.001, 4]).Sample((log, deviation) =>
+        {
+            double forward = 100, strike = forward * Math.Exp(-log);
+            var call = Black76.Price(forward, strike, log, deviation, 1, out var callDelta)[0];
+            var put = Black76.Price(forward, strike, log, deviation, -1, out var putDelta)[0];
+            Assert.Equal(forward - strike, call - put, 1e-12 * (forward + strike));
+            Assert.Equal(1, callDelta[0] - putDelta[0], 1e-15);
+            Assert.True(call >= Math.Max(forward - strike, 0) && put >= Math.Max(strike - forward, 0));
+        });
+
+    /// <summary>The delta is the slope of the price.</summary>
+    [Theory]
+    [InlineData(1, 90)]
+    [InlineData(1, 120)]
+    [InlineData(-1, 90)]
+    [InlineData(-1, 120)]
+    public void Delta_is_the_slope(double sign, double strike)
+    {
+        const double Step = 1e-3;
+        double up = Price(sign, 100 + Step, strike, 0.6, 0.1), down = Price(sign, 100 - Step, strike, 0.6, 0.1);
+        var slope = (up - down) / (2 * Step);
+        Black76.Price(100, strike, Math.Log(100 / strike), 0.6 * Math.Sqrt(0.1), sign, out var delta);
+        Assert.Equal(slope, delta[0], 1e-7);
+    }
+
+    private static double Price(double sign, double forward, double strike, double volatility, double years) =>
+        Black76.Price(forward, strike, Math.Log(forward / strike), volatility * Math.Sqrt(years), sign, out _)[0];
+}

@@ -1,0 +1,21 @@
+using ScenarioGrid.Models.Formulas.Pricing;
+using ScenarioGrid.Models.Kernel;
+
+namespace ScenarioGrid.Models.Tests.Formulas.Pricing;
+
+public class InputCurvesTests
+{
+    [Fact]
+    public void A_pool_takes_and_pays_what_its_reserves_say() =>
+        Gen.Select(Gen.Double[1, 1e6], Gen.Double[1, 1e6], Gen.Double[0.9, 1], Gen.Double[0.01, 10]).Sample(
+            (reserveIn, reserveOut, gamma, share) =>
+            {
+                var amount = share * reserveIn;
+                var curves = new InputCurves(1, new Vec[InputCurves.ScratchPerVenue]);
+                curves.SetPool(0, reserveIn, reserveOut, gamma, new Vec(1.0) > Vec.Zero);
+                var w = (reserveIn + gamma * amount) / Math.Sqrt(gamma * reserveIn * reserveOut);
+                Assert.Equal(amount, curves.InputUntil(0, w)[0], 1e-9 * reserveIn);
+                var paid = ConstantProduct.Out(amount, reserveIn, reserveOut, gamma);
+                Assert.Equal(paid, curves.Out(0, amount)[0], 1e-9 * reserveOut);
+            });
+}

@@ -1,0 +1,44 @@
+using ScenarioGrid.Models.Formulas.Pricing;
+using ScenarioGrid.Models.Formulas.Probability;
+using ScenarioGrid.Models.Markets;
+using ScenarioGrid.Models.Tests.Markets;
+
+namespace ScenarioGrid.Models.Tests.Formulas.Pricing;
+
+public class JumpTailTests
+{
+    private const double Day = 1 / 365.0;
+
+    private static readonly JumpTail Tail = new(Day, 0.6, 12, new NormalJumps(-0.05, 0.12));
+
+    /// <summary>Independent evaluation with 36 digits.</summary>
+    [Fact]
+    public void Lognormal_prices_halve_the_worst_days()
+    {
+        Assert.Equal(0.1133264979386, Tail.ValueAtRisk(0.01), 1e-12);
+        Assert.Equal(0.1926559532258, Tail.Shortfall(0.01), 1e-12);
+        Assert.Equal(1.8275915, Tail.Multiple(0.01), 1e-7);
+        Assert.Equal(0.3350997434249, Tail.Shortfall(0.001), 1e-12);
+        Assert.Equal(2.5200025, Tail.Multiple(0.001), 1e-7);
+    }
+
+    [Theory]
+    [InlineData(0.9, 0, 1)]
+    [InlineData(0, 0, 1)]
+    public void Without_jumps_nothing_is_missed(double volatility, double intensity, double expected) => Assert.Equal(
+        expected, new JumpTail(Day, volatility, intensity, new NormalJumps(0, 0.1)).Multiple(0.01), 1e-12);
+
+    /// <summary>Days of the market itself.</summary>
+    [Fact]
+    public void The_market_has_such_days()
+    {
+        var p = new MertonJumpMarket.Parameters
+        {
+            Spot = new(100), Volatility = new(0.6), JumpIntensity = new(12), JumpMean = new(-0.05),
+            JumpVolatility = new(0.12),
+        };
+        var (market, _) = MarketRig.Run(new MertonJumpMarket(p), 1, 400_000, 86_400);
+        double[] losses = [.. market.Price.Span.ToArray().Select(x => -Math.Log(x / 100)).OrderDescending().Take(4000)];
+        MarketRig.AssertMean(0.1926559532258, losses);
+    }
+}

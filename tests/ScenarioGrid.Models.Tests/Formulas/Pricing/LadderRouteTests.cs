@@ -1,0 +1,91 @@
+using ScenarioGrid.Models.Formulas.Pricing;
+using ScenarioGrid.Models.Kernel;
+
+namespace ScenarioGrid.Models.Tests.Formulas.Pricing;
+
+public class LadderRouteTests
+{
+    private const int Points = LiquidityLadder.Points;
+
+    [Fact]
+    public void Two_constant_products_are_the_composed_one() =>
+        Gen.Select(Gen.Double[1, 1e6], Gen.Double[1, 1e6], Gen.Double[1, 1e6], Gen.Double[1, 1e6]).Sample(
+            (x, between, other, y) =>
+            {
+                var pool = MultiAssetRouting.Compose(new(x, between, 1), new(other, y, 1));
+                var depths = Depths(Pool(x), Pool(other), 1, between / x, y / other);
+                for (var point = 0; point < Points; point++)
+                {
+                    var expected = pool.In[0] * (LiquidityLadder.SellRoots[point] - 1);
+                    Assert.Equal(expected, depths[point], (1e-9 + 1e-12 * between / other) * expected);
+                }
+            });
+
+    [Fact]
+    public void At_the_depth_of_a_point_the_prices_of_both_have_moved_as_far_together() =>
+        Gen.Select(Gen.Double[0, 1000].Array[Points], Gen.Double[0, 1000].Array[Points], Gen.Double[0.01, 100]).Sample(
+            (one, two, exchange) =>
+            {
+                // A tenth of the bins are gaps.
+                double[] first = Rising(one), second = Rising(two);
+                var depths = Depths(first, second, exchange);
+                for (var point = 0; point < Points; point++)
+                {
+                    var root = LiquidityLadder.SellRoots[point];
+                    double before = Moved(first, second, exchange, depths[point] * (1 - 1e-9) - 1e-9);
+                    double after = Moved(first, second, exchange, depths[point] * (1 + 1e-9) + 1e-9);
+                    Assert.True(before <= root * (1 + 1e-6) && after >= root * (1 - 1e-6),
+                        $"{point}: {before:R} to {after:R}, wanted {root:R}");
+                }
+            }, iter: 1000);
+
+    [Fact]
+    public void A_second_venue_without_end_leaves_the_first_as_it_is()
+    {
+        var first = Pool(100);
+        Assert.All(Depths(first, Pool(1e15), 1).Zip(first), d => Assert.Equal(d.Second, d.First, 1e-9));
+    }
+
+    [Fact]
+    public void The_input_for_an_output_is_paid_that_output() =>
+        Gen.Select(Gen.Double[0, 1000].Array[Points], Gen.Double[0, 1]).Sample((steps, share) =>
+        {
+            var ladder = Ladder(Rising(steps));
+            var input = share * ladder.Filled[^1];
+            Assert.Equal(input[0], LadderRoute.InputFor(ladder, ladder.Out(input))[0],
+                1e-12 * ladder.Filled[^1][0]);
+        });
+
+    private static double[] Rising(double[] steps)
+    {
+        var sum = 0.0;
+        return [.. steps.Select(s => sum += s < 100 ? 0 : s)];
+    }
+
+    /// <summary>What moves a constant product to the points, at any price.</summary>
+    private static double[] Pool(double reserve) =>
+        [.. LiquidityLadder.SellRoots.ToArray().Select(r => reserve * (r - 1))];
+
+    private static double[] Depths(
+        double[] first, double[] second, double exchange, double price = 1, double otherPrice = 1)
+    {
+        Span<Vec> inputs = stackalloc Vec[Points];
+        LiquidityLadder one = Ladder(first, price), two = Ladder(second, otherPrice);
+        LadderRoute.InputsUntil(one, two, exchange, LiquidityLadder.SellRoots, inputs);
+        return [.. inputs.ToArray().Select(d => d[0])];
+    }
+
+    private static double Moved(double[] first, double[] second, double exchange, double input)
+    {
+        LiquidityLadder one = Ladder(first), two = Ladder(second);
+        Vec net = Math.Max(input, 0);
+        return (one.RootAfter(net) * two.RootAfter(one.Out(net) * exchange))[0];
+    }
+
+    private static LiquidityLadder Ladder(double[] depths, double price = 1)
+    {
+        var ladder = new LiquidityLadder(new Vec[LiquidityLadder.LongMemorySize]);
+        ladder.SetSell(price, [.. depths.Select(d => (Vec)d)]);
+        return ladder;
+    }
+}

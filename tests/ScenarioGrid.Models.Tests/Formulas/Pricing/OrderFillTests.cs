@@ -1,0 +1,14 @@
+using ScenarioGrid.Models.Formulas.Pricing;
+
+namespace ScenarioGrid.Models.Tests.Formulas.Pricing;
+
+public class OrderFillTests
+{
+    [Theory]
+    [InlineData(0, 10, 0)]
+    [InlineData(4, 10, 0.4)]
+    [InlineData(9.9999999999, 10, 1)]
+    [InlineData(30, 10, 1)]
+    public void The_share_is_what_was_filled_of_what_is_due(double filled, double due, double share) =>
+        Assert.Equal(share, OrderFill.Share(filled, due)[0]);
+}

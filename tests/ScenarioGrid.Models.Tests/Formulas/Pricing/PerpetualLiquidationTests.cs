@@ -1,0 +1,106 @@
+using ScenarioGrid.Models.Formulas.Pricing;
+using ScenarioGrid.Models.Kernel;
+using ScenarioGrid.Models.Tests.References;
+
+namespace ScenarioGrid.Models.Tests.Formulas.Pricing;
+
+public class PerpetualLiquidationTests
+{
+    [Fact]
+    public void The_liquidation_price_is_that_of_the_published_cases()
+    {
+        // Quote is equity less the value of the position itself.
+        Check("MA1", PerpetualLiquidation.LiquidationPrice(-3, 1000 + 3 * 3000, 0.05, 0));
+        Check("MA2", PerpetualLiquidation.LiquidationPrice(-1.5, 1000 + 1.5 * 3000, 0.05, 175));
+        Check("MA10",
+            PerpetualLiquidation.LiquidationPrice(1, 6000 - 60_000, 1 / 80.0, 0),
+            PerpetualLiquidation.LiquidationPrice(-10, 3000 + 30_000, 1 / 50.0, 0));
+    }
+
+    [Fact]
+    public void The_fillable_price_is_that_of_the_published_cases()
+    {
+        Check("Hy11",
+            PerpetualLiquidation.FillablePrice(0.1, 5000, 500, 499, 500),
+            PerpetualLiquidation.FillablePrice(0.1, 5000, 500, 499, 500, adjustment: 2),
+            PerpetualLiquidation.FillablePrice(0.1, 5000, 500, 499, 500, spread: 0.2));
+        Check("Hy12", PerpetualLiquidation.FillablePrice(-0.1, -5000, 500, 499, 500));
+        Check("Hy13", PerpetualLiquidation.FillablePrice(0.1, 300, 30, 10, 50));
+        Check("MA3",
+            PerpetualLiquidation.FillablePrice(0.1, 5000, 500, 499, 500),
+            PerpetualLiquidation.FillablePrice(0.1, 5000, 500, 499, 500, adjustment: 2),
+            PerpetualLiquidation.FillablePrice(0.1, 5000, 500, 0, 500),
+            PerpetualLiquidation.FillablePrice(0.1, 5000, 500, -500, 500));
+    }
+
+    [Fact]
+    public void The_bankruptcy_value_is_that_of_the_published_cases() => Check("MA4",
+        BankruptcyValue(-5000, -500, 499, 500),
+        BankruptcyValue(-300, -30, 10, 50));
+
+    [Fact]
+    public void The_insurance_fund_gains_and_pays_as_in_the_published_cases()
+    {
+        var bankruptcy = BankruptcyValue(-5000, -500, -100, 500);
+        Check("Hy14",
+            PerpetualLiquidation.InsuranceDelta(0.1 * 56_100, bankruptcy, 0.005),
+            PerpetualLiquidation.InsuranceDelta(0.1 * 56_100, bankruptcy, 0.025),
+            PerpetualLiquidation.InsuranceDelta(0.1 * 56_100, bankruptcy, 1));
+        Check("Hy15",
+            PerpetualLiquidation.InsuranceDelta(0.1 * 51_051, bankruptcy, 0.005),
+            PerpetualLiquidation.InsuranceDelta(0.1 * 51_000, bankruptcy, 0.005));
+        Assert.Equal(-100, PerpetualLiquidation.InsuranceDelta(5000, bankruptcy, 0.005)[0], 1e-9);
+    }
+
+    [Fact]
+    public void A_loss_goes_down_the_line_until_it_is_paid()
+    {
+        Vec loss = 1.6e6, fund = 1e6, vault = 0.25e6, profits = 5e6;
+        fund -= PerpetualLiquidation.Pay(ref loss, fund);
+        vault -= PerpetualLiquidation.Pay(ref loss, vault);
+        var deleveraged = PerpetualLiquidation.Pay(ref loss, 0.2e6);
+        var shared = PerpetualLiquidation.Pay(ref loss, profits);
+        Check("MA12", fund, vault, deleveraged, shared / profits, loss);
+    }
+
+    [Fact]
+    public void Winners_are_ranked_by_price_gain_times_leverage_and_others_come_last()
+    {
+        (string Name, double Gain, double Leverage)[] accounts =
+            [("loser", 0.99, 40), ("a", 1.02, 5), ("b", 1.10, 2), ("c", 1.30, 1.2), ("e", 1.05, 3.1)];
+        Assert.Equal(["a", "e", "b", "c", "loser"], accounts
+            .OrderByDescending(x => PerpetualLiquidation.Rank(x.Gain, x.Leverage)[0]).Select(x => x.Name));
+    }
+
+    [Fact]
+    public void Deleveraging_closes_the_highest_rank_first()
+    {
+        Vec[] opposite = [3, 4, 5];
+        Vec[] ranks = [PerpetualLiquidation.Rank(1.1, 2), PerpetualLiquidation.Rank(1.05, 10), 0.1];
+        Assert.Equal(0, PerpetualLiquidation.Deleverage(5, opposite, [.. ranks])[0]);
+        Assert.Equal([2.0, 0, 5], opposite.Select(o => o[0]));
+        Assert.Equal(8, PerpetualLiquidation.Deleverage(15, opposite, [.. ranks])[0]);
+        Assert.Equal(0, opposite.Sum(o => o[0]));
+        Assert.Throws<ArgumentException>(() => PerpetualLiquidation.Deleverage(1, new Vec[2], new Vec[3]));
+    }
+
+    [Fact]
+    public void Of_equal_ranks_the_first_is_closed_first()
+    {
+        Vec[] opposite = [3, 4, 5];
+        Assert.Equal(0, PerpetualLiquidation.Deleverage(5, opposite, [1, 1, 1])[0]);
+        Assert.Equal([0.0, 2, 5], opposite.Select(o => o[0]));
+    }
+
+    /// <summary>Quote that closing must bring, or (below 0) may cost, for nobody else to lose.</summary>
+    /// <param name="notionalChange">Change of net notional by the closing trade, dN.</param>
+    /// <param name="maintenanceChange">Change of the maintenance requirement, dM.</param>
+    /// <param name="collateral">Net collateral of the account, C.</param>
+    /// <param name="maintenanceAll">Maintenance requirement of the account, M, positive.</param>
+    private static Vec BankruptcyValue(
+        Vec notionalChange, Vec maintenanceChange, Vec collateral, Vec maintenanceAll) =>
+        -notionalChange - collateral * Vec.Abs(maintenanceChange) / maintenanceAll;
+
+    private static void Check(string id, params Vec[] actual) =>
+        ReferenceCases.Check(id, [.. actual.Select(a => a[0])]);
+}

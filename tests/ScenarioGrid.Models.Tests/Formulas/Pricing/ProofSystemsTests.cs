@@ -1,0 +1,35 @@
+using ScenarioGrid.Models.Formulas.Pricing;
+
+namespace ScenarioGrid.Models.Tests.Formulas.Pricing;
+
+/// <summary>Rows CR-8, CR-10 and CR-12: prices of EIP-1108, EIP-2537 and EIP-7623.</summary>
+public class ProofSystemsTests
+{
+    [Theory]
+    [InlineData(1, 187_150)]
+    [InlineData(2, 193_300)]
+    [InlineData(5, 211_750)]
+    [InlineData(10, 242_500)]
+    public void Groth16_costs_four_pairings_and_its_inputs(int inputs, double gas) =>
+        Assert.Equal(gas, ProofScheme.Groth16Gas(inputs));
+
+    [Theory]
+    [InlineData(2, 102_900)]
+    [InlineData(3, 135_500)]
+    [InlineData(10, 363_700)]
+    public void Pairings_over_the_longer_curve_cost_as_priced(int pairings, double gas) =>
+        Assert.Equal(gas, ProofScheme.BlsPairingGas(pairings));
+
+    [Theory]
+    [InlineData(0, 260, 187_150, 212_310)]
+    [InlineData(1000, 9000, 50_000, 391_000)]
+    [InlineData(100, 2000, 30_000, 102_000)]
+    public void Data_has_a_price_of_its_own_where_there_is_much(double zero, double other, double run, double gas) =>
+        Assert.Equal(gas, ProofScheme.PostingGas(zero, other, run));
+
+    [Theory]
+    [InlineData(ProofSystem.GrothBls, ProofSystem.Groth)]
+    [InlineData(ProofSystem.Groth, ProofSystem.Stark)]
+    public void More_bits_cost_a_forger_more(ProofSystem one, ProofSystem other) =>
+        Assert.True(ProofScheme.Of(one).ForgeryUsd(0)[0] > 10 * ProofScheme.Of(other).ForgeryUsd(0)[0]);
+}

@@ -1,0 +1,135 @@
+using ScenarioGrid.Models.Formulas.Pricing;
+using ScenarioGrid.Models.Kernel;
+
+namespace ScenarioGrid.Models.Tests.Formulas.Pricing;
+
+public class StableBasketTests
+{
+    private static readonly Gen<double> Amplification = Gen.Double[0, 1].Select(u => 1.1 * Math.Pow(5e3, u));
+
+    [Fact]
+    public void Lanes_equal_the_general_form_of_all_balances() =>
+        Gen.Select(Gen.Int[2, 8], Gen.Double[-6, 6], Amplification).Sample((n, tilt, a) =>
+        {
+            double x = 1000 * Math.Exp(tilt), y = 1000 * (n - 1), ann = a * n;
+            double[] all = [x, .. Enumerable.Repeat(1000.0, n - 1)];
+            var (basket, d) = (new StableBasket(ann, n), StableBalances.Invariant(all, ann));
+            Assert.Equal(d, basket.Invariant(x, y, x + y)[0], 1e-13 * d);
+            Assert.Equal(d, basket.Invariant(x, y, 0.7 * d)[0], 1e-13 * d);
+            var price = StableBalances.Price(all, 0, 1, ann);
+            Assert.Equal(price, basket.Price(x, y, d)[0], 1e-11 * price);
+            Assert.Equal(x, basket.First(y, d)[0], 1e-9 * (x + y));
+            Assert.Equal(y, basket.Others(x, d)[0], 1e-9 * (x + y));
+        }, iter: 2000);
+
+    [Fact]
+    public void A_basket_of_one_is_the_pool_of_two_coins() =>
+        Gen.Select(Gen.Double[-4, 4], Amplification, Gen.Double[1e-9, 5]).Sample((tilt, a, share) =>
+        {
+            double x = 1000 * Math.Exp(tilt), y = 1000;
+            Vec ratio = 1, other = 1, d = StableBalances.Invariant([x, y], 2 * a);
+            var (pair, basket) = (new StablePair(2 * a), new StableBasket(2 * a, 2));
+            Near(pair.Sell(share * x, x, y, d), basket.Sell(share * x, x, y, d));
+            Near(pair.Buy(share * y, x, y, d), basket.Buy(share * y, x, y, d));
+            Near(pair.At(Math.Exp(tilt), ref ratio), basket.At(Math.Exp(tilt), ref other));
+            Vec u = x / d[0], v = y / d[0], price = pair.Price(x, y, d);
+            Near((pair.Elasticity(u, v), pair.PricePerShare(u, v, price)),
+                (basket.Elasticity(u, v), basket.PricePerShare(u, v, price)));
+
+            static void Near((Vec First, Vec Second) one, (Vec First, Vec Second) two)
+            {
+                Assert.Equal(one.First[0], two.First[0], 1e-8 * one.First[0]);
+                Assert.Equal(one.Second[0], two.Second[0], 1e-8 * one.Second[0]);
+            }
+        });
+
+    // Three coins at A 2000, as in the 3pool: the contract's swaps, one coin after the other, in ever smaller slices.
+    [Theory]
+    [InlineData(4e8, 2e8, 1e7)]
+    [InlineData(1e8, 1e8, 9e7)]
+    [InlineData(3e8, 1e8, 1e8)]
+    public void An_order_is_paid_what_the_contract_pays_in_small_swaps_to_each_coin(double x, double one, double input)
+    {
+        const int Slices = 2000;
+        const double Ann = 6000;
+        double[] all = [x, one, one];
+        for (var slice = 0; slice < Slices; slice++)
+        {
+            var to = 1 + slice % 2;
+            all[to] -= StableBalances.Out(all, 0, to, input / Slices, Ann);
+            all[0] += input / Slices;
+        }
+
+        Vec d = StableBalances.Invariant([x, one, one], Ann);
+        var paid = new StableBasket(Ann, 3).Sell(input, x, 2 * one, d).Out[0];
+        Assert.Equal(2 * one - all[1] - all[2], paid, 1e-6 * paid);
+    }
+
+    [Fact]
+    public void A_swap_keeps_the_invariant_and_a_small_one_is_paid_at_the_price() =>
+        Gen.Select(Gen.Int[3, 8], Gen.Double[-3, 3], Amplification, Gen.Double[1e-6, 5]).Sample((n, tilt, a, share) =>
+        {
+            double x = 1000 * Math.Exp(tilt), y = 1000 * (n - 1);
+            var basket = new StableBasket(a * n, n);
+            var d = basket.Invariant(x, y, x + y);
+            var (sold, bought) = (basket.Sell(share * x, x, y, d), basket.Buy(share * y, x, y, d));
+            Assert.Equal(d[0], basket.Invariant(x * (1 + share), sold.Left, d)[0], 1e-9 * d[0]);
+            Assert.Equal(d[0], basket.Invariant(bought.Left, y * (1 + share), d)[0], 1e-9 * d[0]);
+            Assert.Equal(y, (sold.Out + sold.Left)[0], 1e-12 * y);
+            Assert.Equal(x, (bought.Out + bought.Left)[0], 1e-12 * x);
+            var price = basket.Price(x, y, d)[0];
+            Assert.Equal(price, basket.Sell(1e-9 * x, x, y, d).Out[0] / (1e-9 * x), 1e-6 * price);
+            Assert.Equal(1 / price, basket.Buy(1e-9 * y, x, y, d).Out[0] / (1e-9 * y), 1e-6 / price);
+        });
+
+    [Fact]
+    public void The_point_of_a_price_is_on_the_curve_and_has_that_price() =>
+        Gen.Select(Gen.Int[3, 8], Gen.Double[-12, 12], Amplification, Gen.Double[-0.1, 0.1]).Sample((n, log, a, next) =>
+        {
+            var basket = new StableBasket(a * n, n);
+            Vec ratio = 1;
+            foreach (var price in new[] { Math.Exp(log), Math.Exp(log + next) })
+            {
+                var (x, y) = basket.At(price, ref ratio);
+                Assert.Equal(1, basket.Invariant(x, y, 1)[0], 1e-12);
+                Assert.Equal(price, basket.Price(x, y, 1)[0], 1e-9 * price);
+            }
+        }, iter: 10_000);
+
+    [Fact]
+    public void Elasticity_and_price_per_share_are_slopes_of_the_curve() =>
+        Gen.Select(Gen.Int[3, 8], Gen.Double[-2, 2], Amplification).Sample((n, log, a) =>
+        {
+            const double Step = 1e-7;
+            var basket = new StableBasket(a * n, n);
+            (double X, double Share, double Price) At(double shift)
+            {
+                Vec ratio = 1;
+                var (x, y) = basket.At(Math.Exp(log + shift), ref ratio);
+                return (x[0], (x / (x + y))[0], Math.Exp(log + shift));
+            }
+
+            Vec start = 1;
+            var (low, high, (x, y)) = (At(-Step), At(Step), basket.At(Math.Exp(log), ref start));
+            var slope = (low.X - high.X) / (2 * Step);
+            Assert.Equal(slope, basket.Elasticity(x, y)[0], 1e-3 * slope + 1e-6);
+            var perShare = (high.Price - low.Price) / (low.Share - high.Share);
+            Assert.Equal(perShare, basket.PricePerShare(x, y, Math.Exp(log))[0], 1e-3 * perShare + 1e-6);
+        });
+
+    [Fact]
+    public void Extreme_prices_have_points_and_a_broken_pool_has_no_invariant()
+    {
+        foreach (var n in new[] { 3, 8 })
+        {
+            foreach (var price in new[] { 1e-300, 1e-12, 1e-5, 1, 1e5, 1e12, double.PositiveInfinity })
+            {
+                Vec ratio = 1;
+                var (x, y) = new StableBasket(n, n).At(price, ref ratio);
+                Assert.True(x[0] > 0 && y[0] > 0 && double.IsFinite((x + y)[0]), $"{n} coins, {price}: {x[0]} {y[0]}");
+            }
+
+            Assert.True(double.IsNaN(new StableBasket(200, n).Invariant(0, 1, 1)[0]));
+        }
+    }
+}

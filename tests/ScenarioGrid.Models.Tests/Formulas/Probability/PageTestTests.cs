@@ -1,0 +1,33 @@
+using ScenarioGrid.Models.Formulas.Probability;
+
+namespace ScenarioGrid.Models.Tests.Formulas.Probability;
+
+public class PageTestTests
+{
+    private const double Near = 0.02;
+
+    // CL-2, CL-4, CL-11: CRAN package spc at 06b743d (Brook and Evans 1972; Waldmann 1986; Lucas and Crosier 1982).
+    [Theory]
+    [InlineData(0.5, 3, 0, 117.595704228)]
+    [InlineData(0.5, 3, 0.5, 17.350516570)]
+    [InlineData(0, 10, -0.25, 2071.572)]
+    [InlineData(0, 10, -0.125, 400.281389)]
+    [InlineData(0, 10, 0, 124.661564)]
+    [InlineData(0, 10, 0.25, 36.711626)]
+    [InlineData(0, 10, 1, 10.747255)]
+    public void The_run_length_is_that_of_the_tables(double slack, double threshold, double shift, double expected) =>
+        Reference.AssertClose(expected, PageTest.RunLength(slack, threshold, shift), Near);
+
+    // CL-1, CL-4: two-sided, 1/L = 1/L+ + 1/L-.
+    [Theory]
+    [InlineData(4, 0, 167.683789)]
+    [InlineData(4, 0.25, 74.224028)]
+    [InlineData(4, 1, 8.383132)]
+    [InlineData(5, 0, 465.443506029)]
+    [InlineData(5, 1, 10.375969922)]
+    public void Two_sides_alarm_as_often_as_both(double threshold, double shift, double expected)
+    {
+        var rate = 1 / PageTest.RunLength(0.5, threshold, shift) + 1 / PageTest.RunLength(0.5, threshold, -shift);
+        Reference.AssertClose(expected, 1 / rate, Near);
+    }
+}

@@ -1,0 +1,33 @@
+using System.Numerics;
+using ScenarioGrid.Models.Formulas.Probability;
+
+namespace ScenarioGrid.Models.Tests.Formulas.Probability;
+
+public class StirlingTests
+{
+    [Fact]
+    public void The_error_of_the_formula_is_what_the_gamma_function_has_besides() =>
+        Reference.Check("logGamma", 1e-15, x => LogGamma(x[0]), absolute: 1e-14);
+
+    [Fact]
+    public void Binomial_terms_hold_the_exact_coefficient() =>
+        Gen.Select(Gen.Int[1, 400], Gen.Int[0, 400]).Where((n, k) => k <= n).Sample((n, k) =>
+        {
+            var exact = BigInteger.One;
+            for (var i = 0; i < k; i++)
+            {
+                exact = exact * (n - i) / (i + 1);
+            }
+
+            var (x, y) = ((k + 1.0) / (n + 2), (n - k + 1.0) / (n + 2));
+            Reference.AssertClose(BigInteger.Log(exact) + k * Math.Log(x) + (n - k) * Math.Log(y),
+                Stirling.LogBinomialTerm(k, n - k, x, y), 1e-12, $"ln C({n}, {k})");
+        });
+
+    [Fact]
+    public void Poisson_terms_add_up_to_one() => Gen.Double[0.1, 100].Sample(mean =>
+        Assert.Equal(1, Enumerable.Range(0, 400).Sum(k => Math.Exp(Stirling.LogPoissonTerm(k, mean))), 1e-12));
+
+    private static double LogGamma(double x) =>
+        (x - 0.5) * Math.Log(x) - x + 0.5 * Math.Log(2 * Math.PI) + Stirling.Error(x);
+}
