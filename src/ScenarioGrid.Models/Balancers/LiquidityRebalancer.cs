@@ -1,3 +1,5 @@
+using ScenarioGrid.Models.Parts.Time;
+
 namespace ScenarioGrid.Models.Balancers;
 
 /// <summary>Moves liquidity between venues towards a target, through a bridge that takes its time.</summary>
@@ -29,8 +31,6 @@ public sealed class LiquidityRebalancer(LiquidityRebalancer.Parameters p) : Comp
     private const double EndsAt = 0.1;
 
     private double _memory, _pace, _grid;
-    private int _slot;
-    private bool _isNewSlot;
 
     /// <summary>Where liquidity shall be.</summary>
     public enum Rule
@@ -121,7 +121,7 @@ public sealed class LiquidityRebalancer(LiquidityRebalancer.Parameters p) : Comp
     public Lane<Number> Demand { get; } = Lane.State<Number>(rows: VenuesMax);
 
     /// <summary>Value on the way, by the time that it left.</summary>
-    public Lane<Usd> Way { get; } = Lane.State<Usd>(rows: Slots);
+    public Ring<Usd> Way { get; } = new(Slots);
 
     /// <summary>1 while liquidity is being moved.</summary>
     public Lane<Fraction> IsMoving { get; } = Lane.State<Fraction>();
@@ -149,9 +149,7 @@ public sealed class LiquidityRebalancer(LiquidityRebalancer.Parameters p) : Comp
         _memory = -LaneMath.Expm1(-LaneMath.Log(2) * tick.Seconds / p.DemandMemory);
         _pace = -LaneMath.Expm1(-p.Speed * tick.Years);
         _grid = Math.Max(tick.Seconds, p.DelayMax / (Slots - 1));
-        var slot = Math.Floor(tick.Start / _grid);
-        _isNewSlot = tick.Index > 0 && slot > Math.Floor(tick.StartBefore / _grid);
-        _slot = (int)(slot % Slots);
+        Way.Begin(tick, _grid);
     }
 
     protected override void Step(in Tick tick, int i)
@@ -184,23 +182,17 @@ public sealed class LiquidityRebalancer(LiquidityRebalancer.Parameters p) : Comp
         }
 
         // What a venue did not take waits no longer than what arrives now.
-        var arrived = Vec.Max(Offered[i] - placedAll, 0);
-        if (_isNewSlot)
-        {
-            arrived += Way[_slot, i];
-            Way[_slot, i] = 0;
-        }
-
-        Way[_slot, i] += takenAll - MovingCost[i];
+        var arrived = Vec.Max(Offered[i] - placedAll, 0) + Way.Open(i, 0);
+        Way[0, i] += takenAll - MovingCost[i];
         var delay = p.Delay + Vec.Max(BridgeDelay[i], 0);
         var onTheWay = Vec.Zero;
         for (var row = 0; row < Slots; row++)
         {
-            var age = (_slot - row + Slots) % Slots * _grid;
-            var isThere = delay <= age;
-            arrived += Vec.Where(isThere, Way[row, i]);
-            Way[row, i] = Vec.Where(!isThere, Way[row, i]);
-            onTheWay += Way[row, i];
+            ref var slot = ref Way.Slots[row, i];
+            var isThere = delay <= Way.AgeOf(row) * _grid;
+            arrived += Vec.Where(isThere, slot);
+            slot = Vec.Where(!isThere, slot);
+            onTheWay += slot;
         }
 
         InFlight[i] = onTheWay + arrived;

@@ -1,4 +1,5 @@
 using ScenarioGrid.Models.Parts.Prices;
+using ScenarioGrid.Models.Parts.Time;
 
 namespace ScenarioGrid.Models.Oracles;
 
@@ -29,8 +30,9 @@ public sealed class TwapOracle(TwapOracle.Parameters p) : Component
 {
     private const int RowsMax = 4096, MedianRowsMax = 513;
 
-    private double _cadence, _limit, _touches, _firstGrid, _oldGrid, _lastGrid;
-    private double _window, _oldest, _grid, _share, _unseen;
+    private double _cadence, _limit, _touches, _lastGrid;
+    private double _window, _oldest, _share, _unseen;
+    private int _age;
     private bool _isOldEnough;
 
     /// <summary>What is averaged.</summary>
@@ -111,13 +113,13 @@ public sealed class TwapOracle(TwapOracle.Parameters p) : Component
 
     /// <summary>Accumulator at the times of the grid, relative to the start; for a median the recorded
     /// prices.</summary>
-    public Lane<Number> Ring { get; } = Lane.State<Number>(rows: p.Mean == Average.Median ? SamplesOf(p) : RowsOf(p));
+    public Ring<Number> Observed { get; } = new(p.Mean == Average.Median ? SamplesOf(p) : RowsOf(p));
 
     /// <summary>The prices of a median in rising order.</summary>
     public Lane<Number> Sorted { get; } = Lane.State<Number>(rows: p.Mean == Average.Median ? SamplesOf(p) : 1);
 
     /// <summary>Blocks with a touch up to the times of the grid, where the cardinality can matter.</summary>
-    public Lane<Count> TouchRing { get; } = Lane.State<Count>(rows: CountsTouches(p) ? RowsOf(p) : 1);
+    public Ring<Number> Touched { get; } = new(CountsTouches(p) ? RowsOf(p) : 1);
 
     /// <summary>Blocks with a touch so far.</summary>
     public Lane<Count> Touches { get; } = Lane.State<Count>();
@@ -152,13 +154,13 @@ public sealed class TwapOracle(TwapOracle.Parameters p) : Component
         var now = (tick.Index + 1) * tick.Seconds;
         _cadence = CadenceOf(p);
         _lastGrid = Math.Floor(now / _cadence);
-        _oldGrid = Math.Floor(tick.Start / _cadence) + 1;
-        _firstGrid = Math.Max(_oldGrid, _lastGrid - Ring.Rows + 1);
+        Observed.Begin(Math.Floor(tick.Start / _cadence), _lastGrid);
+        Touched.Begin(Math.Floor(tick.Start / _cadence), _lastGrid);
         _isOldEnough = p.BufferAge + now >= p.Window;
         _window = Math.Min(p.Window, p.BufferAge + now);
         _oldest = Math.Max(now - _window, 0);
-        _grid = Math.Floor(_oldest / _cadence);
-        _share = _oldest / _cadence - _grid;
+        var grid = Math.Floor(_oldest / _cadence);
+        (_age, _share) = ((int)(_lastGrid - grid), _oldest / _cadence - grid);
         _unseen = rate * (_window - (now - _oldest));
     }
 
@@ -167,9 +169,9 @@ public sealed class TwapOracle(TwapOracle.Parameters p) : Component
         Record(tick, i);
         var mean = MeanOf(i);
         var open = PoolRecord.IsOpen(i);
-        if (TouchRing.Rows > 1)
+        if (Touched.Count > 1)
         {
-            open &= TouchesSince(i) + _unseen < p.Cardinality - 0.5;
+            open &= Touches[i] - Then(Touched, i) + _unseen < p.Cardinality - 0.5;
         }
 
         var breakFactor = p.BreakLimit > 0 ? 1 + p.BreakLimit : double.PositiveInfinity;
@@ -189,9 +191,9 @@ public sealed class TwapOracle(TwapOracle.Parameters p) : Component
             ? Vec.Floor(LaneMath.Log(PoolRecord.VenueSpot[i]) / PoolRecord.LogTick) - TickStart[i]
             : LaneMath.Log(PoolRecord.VenueSpot[i] / PoolRecord.SpotStart[i]);
         var z = PoolRecord.Record(i, seen, touched, _limit);
-        if (TouchRing.Rows > 1)
+        if (Touched.Count > 1)
         {
-            Count(tick, i, Vec.Where(touched, _touches));
+            Accumulate(tick, i, Touched, ref Touches[i], Vec.Where(touched, _touches));
         }
 
         if (p.Mean == Average.Median)
@@ -200,32 +202,27 @@ public sealed class TwapOracle(TwapOracle.Parameters p) : Component
             return;
         }
 
-        var f = p.Mean == Average.Geometric ? z : LaneMath.Expm1(z);
-        for (var k = _firstGrid; k <= _lastGrid; k++)
-        {
-            Ring[(int)(k % Ring.Rows), i] = Cumulative[i] + f * (k * _cadence - tick.Start);
-        }
-
-        Cumulative[i] += f * tick.Seconds;
+        Accumulate(tick, i, Observed, ref Cumulative[i], p.Mean == Average.Geometric ? z : LaneMath.Expm1(z));
     }
 
-    private void Count(in Tick tick, int i, Vec perSecond)
+    /// <summary>Adds a tick to a sum, and notes what it was at the times of the grid that the tick passes.</summary>
+    private void Accumulate(in Tick tick, int i, Ring<Number> ring, ref Vec sum, Vec perSecond)
     {
-        for (var k = Math.Max(_oldGrid, _lastGrid - TouchRing.Rows + 1); k <= _lastGrid; k++)
+        for (var age = 0; age < ring.Opened; age++)
         {
-            TouchRing[(int)(k % TouchRing.Rows), i] = Touches[i] + perSecond * (k * _cadence - tick.Start);
+            ring[age, i] = sum + perSecond * ((_lastGrid - age) * _cadence - tick.Start);
         }
 
-        Touches[i] += perSecond * tick.Seconds;
+        sum += perSecond * tick.Seconds;
     }
 
     /// <summary>Puts the recorded price in the place of the oldest ones, in one pass through the order.</summary>
     private void Sort(int i, Vec z)
     {
-        var rows = Ring.Rows;
-        for (var k = _firstGrid; k <= _lastGrid; k++)
+        var rows = Sorted.Rows;
+        for (var age = Observed.Opened - 1; age >= 0; age--)
         {
-            ref var place = ref Ring[(int)(k % rows), i];
+            ref var place = ref Observed[age, i];
             var old = place;
             place = z;
             if (Vec.Equal(old, z).All)
@@ -254,7 +251,7 @@ public sealed class TwapOracle(TwapOracle.Parameters p) : Component
         var f = Sorted[Sorted.Rows / 2, i];
         if (p.Mean != Average.Median)
         {
-            f = (Cumulative[i] - Then(Ring, i)) * (1 / _window);
+            f = (Cumulative[i] - Then(Observed, i)) * (1 / _window);
         }
 
         // Sums of whole ticks are whole but for the last bits of the seconds.
@@ -262,16 +259,10 @@ public sealed class TwapOracle(TwapOracle.Parameters p) : Component
             : PoolRecord.SpotStart[i] * (p.Mean == Average.Arithmetic ? 1 + f : LaneMath.Exp(f));
     }
 
-    /// <summary>Blocks with a touch in the part of the window that lies after the start.</summary>
-    private Vec TouchesSince(int i) => Touches[i] - Then(TouchRing, i);
-
     /// <summary>What a ring held when the window began, linear between two times of the grid; 0 before the
     /// start.</summary>
-    private Vec Then(Lane ring, int i)
-    {
-        Vec early = ring[(int)(_grid % ring.Rows), i], late = ring[(int)((_grid + 1) % ring.Rows), i];
-        return _oldest > 0 ? early + _share * (late - early) : 0;
-    }
+    private Vec Then(Ring<Number> ring, int i) =>
+        _oldest > 0 ? ring[_age, i] + _share * (ring[_age - 1, i] - ring[_age, i]) : 0;
 
     /// <summary>Ring rows: the grid times from one before the window up to now.</summary>
     private static int RowsOf(Parameters p) => (int)Math.Ceiling(p.Window / CadenceOf(p)) + 2;

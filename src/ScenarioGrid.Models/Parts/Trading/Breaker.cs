@@ -1,3 +1,5 @@
+using ScenarioGrid.Models.Parts.Time;
+
 namespace ScenarioGrid.Models.Parts.Trading;
 
 /// <summary>When trading halts.</summary>
@@ -25,26 +27,19 @@ public sealed class Breaker(BreakerParameters p) : Part
     // The grid has eight parts, and so nine ends.
     private const int References = 9;
 
-    private double _first, _slot, _limit;
+    private double _limit;
 
     /// <summary>Seconds that the halt still lasts.</summary>
     public Lane<Second> HaltLeft { get; } = Lane.State<Second>();
 
     /// <summary>Spot at the last times of the grid.</summary>
-    public Lane<UsdPerToken> Reference { get; } =
-        Lane.State<UsdPerToken>(1, p.BreakerThreshold > 0 ? References : 1);
+    public Ring<UsdPerToken> Reference { get; } = new(p.BreakerThreshold > 0 ? References : 1, 1);
 
     /// <summary>Paths on which nothing is halted.</summary>
     public Mask IsOpen(int i) => HaltLeft[i] <= 0;
 
     /// <summary>Forgets all prices but this one.</summary>
-    public void Start(int i, Vec price)
-    {
-        for (var row = 0; row < Reference.Rows; row++)
-        {
-            Reference[row, i] = price;
-        }
-    }
+    public void Start(int i, Vec price) => Reference.Fill(i, price);
 
     /// <summary>Works out which ends of the grid the tick passes.</summary>
     public void Begin(in Tick tick)
@@ -57,8 +52,7 @@ public sealed class Breaker(BreakerParameters p) : Part
         // Counted in whole ticks: seconds would round, and now and then miss an end.
         const double Parts = References - 1;
         var ticks = Math.Ceiling(p.BreakerWindow / tick.Seconds - 1e-9);
-        _slot = Math.Floor((tick.Index + 1) * Parts / ticks);
-        _first = Math.Max(Math.Floor(tick.Index * Parts / ticks), _slot - References);
+        Reference.Begin(Math.Floor(tick.Index * Parts / ticks), Math.Floor((tick.Index + 1) * Parts / ticks));
         _limit = LaneMath.Exp(p.BreakerThreshold);
     }
 
@@ -70,20 +64,13 @@ public sealed class Breaker(BreakerParameters p) : Part
             return;
         }
 
-        var oldest = Reference[(int)((_slot + 1) % References), i];
+        var oldest = Reference[References - 1, i];
         var halted = HaltLeft[i] > 0;
         var moved = !halted & ((price > _limit * oldest) | (price * _limit < oldest)) & isUp;
         HaltLeft[i] = Vec.Max(Vec.Select(moved, p.HaltTime, HaltLeft[i] - tick.Seconds), 0);
-        for (var row = _first + 1; row <= _slot; row++)
-        {
-            Reference[(int)(row % References), i] = price;
-        }
+        Reference.Open(i, price);
 
         // The halt is not answered by a second one when trading resumes at the market's price.
-        var reset = halted | moved;
-        for (var row = 0; reset.Any && row < References; row++)
-        {
-            Reference[row, i] = Vec.Select(reset, market, Reference[row, i]);
-        }
+        Reference.Fill(i, market, halted | moved);
     }
 }

@@ -1,4 +1,5 @@
 using ScenarioGrid.Models.Formulas.Pricing;
+using ScenarioGrid.Models.Parts.Time;
 
 namespace ScenarioGrid.Models.Parts.Trading;
 
@@ -21,10 +22,9 @@ namespace ScenarioGrid.Models.Parts.Trading;
 /// </remarks>
 public sealed class MarketMakers(BookParameters p) : Part
 {
-    private const int HighRows = 8;
     private const double HighSeconds = 10_800, HalfSpreadMost = 0.25;
 
-    private double _seconds, _keptFalling, _keptRising, _now, _last;
+    private double _seconds, _keptFalling, _keptRising;
     private Lateness _usual, _late;
     private Vec _gap, _excess;
 
@@ -54,7 +54,7 @@ public sealed class MarketMakers(BookParameters p) : Part
     public Lane<UsdPerToken> High { get; } = Lane.State<UsdPerToken>(1);
 
     /// <summary>Highs of the last eight stretches of three hours.</summary>
-    public Lane<UsdPerToken> Highs { get; } = Lane.State<UsdPerToken>(1, HighRows);
+    public Ring<UsdPerToken> Highs { get; } = new(8, 1);
 
     /// <summary>Half-spread in calm times.</summary>
     public double HalfSpreadCalm => Math.Min(p.HalfSpread, HalfSpreadMost);
@@ -62,10 +62,7 @@ public sealed class MarketMakers(BookParameters p) : Part
     public void Start(int i, Vec price)
     {
         Anchor[i] = High[i] = price;
-        for (var row = 0; row < HighRows; row++)
-        {
-            Highs[row, i] = price;
-        }
+        Highs.Fill(i, price);
     }
 
     public void Begin(in Tick tick)
@@ -74,8 +71,7 @@ public sealed class MarketMakers(BookParameters p) : Part
         _usual = Lateness.Of(p.MakerLatency, tick.Seconds);
         _keptFalling = LaneMath.Exp(-p.WithdrawalRate * tick.Years);
         _keptRising = LaneMath.Exp(-p.ReturnRate * tick.Years);
-        _now = Math.Floor(tick.Start / HighSeconds);
-        _last = tick.Index == 0 ? _now : Math.Floor(tick.StartBefore / HighSeconds);
+        Highs.Begin(tick, HighSeconds);
     }
 
     /// <summary>Moves the depth that makers want; returns it as a multiple of calm depth.</summary>
@@ -86,8 +82,7 @@ public sealed class MarketMakers(BookParameters p) : Part
     public Vec Depth(int i, Vec price, Vec sigma, Vec dial)
     {
         TurnHighs(i);
-        ref var high = ref Highs[(int)(_now % HighRows), i];
-        high = Vec.Max(high, price);
+        Highs[0, i] = Vec.Max(Highs[0, i], price);
         High[i] = Vec.Max(High[i], price);
         _excess = Vec.Max(sigma / p.Users.CalmVolatility - 1, 0);
         var drawdown = 1 - price / High[i];
@@ -141,20 +136,16 @@ public sealed class MarketMakers(BookParameters p) : Part
     /// <summary>Opens a new stretch of three hours, and forgets the oldest, when the time has come.</summary>
     private void TurnHighs(int i)
     {
-        if (_now == _last)
+        if (Highs.Opened == 0)
         {
             return;
         }
 
-        for (var slot = Math.Max(_last + 1, _now - HighRows + 1); slot <= _now; slot++)
-        {
-            Highs[(int)(slot % HighRows), i] = 0;
-        }
-
+        Highs.Open(i, 0);
         High[i] = 0;
-        for (var row = 0; row < HighRows; row++)
+        for (var age = 0; age < Highs.Count; age++)
         {
-            High[i] = Vec.Max(High[i], Highs[row, i]);
+            High[i] = Vec.Max(High[i], Highs[age, i]);
         }
     }
 

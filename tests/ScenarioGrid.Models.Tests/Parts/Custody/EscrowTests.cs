@@ -53,7 +53,7 @@ public class EscrowTests
         Assert.Equal(300e6, run.Escrow.Locked.Span[0]);
         run.Ticks(6 * 30);
         Assert.InRange(run.Escrow.Held.Span[0] / 100, 86_000, 91_000);
-        var byHour = run.Escrow.Large.ByHour.AllRows.ToArray().Where((_, n) => n % 8 == 0).Sum();
+        var byHour = run.Escrow.Large.Hours.Slots.AllRows.ToArray().Where((_, n) => n % 8 == 0).Sum();
         Assert.Equal(run.Escrow.Held.Span[0], byHour, 1e-3);
     }
 

@@ -1,0 +1,55 @@
+using ScenarioGrid.Models.Kernel;
+using ScenarioGrid.Models.Parts.Time;
+using ScenarioGrid.Models.Tests.Kernel;
+
+namespace ScenarioGrid.Models.Tests.Parts.Time;
+
+public class RingTests
+{
+    private const int Slots = 5, SlotSeconds = 60;
+
+    [Fact]
+    public void A_slot_holds_what_was_added_in_its_time_and_the_rest_has_been_given_back() =>
+        Gen.Select(Gen.Int[1, 500], Gen.Int[0, 100].Array[1, 60]).Sample((seconds, added) =>
+        {
+            var diary = new Diary();
+            var harness = new Harness(diary, seconds: seconds);
+            for (var tick = 0; tick < added.Length; tick++)
+            {
+                diary.Added = added[tick];
+                harness.Step();
+                var byAge = added[..(tick + 1)].Select((value, n) =>
+                    (Age: tick * seconds / SlotSeconds - n * seconds / SlotSeconds, Value: value)).ToArray();
+                Assert.All(Enumerable.Range(0, Slots), age =>
+                    Assert.Equal(byAge.Where(a => a.Age == age).Sum(a => a.Value), diary.Ring[age, 0][0]));
+                Assert.Equal(byAge.Where(a => a.Age >= Slots).Sum(a => a.Value), diary.GivenBack);
+            }
+        });
+
+    [Fact]
+    public void Filling_leaves_other_paths_alone()
+    {
+        var ring = new Ring<Usd>(Slots, initial: 1);
+        ring.Slots.Attach(Vec.Widest);
+        ring.Fill(0, 7, Vec.Load([1, 0, 0, 0, 0, 0, 0, 0], 0) > 0);
+        Assert.All(Enumerable.Range(0, Slots), age => Assert.Equal((7, 1), (ring[age, 0][0], ring[age, 0][1])));
+    }
+
+    private sealed class Diary : Component
+    {
+        public Ring<Usd> Ring { get; } = new(Slots);
+
+        public double Added { get; set; }
+
+        public double GivenBack { get; private set; }
+
+        protected override void Begin(in Tick tick) => Ring.Begin(tick, SlotSeconds);
+
+        protected override void Step(in Tick tick, int i)
+        {
+            var old = Ring.Open(i, 0)[0];
+            GivenBack += i == 0 ? old : 0;
+            Ring[0, i] += Added;
+        }
+    }
+}
