@@ -1,6 +1,6 @@
-using System.Runtime.CompilerServices;
 using ScenarioGrid.Models.Formulas.Probability;
 using ScenarioGrid.Models.Markets;
+using ScenarioGrid.Models.Parts.Prices;
 
 namespace ScenarioGrid.Models.Bonds;
 
@@ -23,15 +23,19 @@ namespace ScenarioGrid.Models.Bonds;
 /// (1977), for the yield itself; Pendle V2 (split and payment at maturity). Numbers: own assumptions.</para>
 /// </remarks>
 [Component("principal-token-market", Family = "Markets")]
-public sealed class PrincipalTokenMarket(PrincipalTokenMarket.Parameters p) : Market(p)
+public sealed class PrincipalTokenMarket(PrincipalTokenMarket.Parameters p) : Market(new(p.Market))
 {
     private const int JumpDraw = 0, SlashDraw = 1;
     private const double IndexMin = 1e-3, IndexMax = 1e6;
 
-    public sealed record Parameters : MarketParameters
+    private readonly NormalJumps _jumps = new(p.JumpMean, p.JumpDeviation);
+
+    private double _left, _kept, _stays, _deviation, _slashed;
+
+    public sealed record Parameters
     {
-        /// <summary>An asset of one dollar.</summary>
-        public Parameters() => Spot = new(1);
+        /// <summary>What all markets share.</summary>
+        public MarketParameters Market { get; init; } = new() { Spot = new(1) };
 
         /// <summary>Time to maturity at the start.</summary>
         [Bounds(86_400, 315_360_000)] public Quantity<Second> Maturity { get; init; } = new(15_552_000);
@@ -98,82 +102,53 @@ public sealed class PrincipalTokenMarket(PrincipalTokenMarket.Parameters p) : Ma
     /// <summary>Price of the token that gets the yield.</summary>
     [Bounds(0)] public Lane<UsdPerToken> YieldTokenPrice { get; } = Lane.Output<UsdPerToken>(0, Over.Final);
 
-    protected override double OwnVariance => Squared(p.Maturity / Tick.YearSeconds)
-        * (Squared(p.YieldVolatility) + p.JumpIntensity * Jumps.Variance) + p.SlashIntensity * Squared(p.SlashShare);
+    private double Years => p.Maturity / Tick.YearSeconds;
 
     /// <summary>The yield is the growth: nothing is left to take back.</summary>
-    protected override double OwnGrowth => 0;
+    private OwnRisk Risk => new(
+        Years * Years * (p.YieldVolatility * p.YieldVolatility + p.JumpIntensity * _jumps.Variance)
+        + p.SlashIntensity * (p.SlashShare * p.SlashShare));
 
-    private NormalJumps Jumps => new(p.JumpMean, p.JumpDeviation);
-
-    public override void Start(in Tick tick)
+    protected override void Start(in Tick tick, int i)
     {
-        base.Start(tick);
         var worth = -p.Yield * p.Maturity / Tick.YearSeconds;
-        Rate.Span.Fill(p.Yield);
-        Yield.Span.Fill(p.Yield);
-        TimeLeft.Span.Fill(p.Maturity);
-        UnderlyingPrice.Span.CopyTo(UnderlyingStart.Span);
-        FaceValue.Span.Fill(p.Spot);
-        AssetValue.Span.Fill(p.Spot);
-        Index.Span.Fill(1);
-        IndexPeak.Span.Fill(1);
-        foreach (Lane lane in new Lane[] { LogWorth, LogPrice, LogShifted })
-        {
-            lane.AllRows.Fill(worth);
-        }
-
-        foreach (Lane lane in new Lane[] { Price, Peak })
-        {
-            lane.AllRows.Fill(p.Spot * LaneMath.Exp(worth));
-        }
-
-        YieldTokenPrice.Span.Fill(-p.Spot * LaneMath.Expm1(worth));
+        MarketPrice.Start(i, Risk, worth);
+        Rate[i] = Yield[i] = p.Yield;
+        FaceValue[i] = AssetValue[i] = p.Market.Spot;
+        (TimeLeft[i], UnderlyingStart[i], LogWorth[i]) = (p.Maturity, UnderlyingPrice[i], worth);
+        YieldTokenPrice[i] = -p.Market.Spot * LaneMath.Expm1(worth);
     }
 
-    public override void Step(in Tick tick)
+    protected override void Begin(in Tick tick)
     {
+        MarketPrice.Begin(tick, Risk);
         var before = Math.Max(p.Maturity - tick.Start, 0);
-        var left = Math.Max(before - tick.Seconds, 0);
-        Walk(tick, new Process(this, p, tick, left, before > 0 ? left / before : 0));
-        TimeLeft.Span.Fill(left);
-        for (var i = 0; i < tick.Vectors; i++)
-        {
-            AssetValue[i] = p.Spot * UnderlyingPrice[i] / UnderlyingStart[i] * Index[i];
-            FaceValue[i] = AssetValue[i] / IndexPeak[i];
-            YieldTokenPrice[i] = Vec.Max(FaceValue[i] - p.Spot * LaneMath.Exp(LogWorth[i]), 0);
-        }
+        _left = Math.Max(before - tick.Seconds, 0);
+        _kept = before > 0 ? _left / before : 0;
+        _stays = LaneMath.Exp(-p.YieldReversion * tick.Years);
+        _deviation = p.YieldVolatility * Math.Sqrt(p.YieldReversion > 0
+            ? -LaneMath.Expm1(-2 * p.YieldReversion * tick.Years) / (2 * p.YieldReversion) : tick.Years);
+        _slashed = -LaneMath.Expm1(-p.SlashIntensity * tick.Years);
     }
 
-    private readonly ref struct Process(
-        PrincipalTokenMarket market, Parameters p, in Tick tick, double left, double kept) : IPriceProcess
+    protected override void Step(in Tick tick, int i)
     {
-        private readonly double _years = tick.Years, _yearsLeft = left / Tick.YearSeconds;
-        private readonly double _stays = LaneMath.Exp(-p.YieldReversion * tick.Years);
-        private readonly double _deviation = p.YieldVolatility * Math.Sqrt(p.YieldReversion > 0
-            ? -LaneMath.Expm1(-2 * p.YieldReversion * tick.Years) / (2 * p.YieldReversion) : tick.Years);
-        private readonly double _count = p.JumpIntensity * tick.Years;
-        private readonly double _slashed = -LaneMath.Expm1(-p.SlashIntensity * tick.Years);
-        private readonly NormalJumps _jumps = market.Jumps;
+        var (x, v, z) = MarketPrice.Before(tick, i);
+        var rate = p.Yield + (Rate[i] - p.Yield) * _stays + v * _deviation * z;
+        rate += p.JumpIntensity > 0 ? _jumps.Sum(tick.Words(JumpDraw, i), p.JumpIntensity * tick.Years * v * v) : 0;
+        Rate[i] = Vec.Max(rate, 0);
+        Yield[i] = Vec.Max(Rate[i] + RateShift[i], 0);
 
-        [MethodImpl(MethodImplOptions.AggressiveInlining)]
-        public Vec Move(in Tick tick, int i, Vec x, Vec multiple, Vec normal)
-        {
-            var rate = p.Yield + (market.Rate[i] - p.Yield) * _stays + multiple * _deviation * normal;
-            rate += _count > 0 ? _jumps.Sum(tick.Words(JumpDraw, i), _count * multiple * multiple) : 0;
-            market.Rate[i] = Vec.Max(rate, 0);
-            var yield = Vec.Max(market.Rate[i] + market.RateShift[i], 0);
-            market.Yield[i] = yield;
+        var slashed = Vec.Where(tick.Uniform(SlashDraw, i) < _slashed, p.SlashShare);
+        Index[i] = Vec.Clamp(Index[i] * LaneMath.Exp(Yield[i] * tick.Years) * (1 - slashed), IndexMin, IndexMax);
+        IndexPeak[i] = Vec.Max(IndexPeak[i], Index[i]);
+        var worth = LaneMath.Log(UnderlyingPrice[i] / UnderlyingStart[i])
+            + Vec.Min(-Yield[i] * (_left / Tick.YearSeconds), LaneMath.Log(Index[i] / IndexPeak[i]));
+        MarketPrice.Publish(tick, i, worth + (x - LogWorth[i]) * _kept, z);
+        (LogWorth[i], TimeLeft[i]) = (worth, _left);
 
-            var slashed = Vec.Where(tick.Uniform(SlashDraw, i) < _slashed, p.SlashShare);
-            market.Index[i] = Vec.Clamp(
-                market.Index[i] * LaneMath.Exp(yield * _years) * (1 - slashed), IndexMin, IndexMax);
-            market.IndexPeak[i] = Vec.Max(market.IndexPeak[i], market.Index[i]);
-            var backing = LaneMath.Log(market.Index[i] / market.IndexPeak[i]);
-            var asset = LaneMath.Log(market.UnderlyingPrice[i] / market.UnderlyingStart[i]);
-            var (worth, before) = (asset + Vec.Min(-yield * _yearsLeft, backing), market.LogWorth[i]);
-            market.LogWorth[i] = worth;
-            return worth + (x - before) * kept;
-        }
+        AssetValue[i] = p.Market.Spot * UnderlyingPrice[i] / UnderlyingStart[i] * Index[i];
+        FaceValue[i] = AssetValue[i] / IndexPeak[i];
+        YieldTokenPrice[i] = Vec.Max(FaceValue[i] - p.Market.Spot * LaneMath.Exp(worth), 0);
     }
 }

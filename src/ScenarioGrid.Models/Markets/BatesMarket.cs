@@ -1,4 +1,4 @@
-using ScenarioGrid.Models.Formulas.Probability;
+using ScenarioGrid.Models.Parts.Prices;
 
 namespace ScenarioGrid.Models.Markets;
 
@@ -16,11 +16,16 @@ namespace ScenarioGrid.Models.Markets;
 /// Defaults: own assumption for ETH.</para>
 /// </remarks>
 [Component("bates-market")]
-public sealed class BatesMarket(BatesMarket.Parameters p) : StochasticVolatilityMarket(
-    p, p.JumpIntensity.Value, new NormalJumps(p.JumpMean, p.JumpVolatility))
+public sealed class BatesMarket(BatesMarket.Parameters p) : Market(new(p.Market, factors: 2))
 {
-    public sealed record Parameters : StochasticVolatilityParameters
+    public sealed record Parameters
     {
+        /// <summary>What all markets share.</summary>
+        public MarketParameters Market { get; init; } = new();
+
+        /// <summary>How the variance moves.</summary>
+        public VarianceParameters Variance { get; init; } = new();
+
         /// <summary>Expected own jumps per year.</summary>
         [Bounds(0, 10_000)] public Quantity<PerYear> JumpIntensity { get; init; } = new(6);
 
@@ -30,4 +35,14 @@ public sealed class BatesMarket(BatesMarket.Parameters p) : StochasticVolatility
         /// <summary>Standard deviation of the log of an own jump.</summary>
         [Bounds(0, 1)] public Quantity<Number> JumpVolatility { get; init; } = new(0.08);
     }
+
+    /// <summary>The variance, and what it does to the price.</summary>
+    public RandomVariance RandomVariance { get; } =
+        new(p.Variance, p.JumpIntensity, new(p.JumpMean, p.JumpVolatility));
+
+    protected override void Start(in Tick tick, int i) => RandomVariance.Start(i, MarketPrice);
+
+    protected override void Begin(in Tick tick) => RandomVariance.Begin(tick, MarketPrice);
+
+    protected override void Step(in Tick tick, int i) => RandomVariance.Step(tick, i, MarketPrice);
 }

@@ -1,3 +1,5 @@
+using ScenarioGrid.Models.Parts.Prices;
+
 namespace ScenarioGrid.Models.Markets;
 
 /// <summary>Recorded bars drawn in blocks: every path is a new history with the tails, the clustering and the
@@ -26,13 +28,19 @@ namespace ScenarioGrid.Models.Markets;
 /// bootstrap for dependent data", Bernoulli 4 (1998), with the realised volatility as what is matched.</para>
 /// </remarks>
 [Component("bootstrap-market")]
-public sealed class BootstrapMarket(BootstrapMarket.Parameters p) : SeriesMarket(p, p.Scale.Value)
+public sealed class BootstrapMarket(BootstrapMarket.Parameters p) : Market(new(p.Market)), ISeriesReader
 {
     // Shared by all bootstrap markets, which draw the same bars; two draws for each bar of a tick.
     private const int BarDraws = 8100;
 
-    public sealed record Parameters : MarketParameters
+    private double? _growth;
+    private double _mean, _convexity;
+
+    public sealed record Parameters
     {
+        /// <summary>What all markets share.</summary>
+        public MarketParameters Market { get; init; } = new();
+
         /// <summary>Multiple of every log-return.</summary>
         [Bounds(0, 10)] public Quantity<Number> Scale { get; init; } = new(1);
 
@@ -48,26 +56,52 @@ public sealed class BootstrapMarket(BootstrapMarket.Parameters p) : SeriesMarket
         public bool Centre { get; init; } = true;
     }
 
-    protected override double OwnGrowth => 0;
+    /// <summary>The bars, and where in them a path is.</summary>
+    public RecordedBars RecordedBars { get; } = new(p.Scale);
 
-    protected override (double Mean, double Convexity) GrowthOf(PriceSeries series)
+    /// <inheritdoc/>
+    public PriceSeries Series
     {
-        var mean = p.Scale * series.Mean;
-        return p.Centre ? (mean, series.LogGrowth(p.Scale) - mean) : default;
+        get => RecordedBars.Series;
+        set => (RecordedBars.Series, _growth) = (value, null);
     }
 
-    protected override void StartBars(in Tick tick) => Bar.Span.Fill(-1);
+    protected override void Start(in Tick tick, int i) => MarketPrice.Start(i, RecordedBars.Risk);
 
-    protected override Vec NextBar(in Tick tick, int i, Vec bar, int number)
+    protected override void Begin(in Tick tick)
+    {
+        MarketPrice.Begin(tick, RecordedBars.Risk);
+        RecordedBars.Begin(tick, 0);
+        if (p.Centre)
+        {
+            _growth ??= Series.LogGrowth(p.Scale);
+            _mean = RecordedBars.PerTick(p.Scale * Series.Mean);
+            _convexity = RecordedBars.PerTick(_growth.Value - p.Scale * Series.Mean);
+        }
+    }
+
+    protected override void Step(in Tick tick, int i)
+    {
+        for (var number = 0; number < RecordedBars.Due; number++)
+        {
+            RecordedBars.Enter(tick, i, number, NextBar(tick, i, RecordedBars.Bar[i], number));
+        }
+
+        var (x, v, z) = MarketPrice.Before(tick, i);
+        MarketPrice.Publish(tick, i, x - v * (_mean + v * _convexity) + RecordedBars.Move(i, v, z), z);
+        MarketPrice.VarianceNow[i] = MarketPrice.Variance[i];
+    }
+
+    private Vec NextBar(in Tick tick, int i, Vec bar, int number)
     {
         double count = Series.Count, leave = Math.Min(1, Series.BarSeconds / p.Block);
         var next = Vec.Select(bar + 1 < count, bar + 1, 0);
         var leaves = (bar < 0) | (tick.SharedUniform(BarDraws + 2 * number, i) < leave);
-        return leaves.None ? next : Vec.Select(leaves, Begin(tick, i, bar, number), next);
+        return leaves.None ? next : Vec.Select(leaves, FirstBar(tick, i, bar, number), next);
     }
 
     /// <summary>The first bar of a block.</summary>
-    private Vec Begin(in Tick tick, int i, Vec bar, int number)
+    private Vec FirstBar(in Tick tick, int i, Vec bar, int number)
     {
         double count = Series.Count;
         var uniform = tick.SharedUniform(BarDraws + 2 * number + 1, i);

@@ -1,4 +1,4 @@
-using System.Runtime.CompilerServices;
+using ScenarioGrid.Models.Parts.Prices;
 
 namespace ScenarioGrid.Models.Markets;
 
@@ -14,25 +14,32 @@ namespace ScenarioGrid.Models.Markets;
 /// liabilities", Journal of Political Economy 81 (1973), equation 1.</para>
 /// </remarks>
 [Component("gbm-market")]
-public sealed class GbmMarket(GbmMarket.Parameters p) : Market(p)
+public sealed class GbmMarket(GbmMarket.Parameters p) : Market(new(p.Market))
 {
-    public sealed record Parameters : MarketParameters
+    private readonly OwnRisk _own = new(p.Volatility * p.Volatility, p.Volatility * p.Volatility / 2);
+
+    private double _deviation;
+
+    public sealed record Parameters
     {
+        /// <summary>What all markets share.</summary>
+        public MarketParameters Market { get; init; } = new();
+
         /// <summary>Volatility. Default: hourly ETH/USD closes 2020-01 to 2023-06.</summary>
         [Bounds(0, 10)] public Quantity<Volatility> Volatility { get; init; } = new(0.93);
     }
 
-    protected override double OwnVariance => Squared(p.Volatility);
+    protected override void Start(in Tick tick, int i) => MarketPrice.Start(i, _own);
 
-    protected override double OwnGrowth => OwnVariance / 2;
-
-    public override void Step(in Tick tick) => Walk(tick, new Process(p.Volatility * Math.Sqrt(tick.Years)));
-
-    private readonly struct Process(double deviation) : IPriceProcess
+    protected override void Begin(in Tick tick)
     {
-        private readonly Vec _deviation = deviation;
+        MarketPrice.Begin(tick, _own);
+        _deviation = p.Volatility * Math.Sqrt(tick.Years);
+    }
 
-        [MethodImpl(MethodImplOptions.AggressiveInlining)]
-        public Vec Move(in Tick tick, int i, Vec x, Vec multiple, Vec normal) => x + multiple * _deviation * normal;
+    protected override void Step(in Tick tick, int i)
+    {
+        var (x, v, z) = MarketPrice.Before(tick, i);
+        MarketPrice.Publish(tick, i, x + v * _deviation * z, z);
     }
 }

@@ -1,4 +1,5 @@
 using ScenarioGrid.Models.Formulas.Probability;
+using ScenarioGrid.Models.Parts.Prices;
 
 namespace ScenarioGrid.Models.Markets;
 
@@ -17,7 +18,23 @@ namespace ScenarioGrid.Models.Markets;
 /// Studies 6 (1993), equations 1 and 4. Defaults: own assumption for ETH.</para>
 /// </remarks>
 [Component("heston-market")]
-public sealed class HestonMarket(HestonMarket.Parameters p) : StochasticVolatilityMarket(p, 0, default)
+public sealed class HestonMarket(HestonMarket.Parameters p) : Market(new(p.Market, factors: 2))
 {
-    public sealed record Parameters : StochasticVolatilityParameters;
+    public sealed record Parameters
+    {
+        /// <summary>What all markets share.</summary>
+        public MarketParameters Market { get; init; } = new();
+
+        /// <summary>How the variance moves.</summary>
+        public VarianceParameters Variance { get; init; } = new();
+    }
+
+    /// <summary>The variance, and what it does to the price.</summary>
+    public RandomVariance RandomVariance { get; } = new(p.Variance);
+
+    protected override void Start(in Tick tick, int i) => RandomVariance.Start(i, MarketPrice);
+
+    protected override void Begin(in Tick tick) => RandomVariance.Begin(tick, MarketPrice);
+
+    protected override void Step(in Tick tick, int i) => RandomVariance.Step(tick, i, MarketPrice);
 }

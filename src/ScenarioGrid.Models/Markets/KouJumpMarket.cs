@@ -1,6 +1,5 @@
-using System.Runtime.CompilerServices;
-using ScenarioGrid.Models.Formulas.Pricing;
 using ScenarioGrid.Models.Formulas.Probability;
+using ScenarioGrid.Models.Parts.Prices;
 
 namespace ScenarioGrid.Models.Markets;
 
@@ -22,13 +21,20 @@ namespace ScenarioGrid.Models.Markets;
 /// 2. Defaults: own assumption near the daily fit of ETH 2020-2023 by normal jumps.</para>
 /// </remarks>
 [Component("kou-jump-market")]
-public sealed class KouJumpMarket(KouJumpMarket.Parameters p) : Market(p, factors: 2)
+public sealed class KouJumpMarket(KouJumpMarket.Parameters p) : Market(new(p.Market, factors: 2))
 {
     private const int FirstJump = 1000;
     private const double Least = 1e-300;
 
-    public sealed record Parameters : MarketParameters
+    private readonly OwnRisk _own = RiskOf(p);
+
+    private double _deviation, _count;
+
+    public sealed record Parameters
     {
+        /// <summary>What all markets share.</summary>
+        public MarketParameters Market { get; init; } = new();
+
         /// <summary>Volatility of the diffusion alone.</summary>
         [Bounds(0, 10)] public Quantity<Volatility> Volatility { get; init; } = new(0.70);
 
@@ -45,49 +51,41 @@ public sealed class KouJumpMarket(KouJumpMarket.Parameters p) : Market(p, factor
         [Bounds(0.5, 10_000)] public Quantity<Number> DownRate { get; init; } = new(15);
     }
 
-    protected override double OwnVariance => KouCumulants.Of(
-        1, 0, p.Volatility, p.JumpIntensity, p.UpShare, p.UpRate, p.DownRate).Second;
+    protected override void Start(in Tick tick, int i) => MarketPrice.Start(i, _own);
 
-    protected override double OwnGrowth => Squared(p.Volatility) / 2
-        + p.JumpIntensity * KouCumulants.Growth(p.UpShare, p.UpRate, p.DownRate);
-
-    public override void Step(in Tick tick) => Walk(tick, new Process(p, Normal, tick.Years));
-
-    private readonly ref struct Process(Parameters p, Lane normals, double dt) : IPriceProcess
+    protected override void Begin(in Tick tick)
     {
-        private readonly Vec _scale = p.Volatility * Math.Sqrt(dt);
-        private readonly double _count = p.JumpIntensity * dt;
-        private readonly double _downShare = 1 - p.UpShare;
-        private readonly double _up = -1 / p.UpRate, _down = 1 / p.DownRate;
-        private readonly Lane _normals = normals;
+        MarketPrice.Begin(tick, _own);
+        (_deviation, _count) = (p.Volatility * Math.Sqrt(tick.Years), p.JumpIntensity * tick.Years);
+    }
 
-        [MethodImpl(MethodImplOptions.AggressiveInlining)]
-        public Vec Move(in Tick tick, int i, Vec x, Vec multiple, Vec normal)
+    protected override void Step(in Tick tick, int i)
+    {
+        var (x, v, z) = MarketPrice.Before(tick, i);
+        var n = _count > 0 ? NormalJumps.Together(tick, i, _count * v * v) : 0;
+        Vec jumps = 0;
+        for (var jump = 0; (n > jump).Any; jump++)
         {
-            var moved = x + multiple * _scale * normal;
-            var n = _count > 0 ? NormalJumps.Together(tick, i, _count * multiple * multiple) : 0;
-            return (n > 0).None ? moved : moved + Sum(tick, i, n);
+            var share = jump == 0 ? Gaussian.Cdf(MarketPrice.Normal[1, i]) : tick.Uniform(FirstJump + jump, i);
+            jumps += Vec.Where(n > jump, Size(share));
         }
 
-        /// <summary>The first jump of a tick has the correlation of the markets; others are drawn by
-        /// themselves.</summary>
-        private Vec Sum(in Tick tick, int i, Vec n)
-        {
-            var sum = Vec.Where(n > 0, Size(Gaussian.Cdf(_normals[1, i])));
-            for (var jump = 1; (n > jump).Any; jump++)
-            {
-                sum += Vec.Where(n > jump, Size(tick.Uniform(FirstJump + jump, i)));
-            }
+        MarketPrice.Publish(tick, i, x + v * _deviation * z + jumps, z);
+    }
 
-            return sum;
-        }
+    /// <summary>The jump that a share of all jumps is below.</summary>
+    private Vec Size(Vec share)
+    {
+        var downShare = 1 - p.UpShare;
+        var isDown = share < downShare;
+        var beyond = Vec.Select(isDown, share / downShare, (1 - share) / Math.Max(1 - downShare, Least));
+        return Vec.Select(isDown, 1 / p.DownRate, -1 / p.UpRate) * LaneMath.Log(Vec.Max(beyond, Least));
+    }
 
-        /// <summary>The jump that a share of all jumps is below.</summary>
-        private Vec Size(Vec share)
-        {
-            var isDown = share < _downShare;
-            var beyond = Vec.Select(isDown, share / _downShare, (1 - share) / Math.Max(1 - _downShare, Least));
-            return Vec.Select(isDown, _down, _up) * LaneMath.Log(Vec.Max(beyond, Least));
-        }
+    private static OwnRisk RiskOf(Parameters p)
+    {
+        double q = 1 - p.UpShare, up = 1 / p.UpRate, down = 1 / p.DownRate, diffusion = p.Volatility * p.Volatility;
+        return new(diffusion + 2 * p.JumpIntensity * (p.UpShare * up * up + q * down * down),
+            diffusion / 2 + p.JumpIntensity * (p.UpShare / (p.UpRate - 1) - q / (p.DownRate + 1)));
     }
 }

@@ -1,38 +1,35 @@
-using System.Runtime.CompilerServices;
 using ScenarioGrid.Models.Formulas.Probability;
+using ScenarioGrid.Models.Parts.Prices;
 
 namespace ScenarioGrid.Models.Markets;
 
 /// <summary>Reference price of one asset: diffusion with jumps of its own and jumps shared by all markets.</summary>
 /// <remarks>
-/// <para>Per path, over a tick of D years, with v the volatility dial and w the correlation dial:</para>
+/// <para>Per path, over a tick of D years; v, Z, the systemic jumps and the feedback are those of every market:</para>
 /// <code>
-/// Z  = sqrt(1-w) Zown + sqrt(w) Zshared             correlation (1-w) rho + w 11'
-/// N  ~ Poisson(lambda v^2 D),  Ns ~ Poisson(lambdaS v^2 D)       N by one uniform, Ns and Js the same for all markets
-/// J  = N m + sqrt(N) d Z',     Js = Ns mS + sqrt(Ns) dS Z''       Z and Z' have the correlation of the markets
-/// x += mu D - v^2 (sigma^2/2 + lambda k + lambdaS kS) D + v sigma sqrt(D) Z + J + beta Js
-///      + psi g v sigmaDay netFlow / dailyVolume
-/// k  = exp(m + d^2/2) - 1,     kS = exp(beta mS + beta^2 dS^2/2) - 1
-/// s' = s 2^(-D/1 h) + whipsaw noise(D) Z            swings, half of which is taken back within the hour
-/// price = spot exp(x + logShift + s)
-/// variance' = L variance + (1-L) r^2/D,   r = change of the log of the price,   L = 2^(-D/halfLife)
+/// N  ~ Poisson(lambda v^2 D)                        by one uniform that all markets share
+/// J  = N m + sqrt(N) d Z'                           Z' has the correlation of the markets
+/// x += mu D - v^2 (sigma^2/2 + lambda k) D + v sigma sqrt(D) Z + J,   k = exp(m + d^2/2) - 1
 /// </code>
-/// <para>The volatility dial runs the clock v^2 times as fast: all of the variance, jumps included, grows by v^2, and
-/// the expected price still grows at mu. sigmaDay is the calm standard deviation of a day, from all three sources of
-/// risk.</para>
-/// <para>Shapes: every lane is [paths]. Assumes that jumps of the markets differ in size only by their loadings, and
-/// that on-chain flow moves the price for good and in proportion (no decay, no concavity).</para>
 /// <para>Source: R. C. Merton, "Option pricing when underlying stock returns are discontinuous", Journal of Financial
-/// Economics 3 (1976); impact: Almgren, Thum, Hauptmann and Li, "Direct estimation of equity market impact" (2005).
+/// Economics 3 (1976).
 /// Defaults: maximum likelihood on daily ETH/USD closes 2020-01 to 2023-06, so a default jump is what the market makes
 /// of bad news in a day. The same on hourly closes, for shorter horizons: volatility 0.4017, intensity 3566, mean
 /// -0.000314, deviation 0.01314.</para>
 /// </remarks>
 [Component("merton-jump-market")]
-public sealed class MertonJumpMarket(MertonJumpMarket.Parameters p) : Market(p)
+public sealed class MertonJumpMarket(MertonJumpMarket.Parameters p) : Market(new(p.Market))
 {
-    public sealed record Parameters : MarketParameters
+    private readonly NormalJumps _jumps = new(p.JumpMean, p.JumpVolatility);
+    private readonly OwnRisk _own = RiskOf(p, new(p.JumpMean, p.JumpVolatility));
+
+    private double _deviation, _count;
+
+    public sealed record Parameters
     {
+        /// <summary>What all markets share.</summary>
+        public MarketParameters Market { get; init; } = new();
+
         /// <summary>Volatility of the diffusion alone. Default: ETH 2020-2023, daily fit; a fit without jumps gives
         /// 0.93.</summary>
         [Bounds(0, 10)] public Quantity<Volatility> Volatility { get; init; } = new(0.69);
@@ -48,26 +45,22 @@ public sealed class MertonJumpMarket(MertonJumpMarket.Parameters p) : Market(p)
         [Bounds(0, 1)] public Quantity<Number> JumpVolatility { get; init; } = new(0.0975);
     }
 
-    protected override double OwnVariance =>
-        Squared(p.Volatility) + p.JumpIntensity * Jumps.Variance;
+    protected override void Start(in Tick tick, int i) => MarketPrice.Start(i, _own);
 
-    protected override double OwnGrowth => Squared(p.Volatility) / 2 + p.JumpIntensity * Jumps.Growth;
-
-    private NormalJumps Jumps => new(p.JumpMean, p.JumpVolatility);
-
-    public override void Step(in Tick tick) => Walk(tick, new Process(p, Jumps, tick.Years));
-
-    private readonly struct Process(Parameters p, NormalJumps jumps, double dt) : IPriceProcess
+    protected override void Begin(in Tick tick)
     {
-        private readonly Vec _scale = p.Volatility * Math.Sqrt(dt);
-        private readonly double _count = p.JumpIntensity * dt;
-        private readonly NormalJumps _jumps = jumps;
-
-        [MethodImpl(MethodImplOptions.AggressiveInlining)]
-        public Vec Move(in Tick tick, int i, Vec x, Vec multiple, Vec normal)
-        {
-            var jumps = _count > 0 ? NormalJumps.Together(tick, i, _count * multiple * multiple) : 0;
-            return x + _jumps.Return(multiple * _scale, jumps, normal);
-        }
+        MarketPrice.Begin(tick, _own);
+        (_deviation, _count) = (p.Volatility * Math.Sqrt(tick.Years), p.JumpIntensity * tick.Years);
     }
+
+    protected override void Step(in Tick tick, int i)
+    {
+        var (x, v, z) = MarketPrice.Before(tick, i);
+        var n = _count > 0 ? NormalJumps.Together(tick, i, _count * v * v) : 0;
+        MarketPrice.Publish(tick, i, x + _jumps.Return(v * _deviation, n, z), z);
+    }
+
+    private static OwnRisk RiskOf(Parameters p, NormalJumps jumps) => new(
+        p.Volatility * p.Volatility + p.JumpIntensity * jumps.Variance,
+        p.Volatility * p.Volatility / 2 + p.JumpIntensity * jumps.Growth);
 }

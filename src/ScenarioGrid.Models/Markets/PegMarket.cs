@@ -1,6 +1,6 @@
-using System.Runtime.CompilerServices;
 using ScenarioGrid.Models.Formulas.Pricing;
 using ScenarioGrid.Models.Formulas.Probability;
+using ScenarioGrid.Models.Parts.Prices;
 
 namespace ScenarioGrid.Models.Markets;
 
@@ -45,12 +45,12 @@ public enum PegSupport
 /// spiral. Defaults: USDC in March 2023.</para>
 /// </remarks>
 [Component("peg-market")]
-public sealed class PegMarket(PegMarket.Parameters p) : Market(p)
+public sealed class PegMarket(PegMarket.Parameters p) : Market(new(p.Market))
 {
-    public sealed record Parameters : MarketParameters
+    public sealed record Parameters
     {
-        /// <summary>A token that starts at one dollar.</summary>
-        public Parameters() => Spot = new(1);
+        /// <summary>What all markets share.</summary>
+        public MarketParameters Market { get; init; } = new() { Spot = new(1) };
 
         /// <summary>Par at the start; it moves in proportion to the price of the underlying, if there is one.</summary>
         [Bounds(1e-9, 1e9)] public Quantity<UsdPerToken> Par { get; init; } = new(1);
@@ -95,8 +95,7 @@ public sealed class PegMarket(PegMarket.Parameters p) : Market(p)
         [Bounds(0, 1e6)] public Quantity<PerYear> RedemptionCapacity { get; init; } = new(21.4);
 
         /// <summary>Share of the supply that is a claim on the bridge: all of a wrapped token, a part of one that
-        /// lives on
-        /// several chains.</summary>
+        /// lives on several chains.</summary>
         [Bounds(0, 1)] public Quantity<Fraction> BridgedShare { get; init; } = new(1);
 
         /// <summary>What stands behind the token.</summary>
@@ -124,6 +123,11 @@ public sealed class PegMarket(PegMarket.Parameters p) : Market(p)
     /// <summary>Prices and backing end here, so that no run makes them 0 or infinite.</summary>
     private const double WorthLeast = 1e-30;
 
+    private readonly NormalJumps _jumps = new(p.JumpMean, p.JumpVolatility);
+    private readonly double _logStart = LaneMath.Log(p.Market.Spot / p.Par);
+
+    private double _years, _root;
+
     /// <summary>Price of what the token stands for, at the last tick; a dollar that is always worth one.</summary>
     public Lane<UsdPerToken> UnderlyingPrice { get; } = Lane.Input<UsdPerToken>("underlying.price", absent: 1);
 
@@ -137,7 +141,7 @@ public sealed class PegMarket(PegMarket.Parameters p) : Market(p)
     public Lane<Token> Sell { get; } = Lane.Push<Token>("venue.sell", Over.Total);
 
     /// <summary>Tokens of those who stay.</summary>
-    [Holds("base")] public Lane<Token> Holders { get; } = Lane.State<Token>();
+    [Holds("base")] public Lane<Token> Holders { get; } = Lane.State<Token>(p.Supply);
 
     /// <summary>Tokens that wait for redemption.</summary>
     [Holds("base")] [Bounds(0)] public Lane<Token> Queue { get; } = Lane.Output<Token>(0, Over.Max);
@@ -149,16 +153,13 @@ public sealed class PegMarket(PegMarket.Parameters p) : Market(p)
     [Bounds(0)] public Lane<Token> Supply { get; } = Lane.Output<Token>(0, Over.Final);
 
     /// <summary>Reserve in tokens at par.</summary>
-    public Lane<Token> Reserve { get; } = Lane.State<Token>();
+    public Lane<Token> Reserve { get; } = Lane.State<Token>(p.Supply * p.ReserveRatio);
 
     /// <summary>Price of the underlying at the start.</summary>
     public Lane<UsdPerToken> UnderlyingStart { get; } = Lane.State<UsdPerToken>();
 
     /// <summary>Log of par over its start, at the last tick.</summary>
     public Lane<Number> LogPar { get; } = Lane.State<Number>();
-
-    /// <summary>Change of par less the impact of sales: what the tick adds to the log-price at once.</summary>
-    public Lane<Number> Pressure { get; } = Lane.State<Number>();
 
     /// <summary>Price over par; its lowest is the depth of the depeg.</summary>
     [Bounds(0)] public Lane<Number> PegRatio { get; } = Lane.Output<Number>(1, Over.Min);
@@ -181,64 +182,58 @@ public sealed class PegMarket(PegMarket.Parameters p) : Market(p)
     /// <summary>Sister tokens minted in the tick.</summary>
     [Enters("sister")] public Lane<Token> Minted { get; } = Lane.State<Token>();
 
-    protected override double OwnVariance =>
-        Squared(p.PegVolatility) + p.JumpIntensity * Jumps.Variance;
+    private OwnRisk Risk => new(p.PegVolatility * p.PegVolatility + p.JumpIntensity * _jumps.Variance);
 
-    protected override double OwnGrowth => 0;
-
-    private NormalJumps Jumps => new(p.JumpMean, p.JumpVolatility);
-
-    private double RatioStart => p.Spot / p.Par;
-
-    public override void Start(in Tick tick)
+    protected override void Start(in Tick tick, int i)
     {
-        base.Start(tick);
-        Holders.Span.Fill(p.Supply);
-        Supply.Span.Fill(p.Supply);
-        Reserve.Span.Fill(p.Supply * p.ReserveRatio);
-        UnderlyingPrice.Span.CopyTo(UnderlyingStart.Span);
-        LogPar.Span.Clear();
-        PegRatio.Span.Fill(RatioStart);
-        SisterPrice.Span.Fill(p.SisterPriceStart);
-        SisterSupply.Span.Fill(p.SisterSupplyStart);
-        for (var i = 0; i < tick.Vectors; i++)
-        {
-            Backing[i] = BackingOf(i, Holders[i]);
-        }
+        MarketPrice.Start(i, Risk);
+        (Supply[i], SisterPrice[i], SisterSupply[i]) = (p.Supply, p.SisterPriceStart, p.SisterSupplyStart);
+        (UnderlyingStart[i], PegRatio[i]) = (UnderlyingPrice[i], p.Market.Spot / p.Par);
+        Backing[i] = BackingOf(i, p.Par * UnderlyingPrice[i] / UnderlyingStart[i]);
     }
 
-    public override void Step(in Tick tick)
+    protected override void Begin(in Tick tick)
     {
-        Leave(tick);
-        Walk(tick, new Process(this, p, tick.Years));
-        for (var i = 0; i < tick.Vectors; i++)
-        {
-            PegRatio[i] = Price[i] / (p.Par * UnderlyingPrice[i] / UnderlyingStart[i]);
-            DepegTime[i] = Vec.Where(PegRatio[i] < 1.0 - p.RunThreshold, tick.Seconds);
-        }
+        MarketPrice.Begin(tick, Risk);
+        (_years, _root) = (tick.Years, Math.Sqrt(tick.Years));
     }
 
-    /// <summary>Who leaves, who is paid, and what that does to par, reserve and sister token.</summary>
-    private void Leave(in Tick tick)
+    protected override void Step(in Tick tick, int i)
     {
-        double speed = p.RunSpeed * tick.Years;
-        Vec capacity = p.RedemptionCapacity * tick.Years * p.Supply;
-        for (var i = 0; i < tick.Vectors; i++)
-        {
-            var gap = Vec.Max(1 - PegRatio[i] - p.RunThreshold, 0);
-            var left = (gap > 0).Any ? -LaneMath.Expm1(-speed * gap) * Holders[i] : 0;
-            var sold = p.SellShare * left;
-            var asked = Queue[i] + (left - sold);
-            var par = LaneMath.Log(UnderlyingPrice[i] / UnderlyingStart[i]);
-            var paid = Pay(tick, i, Vec.Min(asked, capacity), p.Par * UnderlyingPrice[i] / UnderlyingStart[i]);
-            Pressure[i] = par - LogPar[i] - p.RunImpact * sold / Vec.Max(Supply[i], 1e-9);
-            Holders[i] -= left - sold;
-            Queue[i] = Vec.Max(asked - paid, 0);
-            var all = Holders[i] + Queue[i];
-            (LogPar[i], Sell[i], Redeemed[i], Supply[i]) = (par, sold, paid, all);
-            Run[i] = Vec.Min(Queue[i] / Vec.Max(all, 1e-9), 1);
-            Backing[i] = BackingOf(i, all);
-        }
+        var par = p.Par * UnderlyingPrice[i] / UnderlyingStart[i];
+        var pressure = Leave(tick, i, par);
+        var pull = p.PegReversion * _years * (1 - Run[i]);
+        var gone = -LaneMath.Expm1(-pull);
+
+        // (1 - exp(-2a))/(2a) is 1 - a where a is so small that the quotient is rounding.
+        var share = Vec.Select(pull < 1e-8, 1 - pull, gone * (2 - gone) / (2 * pull));
+        var (x, v, z) = MarketPrice.Before(tick, i);
+        x += pressure;
+        var gap = LaneMath.Log(Vec.Max(Backing[i], WorthLeast)) - (x + _logStart - LogPar[i]);
+        x += gap * gone + v * (p.PegVolatility * _root) * Vec.Sqrt(share) * z;
+        x += p.JumpIntensity > 0 ? _jumps.Sum(tick.Words(OwnJumps, i), p.JumpIntensity * _years * v * v) : 0;
+        MarketPrice.Publish(tick, i, x, z);
+        PegRatio[i] = MarketPrice.Price[i] / par;
+        DepegTime[i] = Vec.Where(PegRatio[i] < 1.0 - p.RunThreshold, tick.Seconds);
+    }
+
+    /// <summary>Who leaves and who is paid; returns what their sales and the change of par add to the
+    /// log-price.</summary>
+    private Vec Leave(in Tick tick, int i, Vec par)
+    {
+        var gap = Vec.Max(1 - PegRatio[i] - p.RunThreshold, 0);
+        var left = (gap > 0).Any ? -LaneMath.Expm1(-(p.RunSpeed * _years) * gap) * Holders[i] : 0;
+        var sold = Sell[i] = p.SellShare * left;
+        var asked = Queue[i] + (left - sold);
+        var paid = Redeemed[i] = Pay(tick, i, Vec.Min(asked, p.RedemptionCapacity * _years * p.Supply), par);
+        var logPar = LaneMath.Log(UnderlyingPrice[i] / UnderlyingStart[i]);
+        var pressure = logPar - LogPar[i] - p.RunImpact * sold / Vec.Max(Supply[i], 1e-9);
+        Holders[i] -= left - sold;
+        Queue[i] = Vec.Max(asked - paid, 0);
+        (LogPar[i], Supply[i]) = (logPar, Holders[i] + Queue[i]);
+        Run[i] = Vec.Min(Queue[i] / Vec.Max(Supply[i], 1e-9), 1);
+        Backing[i] = BackingOf(i, par);
+        return pressure;
     }
 
     /// <summary>Tokens that are paid of those due.</summary>
@@ -256,7 +251,7 @@ public sealed class PegMarket(PegMarket.Parameters p) : Market(p)
         var absorbed = Vec.Where(isAlive, Vec.Min(due, MintSpiral.Most / p.SisterImpact * worth));
         var fall = MintSpiral.LogFall(Vec.Where(isAlive, p.SisterImpact * absorbed / worth));
         var sold = SisterPrice[i] * LaneMath.Exp(fall);
-        var deviation = p.SisterVolatility * Math.Sqrt(tick.Years);
+        var deviation = p.SisterVolatility * _root;
         var move = LaneMath.Exp(deviation * tick.Normal(SisterDraw, i) - 0.5 * deviation * deviation);
         Minted[i] = absorbed * par / sold;
         SisterSupply[i] += Minted[i];
@@ -271,38 +266,10 @@ public sealed class PegMarket(PegMarket.Parameters p) : Market(p)
         return Vec.Max(Reserve[i] - blocked, 0);
     }
 
-    private Vec BackingOf(int i, Vec outstanding)
+    private Vec BackingOf(int i, Vec par)
     {
-        var par = p.Par * UnderlyingPrice[i] / UnderlyingStart[i];
-        var support = p.Support == PegSupport.Reserve
-            ? Reachable(i)
-            : SisterPrice[i] * SisterSupply[i] / par;
-        return Vec.Min(support / Vec.Max(outstanding, 1e-9), 1)
+        var support = p.Support == PegSupport.Reserve ? Reachable(i) : SisterPrice[i] * SisterSupply[i] / par;
+        return Vec.Min(support / Vec.Max(Supply[i], 1e-9), 1)
             * (1 - p.BridgedShare * (1 - Vec.Clamp(BridgeBacking[i], 0, 1)));
-    }
-
-    private readonly ref struct Process(PegMarket market, Parameters p, double dt) : IPriceProcess
-    {
-        private readonly Lane _run = market.Run, _backing = market.Backing;
-        private readonly Lane _pressure = market.Pressure, _logPar = market.LogPar;
-        private readonly double _start = LaneMath.Log(market.RatioStart), _reversion = p.PegReversion * dt;
-        private readonly double _deviation = p.PegVolatility * Math.Sqrt(dt);
-        private readonly double _count = p.JumpIntensity * dt;
-        private readonly NormalJumps _jumps = market.Jumps;
-
-        [MethodImpl(MethodImplOptions.AggressiveInlining)]
-        public Vec Move(in Tick tick, int i, Vec x, Vec multiple, Vec normal)
-        {
-            var pull = _reversion * (1 - _run[i]);
-            var gone = -LaneMath.Expm1(-pull);
-
-            // (1 - exp(-2a))/(2a) is 1 - a where a is so small that the quotient is rounding.
-            var share = Vec.Select(pull < 1e-8, 1 - pull, gone * (2 - gone) / (2 * pull));
-            var moved = x + _pressure[i];
-            var ratio = moved + _start - _logPar[i];
-            var aim = LaneMath.Log(Vec.Max(_backing[i], WorthLeast));
-            moved += (aim - ratio) * gone + multiple * _deviation * Vec.Sqrt(share) * normal;
-            return _count > 0 ? moved + _jumps.Sum(tick.Words(OwnJumps, i), _count * multiple * multiple) : moved;
-        }
     }
 }

@@ -1,5 +1,5 @@
-using System.Runtime.CompilerServices;
 using ScenarioGrid.Models.Formulas.Probability;
+using ScenarioGrid.Models.Parts.Prices;
 
 namespace ScenarioGrid.Models.Markets;
 
@@ -27,7 +27,7 @@ namespace ScenarioGrid.Models.Markets;
 /// stress by state: own assumptions.</para>
 /// </remarks>
 [Component("regime-market")]
-public sealed class RegimeMarket(RegimeMarket.Parameters p) : Market(p)
+public sealed class RegimeMarket(RegimeMarket.Parameters p) : Market(new(p.Market))
 {
     private const int States = 3, StateDraw = 1, StartDraw = 2;
 
@@ -35,17 +35,19 @@ public sealed class RegimeMarket(RegimeMarket.Parameters p) : Market(p)
     private const int SharedState = 8004, SharedStart = 8005;
 
     private readonly double[] _rates =
-    [
-        0, p.CalmToBusy.Value, p.CalmToWild.Value,
-        p.BusyToCalm.Value, 0, p.BusyToWild.Value,
-        p.WildToCalm.Value, p.WildToBusy.Value, 0,
-    ];
+        [0, p.CalmToBusy, p.CalmToWild, p.BusyToCalm, 0, p.BusyToWild, p.WildToCalm, p.WildToBusy, 0];
 
-    private readonly double[] _transition = new double[States * States];
-    private double _years = -1;
+    private readonly double[] _share = new double[States], _transition = new double[States * States];
+    private readonly NormalJumps _jumps = new(p.JumpMean, p.JumpVolatility);
 
-    public sealed record Parameters : MarketParameters
+    private OwnRisk _own;
+    private double _years, _root, _growth;
+
+    public sealed record Parameters
     {
+        /// <summary>What all markets share.</summary>
+        public MarketParameters Market { get; init; } = new();
+
         /// <summary>Rate at which calm turns busy.</summary>
         [Bounds(0.01, 1e6)] public Quantity<PerYear> CalmToBusy { get; init; } = new(958);
 
@@ -128,117 +130,69 @@ public sealed class RegimeMarket(RegimeMarket.Parameters p) : Market(p)
     [Called("share of time in turmoil")]
     public Lane<Fraction> IsWild { get; } = Lane.Output<Fraction>(0, Over.Mean);
 
-    /// <summary>Weight of full correlation of the tick, the dial included.</summary>
-    public Lane<Fraction> Stress { get; } = Lane.State<Fraction>();
-
-    protected override double OwnVariance
+    protected override void Start(in Tick tick, int i)
     {
-        get
-        {
-            Span<double> share = stackalloc double[States];
-            Generator.Stationary(_rates, States, share);
-            var intensity = share[0] * p.CalmJumpIntensity + share[1] * p.BusyJumpIntensity
-                + share[2] * p.WildJumpIntensity;
-            return share[0] * Squared(p.CalmVolatility) + share[1] * Squared(p.BusyVolatility)
-                + share[2] * Squared(p.WildVolatility) + intensity * Jumps.Variance;
-        }
+        Prepare(tick);
+        MarketPrice.Start(i, _own);
+        var u = p.IsShared ? tick.SharedUniform(SharedStart, i) : tick.Uniform(StartDraw, i);
+        Enter(i, u, _share[0], _share[0] + _share[1]);
     }
 
-    /// <summary>States are forgotten about as fast as they are left.</summary>
-    protected override double OwnVarianceReturn
+    protected override void Begin(in Tick tick)
     {
-        get
-        {
-            Span<double> share = stackalloc double[States];
-            Generator.Stationary(_rates, States, share);
-            return share[0] * (_rates[1] + _rates[2]) + share[1] * (_rates[3] + _rates[5])
-                + share[2] * (_rates[6] + _rates[7]);
-        }
+        Prepare(tick);
+        MarketPrice.Begin(tick, _own);
     }
 
-    protected override double OwnGrowth => 0;
-
-    private NormalJumps Jumps => new(p.JumpMean, p.JumpVolatility);
-
-    public override void Start(in Tick tick)
+    protected override void Step(in Tick tick, int i)
     {
-        base.Start(tick);
-        Span<double> share = stackalloc double[States];
-        Generator.Stationary(_rates, States, share);
-        for (var i = 0; i < tick.Vectors; i++)
-        {
-            var u = p.IsShared ? tick.SharedUniform(SharedStart, i) : tick.Uniform(StartDraw, i);
-            Publish(i, (u > share[0]).AsOne() + (u > share[0] + share[1]).AsOne());
-        }
+        var (t, u) = (_transition, p.IsShared ? tick.SharedUniform(SharedState, i) : tick.Uniform(StateDraw, i));
+        Enter(i, u, Pick(i, t[0], t[3], t[6]), Pick(i, t[0] + t[1], t[3] + t[4], t[6] + t[7]));
+        var stress = Pick(i, p.CalmStress, p.BusyStress, p.WildStress);
+        var (x, v, z) = MarketPrice.Before(
+            tick, i, 1 - (1 - Vec.Clamp(MarketPrice.CorrelationStress[i], 0, 1)) * (1 - stress));
+        var deviation = v * (Pick(i, p.CalmVolatility, p.BusyVolatility, p.WildVolatility) * _root);
+        var count = v * v * (Pick(i, p.CalmJumpIntensity, p.BusyJumpIntensity, p.WildJumpIntensity) * _years);
+        var n = (count > 0).Any ? NormalJumps.Together(tick, i, count) : 0;
+        MarketPrice.Publish(
+            tick, i, x + _jumps.Return(deviation, n, z) - 0.5 * deviation * deviation - count * _growth, z);
     }
 
-    public override void Step(in Tick tick)
+    /// <summary>Goes to the state that a uniform falls on: calm up to the first share, busy up to the second.</summary>
+    private void Enter(int i, Vec u, Vec first, Vec second)
     {
-        if (_years != tick.Years)
-        {
-            _years = tick.Years;
-            Generator.Transition(_rates, States, _years, _transition);
-        }
+        State[i] = (u > first).AsOne() + (u > second).AsOne();
+        IsWild[i] = (State[i] >= 1.5).AsOne();
+        MarketPrice.LiquidityScale[i] = Pick(i, p.CalmLiquidity, p.BusyLiquidity, p.WildLiquidity);
+        MarketPrice.DemandScale[i] = Pick(i, p.CalmDemand, p.BusyDemand, p.WildDemand);
+        var volatility = Pick(i, p.CalmVolatility, p.BusyVolatility, p.WildVolatility);
+        MarketPrice.VarianceNow[i] = volatility * volatility
+            + Pick(i, p.CalmJumpIntensity, p.BusyJumpIntensity, p.WildJumpIntensity) * _jumps.Variance
+            + MarketPrice.SystemicVariance;
+    }
 
-        for (var i = 0; i < tick.Vectors; i++)
+    private Vec Pick(int i, Vec calm, Vec busy, Vec wild) =>
+        Vec.Select(State[i] < 0.5, calm, Vec.Select(State[i] < 1.5, busy, wild));
+
+    /// <summary>Works out the long run and the changes of a tick, once.</summary>
+    private void Prepare(in Tick tick)
+    {
+        if (_years == tick.Years)
         {
-            var u = p.IsShared ? tick.SharedUniform(SharedState, i) : tick.Uniform(StateDraw, i);
-            Publish(i, Next(State[i], u));
-            var own = Pick(State[i], p.CalmStress, p.BusyStress, p.WildStress);
-            Stress[i] = 1 - (1 - Vec.Clamp(CorrelationStress[i], 0, 1)) * (1 - own);
+            return;
         }
 
-        Walk(tick, new Process(this, p, tick.Years), Stress);
+        (_years, _root, _growth) = (tick.Years, Math.Sqrt(tick.Years), _jumps.Growth);
+        Generator.Transition(_rates, States, _years, _transition);
+        Generator.Stationary(_rates, States, _share);
+        double calm = p.CalmVolatility, busy = p.BusyVolatility, wild = p.WildVolatility;
+        var variance = Mean(calm * calm, busy * busy, wild * wild)
+            + Mean(p.CalmJumpIntensity, p.BusyJumpIntensity, p.WildJumpIntensity) * _jumps.Variance;
+
+        // States are forgotten about as fast as they are left.
+        _own = new(variance, Return: Mean(_rates[1] + _rates[2], _rates[3] + _rates[5], _rates[6] + _rates[7]));
     }
 
-    private static Vec Pick(Vec state, Vec calm, Vec busy, Vec wild) =>
-        Vec.Select(state < 0.5, calm, Vec.Select(state < 1.5, busy, wild));
-
-    private Vec Next(Vec state, Vec u)
-    {
-        var t = _transition;
-        var first = Pick(state, t[0], t[3], t[6]);
-        var second = Pick(state, t[0] + t[1], t[3] + t[4], t[6] + t[7]);
-        return (u > first).AsOne() + (u > second).AsOne();
-    }
-
-    private void Publish(int i, Vec state)
-    {
-        State[i] = state;
-        IsWild[i] = (state >= 1.5).AsOne();
-        LiquidityScale[i] = Pick(state, p.CalmLiquidity, p.BusyLiquidity, p.WildLiquidity);
-        DemandScale[i] = Pick(state, p.CalmDemand, p.BusyDemand, p.WildDemand);
-        VarianceNow[i] = Pick(state, Squared(p.CalmVolatility), Squared(p.BusyVolatility), Squared(p.WildVolatility))
-            + Pick(state, p.CalmJumpIntensity, p.BusyJumpIntensity, p.WildJumpIntensity) * Jumps.Variance
-            + SystemicVariance;
-    }
-
-    private readonly ref struct Process(RegimeMarket market, Parameters p, double dt) : IPriceProcess
-    {
-        private readonly Lane _state = market.State;
-        private readonly Vec _calm = p.CalmVolatility * Math.Sqrt(dt);
-        private readonly Vec _busy = p.BusyVolatility * Math.Sqrt(dt);
-        private readonly Vec _wild = p.WildVolatility * Math.Sqrt(dt);
-        private readonly double _calmCount = p.CalmJumpIntensity * dt;
-        private readonly double _busyCount = p.BusyJumpIntensity * dt;
-        private readonly double _wildCount = p.WildJumpIntensity * dt;
-        private readonly NormalJumps _jumps = market.Jumps;
-        private readonly double _growth = market.Jumps.Growth;
-
-        private bool HasJumps => _calmCount + _busyCount + _wildCount > 0;
-
-        [MethodImpl(MethodImplOptions.AggressiveInlining)]
-        public Vec Move(in Tick tick, int i, Vec x, Vec multiple, Vec normal)
-        {
-            var deviation = multiple * Pick(_state[i], _calm, _busy, _wild);
-            var half = 0.5 * deviation * deviation;
-            if (!HasJumps)
-            {
-                return x + deviation * normal - half;
-            }
-
-            var count = multiple * multiple * Pick(_state[i], _calmCount, _busyCount, _wildCount);
-            return x + _jumps.Return(deviation, NormalJumps.Together(tick, i, count), normal) - half - count * _growth;
-        }
-    }
+    private double Mean(double calm, double busy, double wild) =>
+        _share[0] * calm + _share[1] * busy + _share[2] * wild;
 }

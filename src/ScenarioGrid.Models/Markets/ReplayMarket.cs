@@ -1,3 +1,5 @@
+using ScenarioGrid.Models.Parts.Prices;
+
 namespace ScenarioGrid.Models.Markets;
 
 /// <summary>The recorded price of an asset, played again bar by bar, with the movement inside the bars drawn
@@ -18,7 +20,7 @@ namespace ScenarioGrid.Models.Markets;
 /// Business 53 (1980).</para>
 /// </remarks>
 [Component("replay-market")]
-public sealed class ReplayMarket(ReplayMarket.Parameters p) : SeriesMarket(p, p.Scale.Value)
+public sealed class ReplayMarket(ReplayMarket.Parameters p) : Market(new(p.Market)), ISeriesReader
 {
     // Shared by all of them: series of the same hours start at one bar.
     private const int StartDraw = 8009;
@@ -37,8 +39,11 @@ public sealed class ReplayMarket(ReplayMarket.Parameters p) : SeriesMarket(p, p.
         Random,
     }
 
-    public sealed record Parameters : MarketParameters
+    public sealed record Parameters
     {
+        /// <summary>What all markets share.</summary>
+        public MarketParameters Market { get; init; } = new();
+
         /// <summary>Multiple of every log-return; the shape is kept.</summary>
         [Bounds(0, 10)] public Quantity<Number> Scale { get; init; } = new(1);
 
@@ -49,22 +54,45 @@ public sealed class ReplayMarket(ReplayMarket.Parameters p) : SeriesMarket(p, p.
         public Place StartAt { get; init; } = Place.First;
     }
 
-    protected override double OwnGrowth => 0;
+    /// <summary>The bars, and where in them a path is.</summary>
+    public RecordedBars RecordedBars { get; } = new(p.Scale);
 
-    protected override double Before => p.Begin;
-
-    protected override void StartBars(in Tick tick)
+    /// <inheritdoc/>
+    public PriceSeries Series
     {
-        var needed = Math.Ceiling(Math.Max(0, tick.Count * tick.Seconds - p.Begin) / Series.BarSeconds);
-        var places = Math.Max(1, Series.Count - needed + 1);
-        for (var i = 0; i < tick.Vectors; i++)
-        {
-            // The number before the first bar, as one that does not move; the replay counts up from there.
-            Bar[i] = p.StartAt == Place.Random ? -1.0 - Vec.Floor(tick.SharedUniform(StartDraw, i) * places) : -1.0;
-        }
+        get => RecordedBars.Series;
+        set => RecordedBars.Series = value;
     }
 
-    protected override Vec NextBar(in Tick tick, int i, Vec bar, int number)
+    protected override void Start(in Tick tick, int i)
+    {
+        MarketPrice.Start(i, RecordedBars.Risk);
+        var needed = Math.Ceiling(Math.Max(0, tick.Count * tick.Seconds - p.Begin) / Series.BarSeconds);
+        var places = p.StartAt == Place.Random ? Math.Max(1, Series.Count - needed + 1) : 1;
+
+        // The number before the first bar, as one that does not move; the replay counts up from there.
+        RecordedBars.Bar[i] = -1.0 - Vec.Floor(tick.SharedUniform(StartDraw, i) * places);
+    }
+
+    protected override void Begin(in Tick tick)
+    {
+        MarketPrice.Begin(tick, RecordedBars.Risk);
+        RecordedBars.Begin(tick, p.Begin);
+    }
+
+    protected override void Step(in Tick tick, int i)
+    {
+        for (var number = 0; number < RecordedBars.Due; number++)
+        {
+            RecordedBars.Enter(tick, i, number, NextBar(tick, i, RecordedBars.Bar[i], number));
+        }
+
+        var (x, v, z) = MarketPrice.Before(tick, i);
+        MarketPrice.Publish(tick, i, x + RecordedBars.Move(i, v, z), z);
+        MarketPrice.VarianceNow[i] = MarketPrice.Variance[i];
+    }
+
+    private Vec NextBar(in Tick tick, int i, Vec bar, int number)
     {
         if (tick.Start + number * Series.BarSeconds < p.Begin)
         {

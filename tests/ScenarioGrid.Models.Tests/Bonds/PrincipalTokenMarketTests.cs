@@ -21,7 +21,7 @@ public class PrincipalTokenMarketTests
         {
             var (market, _) = MarketRig.Run(new PrincipalTokenMarket(Calm), day, 8, Day);
             var worth = Math.Exp(-0.12 * Math.Max(100 - day, 0) / 365);
-            Assert.Equal(worth, market.Price.Span[0], 1e-12);
+            Assert.Equal(worth, market.MarketPrice.Price.Span[0], 1e-12);
             Assert.Equal(1 - worth, market.YieldTokenPrice.Span[0], 1e-12);
         }
     }
@@ -32,7 +32,7 @@ public class PrincipalTokenMarketTests
         var (market, _) = MarketRig.Run(
             new PrincipalTokenMarket(Calm), 10, 8, Day, (m, h) => h.Set(m.RateShift, 0.3));
 
-        Assert.Equal(Math.Exp(-0.42 * 90 / 365), market.Price.Span[0], 1e-12);
+        Assert.Equal(Math.Exp(-0.42 * 90 / 365), market.MarketPrice.Price.Span[0], 1e-12);
     }
 
     [Fact]
@@ -40,7 +40,8 @@ public class PrincipalTokenMarketTests
     {
         var p = Calm with { SlashIntensity = new(2), SlashShare = new(0.3) };
         var (market, _) = MarketRig.Run(new PrincipalTokenMarket(p), 30, 4000, Day);
-        var all = market.Price.Span.ToArray().Zip(market.Index.Span.ToArray(), market.IndexPeak.Span.ToArray())
+        var all =
+            market.MarketPrice.Price.Span.ToArray().Zip(market.Index.Span.ToArray(), market.IndexPeak.Span.ToArray())
             .ToArray();
 
         Assert.All(all, m => Assert.Equal(Math.Min(Math.Exp(-0.12 * 70 / 365), m.Second / m.Third), m.First, 1e-12));
@@ -54,7 +55,7 @@ public class PrincipalTokenMarketTests
         var (market, _) = MarketRig.Run(
             new PrincipalTokenMarket(Calm), 10, 8, Day, (m, h) => h.Set(m.UnderlyingPrice, 0.7));
 
-        Assert.Equal(0.7 * Math.Exp(-0.12 * 90 / 365), market.Price.Span[0], 1e-12);
+        Assert.Equal(0.7 * Math.Exp(-0.12 * 90 / 365), market.MarketPrice.Price.Span[0], 1e-12);
         Assert.Equal(0.7, market.FaceValue.Span[0], 1e-12);
     }
 
@@ -74,13 +75,14 @@ public class PrincipalTokenMarketTests
     [Fact]
     public void What_others_do_to_the_price_fades_until_maturity()
     {
-        var p = Calm with { Feedback = new(1), DailyVolume = new(1e6), YieldVolatility = new(0.1) };
+        var p = Calm with { Market = Calm.Market with { Feedback = new(1), DailyVolume = new(1e6) },
+            YieldVolatility = new(0.1) };
         double Price(int days, double flow)
         {
             var market = new PrincipalTokenMarket(p);
             var harness = new ScenarioGrid.Models.Tests.Kernel.Harness(market, 8, Day).Start();
-            harness.Step(days, t => harness.Set(market.NetFlow, t == 0 ? flow : 0));
-            return market.Price.Span[0];
+            harness.Step(days, t => harness.Set(market.MarketPrice.NetFlow, t == 0 ? flow : 0));
+            return market.MarketPrice.Price.Span[0];
         }
 
         var pushed = Math.Log(Price(1, -1e6) / Price(1, 0));

@@ -6,12 +6,12 @@ namespace ScenarioGrid.Models.Tests.Markets;
 /// <summary>Feeds markets of recorded bars with normals.</summary>
 internal static class BarRuns
 {
-    public static void Draw(SeriesMarket market, Harness run)
+    public static void Draw(Market market, Harness run)
     {
         var now = run.Tick;
         for (var i = 0; i < now.Vectors; i++)
         {
-            market.Normal[i] = now.Normal(99, i);
+            market.MarketPrice.Normal[i] = now.Normal(99, i);
         }
     }
 }

@@ -11,7 +11,7 @@ public class BatesMarketTests
     public void The_law_is_that_of_the_characteristic_function()
     {
         var (market, _) = MarketRig.Run(new BatesMarket(new()), 45, 60_000, Quarter / 45);
-        double[] logs = [.. market.Price.Span.ToArray().Select(s => Math.Log(s / 2000))];
+        double[] logs = [.. market.MarketPrice.Price.Span.ToArray().Select(s => Math.Log(s / 2000))];
         foreach (var u in new[] { 1.0, 3, 6 })
         {
             var law = PriceCharacteristics.Heston(u, 0.25, 0.64, 3, 0.7, 1.5, -0.3)
@@ -20,7 +20,7 @@ public class BatesMarketTests
             MarketRig.AssertMean(law.Imaginary, [.. logs.Select(x => Math.Sin(u * x))]);
         }
 
-        MarketRig.AssertMean(2000, market.Price.Span.ToArray());
+        MarketRig.AssertMean(2000, market.MarketPrice.Price.Span.ToArray());
     }
 
     [Fact]
@@ -28,7 +28,7 @@ public class BatesMarketTests
     {
         var (market, _) = MarketRig.Run(new BatesMarket(new()), 0, 8, 3600);
 
-        Assert.Equal(Math.Sqrt(0.64 + 6 * (0.05 * 0.05 + 0.08 * 0.08)), market.Volatility.Span[0], 1e-14);
+        Assert.Equal(Math.Sqrt(0.64 + 6 * (0.05 * 0.05 + 0.08 * 0.08)), market.MarketPrice.Volatility.Span[0], 1e-14);
     }
 
     [Fact]
@@ -36,7 +36,7 @@ public class BatesMarketTests
     {
         var (market, _) = MarketRig.Run(new BatesMarket(new() { JumpIntensity = new(500) }), 50, 4, 3600);
 
-        Assert.Equal(Pinned, market.Price.Span[..4].ToArray());
+        Assert.Equal(Pinned, market.MarketPrice.Price.Span[..4].ToArray());
     }
 
     private static readonly double[] Pinned =

@@ -18,7 +18,7 @@ public class BootstrapMarketTests
     {
         var (market, run) = Market(new() { Block = new(3600), Scale = new(2) }, 40_000);
         run.Step(10);
-        var prices = market.Price.Span.ToArray();
+        var prices = market.MarketPrice.Price.Span.ToArray();
         var mean = prices.Average();
         var error = Math.Sqrt(prices.Average(x => (x - mean) * (x - mean)) / prices.Length);
         Assert.Equal(2000, mean, 4 * error);
@@ -30,8 +30,8 @@ public class BootstrapMarketTests
     {
         var falling = new PriceSeries(3600, [.. Returns.Select(r => r - 0.01)], null, null);
         var (market, run) = Market(new() { Block = new(3600) }, 40_000, falling);
-        run.Set(market.VolatilityMultiple, 3).Step(10);
-        MarketRig.AssertMean(2000, market.Price.Span.ToArray());
+        run.Set(market.MarketPrice.VolatilityMultiple, 3).Step(10);
+        MarketRig.AssertMean(2000, market.MarketPrice.Price.Span.ToArray());
     }
 
     [Fact]
@@ -39,7 +39,7 @@ public class BootstrapMarketTests
     {
         var (market, run) = Market(new() { Centre = false, Block = new(1) }, 40_000);
         run.Step();
-        var logs = market.Price.Span.ToArray().Select(x => Math.Log(x / 2000)).ToArray();
+        var logs = market.MarketPrice.Price.Span.ToArray().Select(x => Math.Log(x / 2000)).ToArray();
         Assert.Equal(Returns.Average(), logs.Average(), 4 * Math.Sqrt(Series.MeanSquare / logs.Length));
     }
 
@@ -50,11 +50,11 @@ public class BootstrapMarketTests
         var (market, run) = Market(new() { Block = new(5 * 3600) }, 8000);
         run.Step();
         var (going, all) = (0, 0);
-        var before = market.Bar.Span.ToArray();
+        var before = market.RecordedBars.Bar.Span.ToArray();
         for (var tick = 0; tick < 10; tick++)
         {
             run.Step();
-            var now = market.Bar.Span.ToArray();
+            var now = market.RecordedBars.Bar.Span.ToArray();
             going += now.Where((b, i) => b == (before[i] + 1) % 50).Count();
             all += now.Length;
             before = now;
@@ -69,14 +69,14 @@ public class BootstrapMarketTests
     public void Two_markets_draw_the_same_bars_and_so_keep_what_they_did_together()
     {
         var (first, a) = Market(new(), 64);
-        var second = new BootstrapMarket(new() { Spot = new(7) })
+        var second = new BootstrapMarket(new() { Market = new() { Spot = new(7) } })
         {
             Series = new PriceSeries(3600, [.. Returns.Select(r => 2 * r)], null, null),
         };
         var b = new Harness(second, 64, 3600).Start();
         a.Step(20);
         b.Step(20);
-        Assert.Equal(first.Bar.Span.ToArray(), second.Bar.Span.ToArray());
+        Assert.Equal(first.RecordedBars.Bar.Span.ToArray(), second.RecordedBars.Bar.Span.ToArray());
     }
 
     [Fact]
@@ -84,7 +84,7 @@ public class BootstrapMarketTests
     {
         var market = new BootstrapMarket(new() { Centre = false, Block = new(1) }) { Series = Series };
         new Harness(market, 20_000, 6 * 3600).Start().Step();
-        var logs = market.Price.Span.ToArray().Select(x => Math.Log(x / 2000)).ToArray();
+        var logs = market.MarketPrice.Price.Span.ToArray().Select(x => Math.Log(x / 2000)).ToArray();
         var mean = logs.Average();
         var own = Series.MeanSquare - Returns.Average() * Returns.Average();
         Assert.Equal(6 * own, logs.Average(x => (x - mean) * (x - mean)), 4 * 6 * own * Math.Sqrt(2.0 / logs.Length));
@@ -100,9 +100,9 @@ public class BootstrapMarketTests
         var (same, all) = (0, 0);
         for (var tick = 0; tick < 50; tick++)
         {
-            var before = market.Bar.Span.ToArray();
+            var before = market.RecordedBars.Bar.Span.ToArray();
             run.Step();
-            var now = market.Bar.Span.ToArray();
+            var now = market.RecordedBars.Bar.Span.ToArray();
             var joints = Enumerable.Range(0, now.Length).Where(i => now[i] != (before[i] + 1) % TwoTimes.Count
                 && before[i] % 500 >= 24 && now[i] % 500 >= 24).ToArray();
             same += joints.Count(i => now[i] < 500 == before[i] < 500);
@@ -130,7 +130,7 @@ public class BootstrapMarketTests
         var (market, run) = Market(new() { Block = new(2 * 3600), Match = new(match) }, 40_000);
         run.Step(12);
         var counts = new int[Returns.Length];
-        foreach (var bar in market.Bar.Span)
+        foreach (var bar in market.RecordedBars.Bar.Span)
         {
             counts[(int)bar]++;
         }
@@ -164,13 +164,13 @@ public class BootstrapMarketTests
     }
 
     private static double[] Variances(BootstrapMarket market) =>
-        [.. market.Bar.Span.ToArray().Select(b => b < 500 ? 0.001 * 0.001 : 0.03 * 0.03)];
+        [.. market.RecordedBars.Bar.Span.ToArray().Select(b => b < 500 ? 0.001 * 0.001 : 0.03 * 0.03)];
 
     private static double[] Bars(BootstrapMarket.Parameters p, PriceSeries series)
     {
         var (market, run) = Market(p, 64, series);
         run.Step(30);
-        return market.Bar.Span.ToArray();
+        return market.RecordedBars.Bar.Span.ToArray();
     }
 
     private static (BootstrapMarket Market, Harness Run) Market(

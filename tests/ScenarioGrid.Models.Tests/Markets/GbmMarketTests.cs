@@ -9,7 +9,8 @@ public class GbmMarketTests
     [Fact]
     public void The_price_is_log_normal()
     {
-        var p = new GbmMarket.Parameters { Spot = new(100), Volatility = new(0.9), Drift = new(0.4) };
+        var p =
+            new GbmMarket.Parameters { Market = new() { Spot = new(100), Drift = new(0.4) }, Volatility = new(0.9) };
         var (market, _) = MarketRig.Run(new GbmMarket(p), 4, 60_000, Day / 4);
 
         MarketRig.AssertCumulants(market, 100, [(0.4 - 0.405) / 365, 0.81 / 365, 0, 0]);
@@ -18,16 +19,20 @@ public class GbmMarketTests
     [Fact]
     public void It_is_the_jump_market_without_jumps_to_the_bit()
     {
-        var gbm = new GbmMarket(new() { Volatility = new(0.8), SystemicIntensity = new(200), Feedback = new(0.5) });
+        var gbm = new GbmMarket(new() { Volatility = new(0.8),
+            Market = new() { SystemicIntensity = new(200), Feedback = new(0.5) } });
         var merton = new MertonJumpMarket(new()
         {
-            Volatility = new(0.8), SystemicIntensity = new(200), Feedback = new(0.5), JumpIntensity = new(0),
+            Volatility = new(0.8), JumpIntensity = new(0),
+            Market = new() { SystemicIntensity = new(200), Feedback = new(0.5) },
         });
-        MarketRig.Run(gbm, 50, 16, 600, (m, h) => h.Set(m.NetFlow, 1e6).Set(m.CorrelationStress, 0.3));
-        MarketRig.Run(merton, 50, 16, 600, (m, h) => h.Set(m.NetFlow, 1e6).Set(m.CorrelationStress, 0.3));
+        MarketRig.Run(gbm, 50, 16, 600, (m, h) => h.Set(m.MarketPrice.NetFlow, 1e6)
+            .Set(m.MarketPrice.CorrelationStress, 0.3));
+        MarketRig.Run(merton, 50, 16, 600, (m, h) => h.Set(m.MarketPrice.NetFlow, 1e6)
+            .Set(m.MarketPrice.CorrelationStress, 0.3));
 
-        Assert.Equal(merton.Price.Span.ToArray(), gbm.Price.Span.ToArray());
-        Assert.Equal(merton.Volatility.Span.ToArray(), gbm.Volatility.Span.ToArray());
+        Assert.Equal(merton.MarketPrice.Price.Span.ToArray(), gbm.MarketPrice.Price.Span.ToArray());
+        Assert.Equal(merton.MarketPrice.Volatility.Span.ToArray(), gbm.MarketPrice.Volatility.Span.ToArray());
     }
 
     [Fact]
@@ -35,7 +40,7 @@ public class GbmMarketTests
     {
         var (market, _) = MarketRig.Run(new GbmMarket(new()), 50, 4, 3600);
 
-        Assert.Equal(Pinned, market.Price.Span[..4].ToArray());
+        Assert.Equal(Pinned, market.MarketPrice.Price.Span[..4].ToArray());
     }
 
     private static readonly double[] Pinned =

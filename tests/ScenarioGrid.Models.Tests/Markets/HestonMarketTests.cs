@@ -15,7 +15,7 @@ public class HestonMarketTests
     {
         var (market, _) = MarketRig.Run(new HestonMarket(new()), ticks, paths, Quarter / ticks);
 
-        var prices = market.Price.Span.ToArray();
+        var prices = market.MarketPrice.Price.Span.ToArray();
         MarketRig.AssertMean(358.2829848541, [.. prices.Select(s => Math.Max(s - 1900, 0))]);
         MarketRig.AssertMean(2000, prices);
     }
@@ -26,7 +26,7 @@ public class HestonMarketTests
     {
         var (market, _) = MarketRig.Run(new HestonMarket(new()), 13, 100_000, Quarter / 13);
 
-        var variances = market.SpotVariance.Span.ToArray();
+        var variances = market.RandomVariance.SpotVariance.Span.ToArray();
         MarketRig.AssertMean(0.671658006836, variances);
         MarketRig.AssertMean(0.192712695294, [.. variances.Select(v => Math.Pow(v - 0.671658006836, 2))]);
     }
@@ -38,10 +38,10 @@ public class HestonMarketTests
     public void The_law_is_that_of_the_characteristic_function(double multiple, double leverage)
     {
         // The multiple c makes c^2 V the variance, whose volatility is c xi.
-        var p = new HestonMarket.Parameters { Leverage = new(leverage) };
+        var p = new HestonMarket.Parameters { Variance = new() { Leverage = new(leverage) } };
         var (market, _) = MarketRig.Run(
-            new HestonMarket(p), 90, 40_000, Quarter / 90, (m, h) => h.Set(m.VolatilityMultiple, multiple));
-        double[] logs = [.. market.Price.Span.ToArray().Select(s => Math.Log(s / 2000))];
+            new HestonMarket(p), 90, 40_000, Quarter / 90, (m, h) => h.Set(m.MarketPrice.VolatilityMultiple, multiple));
+        double[] logs = [.. market.MarketPrice.Price.Span.ToArray().Select(s => Math.Log(s / 2000))];
         var square = multiple * multiple;
         foreach (var u in new[] { 1.0, 3, 6 })
         {
@@ -55,9 +55,10 @@ public class HestonMarketTests
     [Fact]
     public void Falls_come_with_more_volatility_when_the_leverage_is_below_0()
     {
-        var p = new HestonMarket.Parameters { Leverage = new(-0.8) };
+        var p = new HestonMarket.Parameters { Variance = new() { Leverage = new(-0.8) } };
         var (market, _) = MarketRig.Run(new HestonMarket(p), 24, 4_000, 3600);
-        var pairs = market.Price.Span.ToArray().Zip(market.SpotVariance.Span.ToArray()).ToArray();
+        var pairs =
+            market.MarketPrice.Price.Span.ToArray().Zip(market.RandomVariance.SpotVariance.Span.ToArray()).ToArray();
 
         Assert.True(pairs.Where(x => x.First < 2000).Average(x => x.Second)
             > pairs.Where(x => x.First > 2000).Average(x => x.Second));
@@ -66,11 +67,12 @@ public class HestonMarketTests
     [Fact]
     public void A_fixed_key_gives_fixed_prices()
     {
-        var p = new HestonMarket.Parameters { VarianceStart = new(0.02), VolatilityOfVariance = new(8) };
+        var p = new HestonMarket.Parameters { Variance = new() { VarianceStart = new(0.02),
+            VolatilityOfVariance = new(8) } };
         var (market, _) = MarketRig.Run(new HestonMarket(p), 50, 4, 3600);
 
-        Assert.Equal(Pinned, market.Price.Span[..4].ToArray());
-        Assert.Equal(PinnedVariance, market.SpotVariance.Span[1]);
+        Assert.Equal(Pinned, market.MarketPrice.Price.Span[..4].ToArray());
+        Assert.Equal(PinnedVariance, market.RandomVariance.SpotVariance.Span[1]);
     }
 
     private static readonly double[] Pinned =

@@ -7,7 +7,7 @@ public class KouJumpMarketTests
 {
     private const double Day = 86_400;
 
-    private static readonly KouJumpMarket.Parameters Jumpy = new() { Spot = new(100) };
+    private static readonly KouJumpMarket.Parameters Jumpy = new() { Market = new() { Spot = new(100) } };
 
     /// <summary>Row E11.</summary>
     [Theory]
@@ -17,7 +17,7 @@ public class KouJumpMarketTests
     public void Returns_of_a_day_have_the_cumulants_of_Kou(int ticks, int paths, double multiple)
     {
         var (market, _) = MarketRig.Run(new KouJumpMarket(Jumpy), ticks, paths, Day / ticks,
-            (m, h) => h.Set(m.VolatilityMultiple, multiple));
+            (m, h) => h.Set(m.MarketPrice.VolatilityMultiple, multiple));
 
         var c = KouCumulants.Of(multiple * multiple / 365, 0, 0.7, 15, 0.4, 20, 15);
         MarketRig.AssertCumulants(market, 100, [c.First, c.Second, c.Third, c.Fourth]);
@@ -32,7 +32,7 @@ public class KouJumpMarketTests
 
         MarketRig.AssertMean(
             LewisOption.Call(100, 95, years, 0, 0, z => PriceCharacteristics.Kou(z, years, 0.7, 40, 0.4, 15, 8)),
-            [.. market.Price.Span.ToArray().Select(s => Math.Max(s - 95, 0))]);
+            [.. market.MarketPrice.Price.Span.ToArray().Select(s => Math.Max(s - 95, 0))]);
     }
 
     [Theory]
@@ -44,7 +44,7 @@ public class KouJumpMarketTests
         var p = Jumpy with { Volatility = new(0), UpShare = new(upShare), JumpIntensity = new(200) };
         var (market, _) = MarketRig.Run(new KouJumpMarket(p), 1, 400, Day);
         var drift = -200 * KouCumulants.Growth(upShare, 20, 15) / 365;
-        double[] jumps = [.. market.Price.Span.ToArray().Select(s => sign * (Math.Log(s / 100) - drift))];
+        double[] jumps = [.. market.MarketPrice.Price.Span.ToArray().Select(s => sign * (Math.Log(s / 100) - drift))];
 
         Assert.All(jumps, j => Assert.True(j > -1e-12));
         Assert.Contains(jumps, j => j > 0.01);
@@ -56,7 +56,7 @@ public class KouJumpMarketTests
     {
         var (market, _) = MarketRig.Run(new KouJumpMarket(Jumpy with { JumpIntensity = new(500) }), 50, 4, 3600);
 
-        Assert.Equal(Pinned, market.Price.Span[..4].ToArray());
+        Assert.Equal(Pinned, market.MarketPrice.Price.Span[..4].ToArray());
     }
 
     private static readonly double[] Pinned =

@@ -14,7 +14,7 @@ internal static class MarketRig
     {
         var harness = new Harness(market, paths, seconds).Start();
         set?.Invoke(market, harness);
-        harness.Step(ticks, t => Draw(market.Normal, harness, t));
+        harness.Step(ticks, t => Draw(market.MarketPrice.Normal, harness, t));
         return (market, harness);
     }
 
@@ -47,7 +47,7 @@ internal static class MarketRig
     public static void AssertCumulants(Market market, double spot, double[] expected)
     {
         const int batches = 50;
-        double[] returns = [.. market.Price.Span.ToArray().Select(x => Math.Log(x / spot))];
+        double[] returns = [.. market.MarketPrice.Price.Span.ToArray().Select(x => Math.Log(x / spot))];
         var size = returns.Length / batches;
         var statistics = Enumerable.Range(0, batches)
             .Select(b => KStatistics(returns.AsSpan(b * size, size))).ToArray();

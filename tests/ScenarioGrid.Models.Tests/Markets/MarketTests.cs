@@ -23,8 +23,9 @@ public class MarketTests
         {
             var market = Make(kind, ("systemicIntensity", systemic), ("systemicLoading", -0.7));
             MarketRig.Run(market, 20, 20_000, Day / 4,
-                (m, h) => h.Set(m.VolatilityMultiple, multiple).Set(m.CorrelationStress, stress));
-            MarketRig.AssertMean(2000, market.Price.Span.ToArray());
+                (m, h) => h.Set(m.MarketPrice.VolatilityMultiple, multiple)
+                    .Set(m.MarketPrice.CorrelationStress, stress));
+            MarketRig.AssertMean(2000, market.MarketPrice.Price.Span.ToArray());
         }
     }
 
@@ -35,7 +36,7 @@ public class MarketTests
         var market = Make(kind, ("drift", 3));
         MarketRig.Run(market, 10, 20_000, Day);
 
-        MarketRig.AssertMean(2000 * Math.Exp(30.0 / 365), market.Price.Span.ToArray());
+        MarketRig.AssertMean(2000 * Math.Exp(30.0 / 365), market.MarketPrice.Price.Span.ToArray());
     }
 
     [Theory]
@@ -46,8 +47,9 @@ public class MarketTests
         MarketRig.Run(one, 30, 16, 3600);
         MarketRig.Run(other, 30, 16, 3600);
 
-        Assert.Equal(one.Price.Span.ToArray().Select(x => x * 1024), other.Price.Span.ToArray());
-        Assert.Equal(one.Drawdown.Span.ToArray(), other.Drawdown.Span.ToArray());
+        Assert.Equal(one.MarketPrice.Price.Span.ToArray().Select(x => x * 1024),
+            other.MarketPrice.Price.Span.ToArray());
+        Assert.Equal(one.MarketPrice.Drawdown.Span.ToArray(), other.MarketPrice.Drawdown.Span.ToArray());
     }
 
     [Theory]
@@ -58,7 +60,7 @@ public class MarketTests
         MarketRig.Run(large, 30, 1024, 3600);
         MarketRig.Run(small, 30, 256, 3600);
 
-        Assert.Equal(large.Price.Span[..256].ToArray(), small.Price.Span.ToArray());
+        Assert.Equal(large.MarketPrice.Price.Span[..256].ToArray(), small.MarketPrice.Price.Span.ToArray());
     }
 
     [Theory]
@@ -68,10 +70,10 @@ public class MarketTests
         // Regimes and variances of their own start anywhere: their mean is compared, over many paths.
         var market = Make(kind, ("volatilityHalfLife", 12 * 3600));
         var harness = new Harness(market, 20_000, 3600).Start();
-        var start = market.Variance.Span[0];
-        harness.Step(96, t => MarketRig.Draw(market.Normal, harness, t));
+        var start = market.MarketPrice.Variance.Span[0];
+        harness.Step(96, t => MarketRig.Draw(market.MarketPrice.Normal, harness, t));
 
-        var mean = market.Variance.Span.ToArray().Average();
+        var mean = market.MarketPrice.Variance.Span.ToArray().Average();
         Assert.InRange(mean, 0.85 * start, 1.15 * start);
     }
 
@@ -80,10 +82,10 @@ public class MarketTests
     public void A_whipsaw_is_seen_in_the_volatility_and_taken_back()
     {
         var still = Make("gbm-market", ("volatility", 0));
-        MarketRig.Run(still, 24 * 60, 2000, 60, (m, h) => h.Set(m.Whipsaw, 4));
-        double[] logs = [.. still.Price.Span.ToArray().Select(p => Math.Log(p / 2000))];
+        MarketRig.Run(still, 24 * 60, 2000, 60, (m, h) => h.Set(m.MarketPrice.Whipsaw, 4));
+        double[] logs = [.. still.MarketPrice.Price.Span.ToArray().Select(p => Math.Log(p / 2000))];
 
-        Assert.Equal(4, Math.Sqrt(still.Variance.Span.ToArray().Average()), 0.1);
+        Assert.Equal(4, Math.Sqrt(still.MarketPrice.Variance.Span.ToArray().Average()), 0.1);
         var deviation = 4 * Math.Sqrt(3600 / Math.Log(2) / 2 / Tick.YearSeconds);
         MarketRig.AssertMean(0, logs);
         MarketRig.AssertMean(deviation * deviation, [.. logs.Select(x => x * x)]);
@@ -96,8 +98,8 @@ public class MarketTests
         var market = Make(kind);
         MarketRig.Run(market, 5, 64, 3600);
 
-        Assert.Equal(kind != "regime-market", market.LiquidityScale.Span.ToArray().All(x => x == 1));
-        Assert.Equal(kind != "regime-market", market.DemandScale.Span.ToArray().All(x => x == 1));
+        Assert.Equal(kind != "regime-market", market.MarketPrice.LiquidityScale.Span.ToArray().All(x => x == 1));
+        Assert.Equal(kind != "regime-market", market.MarketPrice.DemandScale.Span.ToArray().All(x => x == 1));
     }
 
     [Fact]

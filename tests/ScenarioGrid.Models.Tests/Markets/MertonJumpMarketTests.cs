@@ -5,20 +5,20 @@ using ScenarioGrid.Models.Tests.Kernel;
 
 namespace ScenarioGrid.Models.Tests.Markets;
 
-public partial class MertonJumpMarketTests
+public class MertonJumpMarketTests
 {
-    private const double Day = 86_400;
+    internal const double Day = 86_400;
 
-    private static readonly MertonJumpMarket.Parameters Still = new()
+    internal static readonly MertonJumpMarket.Parameters Still = new()
     {
-        Spot = new(100),
+        Market = new() { Spot = new(100) },
         Volatility = new(0),
         JumpIntensity = new(0),
     };
 
-    private static readonly MertonJumpMarket.Parameters Jumpy = new()
+    internal static readonly MertonJumpMarket.Parameters Jumpy = new()
     {
-        Spot = new(100),
+        Market = new() { Spot = new(100) },
         Volatility = new(0.7),
         JumpIntensity = new(12),
         JumpMean = new(-0.03),
@@ -40,7 +40,8 @@ public partial class MertonJumpMarketTests
     [Fact]
     public void Without_jumps_the_price_is_log_normal()
     {
-        var (market, _) = Run(Still with { Volatility = new(0.9), Drift = new(0.4) }, 4, 60_000, Day / 4);
+        var (market, _) = Run(Still with { Volatility = new(0.9), Market = Still.Market with { Drift = new(0.4) } }, 4,
+            60_000, Day / 4);
 
         AssertCumulants(market, [(0.4 - 0.405) / 365, 0.81 / 365, 0, 0]);
     }
@@ -51,11 +52,12 @@ public partial class MertonJumpMarketTests
     [InlineData(1.7, 2)]
     public void The_price_is_a_martingale_also_with_systemic_jumps_and_stress(double loading, double multiple)
     {
-        var p = Jumpy with { SystemicIntensity = new(30), SystemicLoading = new(loading) };
+        var p =
+            Jumpy with { Market = Jumpy.Market with { SystemicIntensity = new(30), SystemicLoading = new(loading) } };
         var market = new MertonJumpMarket(p);
         var harness = new Harness(market, paths: 30_000, seconds: 3 * Day).Start();
-        harness.Set(market.VolatilityMultiple, multiple);
-        harness.Step(10, tick => Draw(market.Normal, harness, tick));
+        harness.Set(market.MarketPrice.VolatilityMultiple, multiple);
+        harness.Step(10, tick => Draw(market.MarketPrice.Normal, harness, tick));
 
         AssertMean(100, Prices(market));
     }
@@ -63,7 +65,7 @@ public partial class MertonJumpMarketTests
     [Fact]
     public void The_expected_price_grows_at_the_drift()
     {
-        var (market, _) = Run(Jumpy with { Drift = new(2) }, 5, 60_000, 10 * Day);
+        var (market, _) = Run(Jumpy with { Market = Jumpy.Market with { Drift = new(2) } }, 5, 60_000, 10 * Day);
 
         AssertMean(100 * Math.Exp(2.0 * 50 / 365), Prices(market));
     }
@@ -75,16 +77,17 @@ public partial class MertonJumpMarketTests
     public void A_barrier_is_hit_as_often_as_the_first_passage_formula_says(
         double spot, double barrier, double drift, double volatility, double days, int ticksPerDay)
     {
-        var p = Still with { Spot = new(spot), Drift = new(drift), Volatility = new(volatility) };
+        var p = Still with { Market = Still.Market with { Spot = new(spot), Drift = new(drift) },
+            Volatility = new(volatility) };
         var market = new MertonJumpMarket(p);
         var harness = new Harness(market, paths: 12_000, seconds: Day / ticksPerDay).Start();
         var hit = new bool[harness.Paths];
         for (var tick = 0; tick < (int)(days * ticksPerDay); tick++)
         {
-            harness.Step(1, t => Draw(market.Normal, harness, t));
+            harness.Step(1, t => Draw(market.MarketPrice.Normal, harness, t));
             for (var path = 0; path < hit.Length; path++)
             {
-                hit[path] |= market.Price.Span[path] <= barrier;
+                hit[path] |= market.MarketPrice.Price.Span[path] <= barrier;
             }
         }
 
@@ -101,22 +104,22 @@ public partial class MertonJumpMarketTests
     [Fact]
     public void Realised_variance_loses_half_of_a_return_in_a_half_life()
     {
-        var market = new MertonJumpMarket(Still with { VolatilityHalfLife = new(600) });
-        var harness = new Harness(market, seconds: 60).Start().Set(market.LogShift, -0.1).Step();
-        var first = market.Volatility.Span[0];
+        var market = new MertonJumpMarket(Still with { Market = Still.Market with { VolatilityHalfLife = new(600) } });
+        var harness = new Harness(market, seconds: 60).Start().Set(market.MarketPrice.LogShift, -0.1).Step();
+        var first = market.MarketPrice.Volatility.Span[0];
         harness.Step(10);
 
         Assert.Equal(Math.Sqrt((1 - Math.Pow(2, -0.1)) * 0.01 / (60 / Tick.YearSeconds)), first, 1e-9 * first);
-        Assert.Equal(first / Math.Sqrt(2), market.Volatility.Span[0], 1e-9 * first);
+        Assert.Equal(first / Math.Sqrt(2), market.MarketPrice.Volatility.Span[0], 1e-9 * first);
     }
 
     [Fact]
     public void Realised_volatility_is_the_volatility_of_the_parameters()
     {
-        var p = Still with { Volatility = new(0.8), VolatilityHalfLife = new(6 * 3600) };
+        var p = Still with { Volatility = new(0.8), Market = Still.Market with { VolatilityHalfLife = new(6 * 3600) } };
         var (market, _) = Run(p, 360, 2_000, 240);
 
-        var variance = market.Variance.Span.ToArray();
+        var variance = market.MarketPrice.Variance.Span.ToArray();
         AssertMean(0.64, variance);
     }
 
@@ -133,7 +136,8 @@ public partial class MertonJumpMarketTests
 
         static double[] Systemic(double loading)
         {
-            var p = Still with { SystemicIntensity = new(200), SystemicLoading = new(loading) };
+            var p = Still with { Market = Still.Market with { SystemicIntensity = new(200),
+                SystemicLoading = new(loading) } };
             var (market, _) = Run(p, 1, 400, Day);
             var drift = -200 * MertonCumulants.Growth(-0.05 * loading, 0.08 * loading) / 365;
             return [.. Prices(market).Select(x => Math.Log(x / 100) - drift).Select(x => Math.Abs(x) < 1e-13 ? 0 : x)];
@@ -150,13 +154,15 @@ public partial class MertonJumpMarketTests
         // Impact 1 and a daily volatility of 5 %: one daily volume sold takes 5 %. The factor is left at 0.
         var p = Still with
         {
-            Volatility = new(0.05 * Math.Sqrt(365)), Feedback = new(feedback), Impact = new(1), DailyVolume = new(1e9),
+            Volatility = new(0.05 * Math.Sqrt(365)),
+            Market = Still.Market with { Feedback = new(feedback), Impact = new(1), DailyVolume = new(1e9) },
         };
         var market = new MertonJumpMarket(p);
-        var harness = new Harness(market).Start().Set(market.NetFlow, flow).Step().Set(market.NetFlow, 0).Step(3);
+        var harness = new Harness(market).Start().Set(market.MarketPrice.NetFlow, flow).Step()
+            .Set(market.MarketPrice.NetFlow, 0).Step(3);
 
         var drift = -0.05 * 0.05 * 365 / 2 * 4 * 12 / Tick.YearSeconds;
-        Assert.Equal(expected, Math.Log(market.Price.Span[0] / 100) - drift, 1e-13);
+        Assert.Equal(expected, Math.Log(market.MarketPrice.Price.Span[0] / 100) - drift, 1e-13);
         Assert.Equal(4, harness.Ticks);
     }
 
@@ -165,29 +171,29 @@ public partial class MertonJumpMarketTests
     {
         var (market, _) = Run(Jumpy, 0, 4, 12);
 
-        Assert.Equal(100, market.Price.Span[0]);
-        Assert.Equal(0, market.Drawdown.Span[0]);
-        Assert.Equal(Math.Sqrt(0.49 + 12 * (0.0009 + 0.0049)), market.Volatility.Span[0], 1e-15);
+        Assert.Equal(100, market.MarketPrice.Price.Span[0]);
+        Assert.Equal(0, market.MarketPrice.Drawdown.Span[0]);
+        Assert.Equal(Math.Sqrt(0.49 + 12 * (0.0009 + 0.0049)), market.MarketPrice.Volatility.Span[0], 1e-15);
     }
 
     [Fact]
     public void A_path_does_not_depend_on_the_block_it_is_in()
     {
-        var (whole, _) = Run(Jumpy with { SystemicIntensity = new(300) }, 20, 16, 3600);
-        var part = new MertonJumpMarket(Jumpy with { SystemicIntensity = new(300) });
+        var (whole, _) = Run(Jumpy with { Market = Jumpy.Market with { SystemicIntensity = new(300) } }, 20, 16, 3600);
+        var part = new MertonJumpMarket(Jumpy with { Market = Jumpy.Market with { SystemicIntensity = new(300) } });
         var harness = new Harness(part, paths: 8, seconds: 3600, firstPath: 8).Start();
-        harness.Step(20, t => Draw(part.Normal, harness, t));
+        harness.Step(20, t => Draw(part.MarketPrice.Normal, harness, t));
 
-        Assert.Equal(whole.Price.Span[8..].ToArray(), part.Price.Span.ToArray());
+        Assert.Equal(whole.MarketPrice.Price.Span[8..].ToArray(), part.MarketPrice.Price.Span.ToArray());
     }
 
     [Fact]
     public void A_fixed_key_gives_fixed_prices()
     {
-        var (market, _) = Run(Jumpy with { SystemicIntensity = new(300) }, 50, 4, 3600);
+        var (market, _) = Run(Jumpy with { Market = Jumpy.Market with { SystemicIntensity = new(300) } }, 50, 4, 3600);
 
-        Assert.Equal(PinnedPrices, market.Price.Span[..4].ToArray());
-        Assert.Equal(PinnedVolatility, market.Volatility.Span[0]);
+        Assert.Equal(PinnedPrices, market.MarketPrice.Price.Span[..4].ToArray());
+        Assert.Equal(PinnedVolatility, market.MarketPrice.Volatility.Span[0]);
     }
 
     private static readonly double[] PinnedPrices =
@@ -195,17 +201,17 @@ public partial class MertonJumpMarketTests
 
     private const double PinnedVolatility = 0.57322502278741982;
 
-    private static (MertonJumpMarket Market, Harness Harness) Run(
+    internal static (MertonJumpMarket Market, Harness Harness) Run(
         MertonJumpMarket.Parameters p, int ticks, int paths, double seconds) =>
         MarketRig.Run(new MertonJumpMarket(p), ticks, paths, seconds);
 
-    private static void Draw(Lane factor, Harness harness, int tick, int stream = 1) =>
+    internal static void Draw(Lane factor, Harness harness, int tick, int stream = 1) =>
         MarketRig.Draw(factor, harness, tick, stream);
 
-    private static double[] Prices(Market market) => market.Price.Span.ToArray();
+    private static double[] Prices(Market market) => market.MarketPrice.Price.Span.ToArray();
 
-    private static void AssertMean(double expected, double[] values) => MarketRig.AssertMean(expected, values);
+    internal static void AssertMean(double expected, double[] values) => MarketRig.AssertMean(expected, values);
 
-    private static void AssertCumulants(Market market, double[] expected) =>
+    internal static void AssertCumulants(Market market, double[] expected) =>
         MarketRig.AssertCumulants(market, 100, expected);
 }

@@ -17,7 +17,7 @@ public partial class PegMarketTests
     [Fact]
     public void Every_redemption_is_paid_in_sister_tokens_at_the_price_that_clears()
     {
-        var (market, harness) = Run(Terra, 1, 8, Hour, (m, h) => h.Set(m.LogShift, Math.Log(0.9)));
+        var (market, harness) = Run(Terra, 1, 8, Hour, (m, h) => h.Set(m.MarketPrice.LogShift, Math.Log(0.9)));
         var (price, supply) = (market.SisterPrice.Span[0], market.SisterSupply.Span[0]);
         harness.Step();
 
@@ -44,7 +44,8 @@ public partial class PegMarketTests
         {
             var market = new PegMarket(Terra with { SisterPriceStart = new(price) });
             var harness = new Harness(market, 8, 600).Set(market.UnderlyingPrice, 1).Set(market.BridgeBacking, 1)
-                .Start().Set(market.LogShift, -0.05).Step(72).Set(market.LogShift, 0).Step(6 * 24 * 9);
+                .Start().Set(market.MarketPrice.LogShift, -0.05).Step(72).Set(market.MarketPrice.LogShift, 0)
+                    .Step(6 * 24 * 9);
             return (market.SisterPrice.Span[0], market.PegRatio.Span[0]);
         }
     }

@@ -29,7 +29,8 @@ public partial class PegMarketTests
     [Fact]
     public void Half_of_a_gap_closes_in_30_hours()
     {
-        var p = Calm with { PegVolatility = new(0), Spot = new(0.9), PegReversion = new(200.2) };
+        var p = Calm with { PegVolatility = new(0), Market = Calm.Market with { Spot = new(0.9) },
+            PegReversion = new(200.2) };
         var (market, _) = Run(p, 91, 8, 1200);
 
         Assert.Equal(0.5 * Math.Log(0.9), Math.Log(market.PegRatio.Span[0]), 1e-3);
@@ -43,7 +44,7 @@ public partial class PegMarketTests
         {
             SellShare = new(0.25), RedemptionCapacity = new(0), PegReversion = new(0), RunImpact = new(0),
         };
-        var (market, _) = Run(p, 11, 8, Hour, (m, h) => h.Set(m.LogShift, Math.Log(0.95)));
+        var (market, _) = Run(p, 11, 8, Hour, (m, h) => h.Set(m.MarketPrice.LogShift, Math.Log(0.95)));
 
         // Those who sell stay outstanding, so holders shrink by what asks for redemption alone.
         var left = 1 - Math.Exp(-12 * 0.04 / 24);
@@ -71,9 +72,9 @@ public partial class PegMarketTests
         var market = new PegMarket(new() { RunImpact = new(impact) });
         var harness = new Harness(market, 64, 600).Set(market.UnderlyingPrice, 1).Set(market.BridgeBacking, 1)
             .Start().Set(market.ReserveLoss, 0.0825);
-        harness.Step(6 * 60, t => MarketRig.Draw(market.Normal, harness, t));
+        harness.Step(6 * 60, t => MarketRig.Draw(market.MarketPrice.Normal, harness, t));
         Assert.All(market.PegRatio.Span.ToArray(), x => Assert.InRange(x, 0.4, 0.95));
-        harness.Set(market.ReserveLoss, 0).Step(6 * 24 * 7, t => MarketRig.Draw(market.Normal, harness, t));
+        harness.Set(market.ReserveLoss, 0).Step(6 * 24 * 7, t => MarketRig.Draw(market.MarketPrice.Normal, harness, t));
 
         Assert.All(market.PegRatio.Span.ToArray(), x => Assert.InRange(x, low, high));
         Assert.All(market.Supply.Span.ToArray(), x => Assert.InRange(x, 10e9, 39.5e9));
@@ -134,8 +135,8 @@ public partial class PegMarketTests
             {
                 var p = Still with
                 {
-                    Spot = new(spot), SellShare = new(share), RedemptionCapacity = new(capacity),
-                    ReserveRatio = new(reserve),
+                    Market = Still.Market with { Spot = new(spot) }, SellShare = new(share),
+                    RedemptionCapacity = new(capacity), ReserveRatio = new(reserve),
                 };
                 var (market, harness) = Run(p, 0, 8, Hour);
                 var paid = 0.0;
@@ -163,21 +164,21 @@ public partial class PegMarketTests
     [Fact]
     public void Par_follows_the_underlying_and_the_ratio_does_not()
     {
-        var p = new PegMarket.Parameters { Spot = new(1960), Par = new(2000), Supply = new(1e6) };
+        var p = new PegMarket.Parameters { Market = new() { Spot = new(1960) }, Par = new(2000), Supply = new(1e6) };
         var (one, other) = (new PegMarket(p), new PegMarket(p));
         var walk = new Harness(one, 16, Hour).Set(one.UnderlyingPrice, 2000).Start();
         var rest = new Harness(other, 16, Hour).Set(other.UnderlyingPrice, 2000).Start();
         for (var tick = 0; tick < 40; tick++)
         {
             walk.Set(one.UnderlyingPrice, 2000 * Math.Exp(-0.02 * tick));
-            walk.Step(1, t => MarketRig.Draw(one.Normal, walk, t));
-            rest.Step(1, t => MarketRig.Draw(other.Normal, rest, t));
+            walk.Step(1, t => MarketRig.Draw(one.MarketPrice.Normal, walk, t));
+            rest.Step(1, t => MarketRig.Draw(other.MarketPrice.Normal, rest, t));
         }
 
         for (var path = 0; path < 16; path++)
         {
             Assert.Equal(other.PegRatio.Span[path], one.PegRatio.Span[path], 1e-12);
-            Assert.Equal(one.PegRatio.Span[path] * 2000 * Math.Exp(-0.02 * 39), one.Price.Span[path], 1e-9);
+            Assert.Equal(one.PegRatio.Span[path] * 2000 * Math.Exp(-0.02 * 39), one.MarketPrice.Price.Span[path], 1e-9);
         }
     }
 
@@ -187,7 +188,7 @@ public partial class PegMarketTests
         var p = new PegMarket.Parameters { JumpIntensity = new(500), PegVolatility = new(0.1) };
         var (market, _) = Run(p, 50, 4, Hour, (m, h) => h.Set(m.ReserveLoss, 0.1));
 
-        Assert.Equal(Pinned, market.Price.Span[..4].ToArray());
+        Assert.Equal(Pinned, market.MarketPrice.Price.Span[..4].ToArray());
     }
 
     private static readonly double[] Pinned =

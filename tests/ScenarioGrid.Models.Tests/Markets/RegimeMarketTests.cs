@@ -53,18 +53,19 @@ public class RegimeMarketTests
     {
         var market = new RegimeMarket(Own);
         var harness = new Harness(market, 30_000, Hour).Start();
-        harness.Step(1, t => MarketRig.Draw(market.Normal, harness, t));
+        harness.Step(1, t => MarketRig.Draw(market.MarketPrice.Normal, harness, t));
         double[] volatility = [0.294, 0.803, 2.242], liquidity = [1, 0.8, 0.4], demand = [1, 1.3, 3];
         for (var state = 0; state < 3; state++)
         {
             int[] paths = [.. Enumerable.Range(0, harness.Paths).Where(i => market.State.Span[i] == state)];
-            double[] logs = [.. paths.Select(i => Math.Log(market.Price.Span[i] / 2000))];
+            double[] logs = [.. paths.Select(i => Math.Log(market.MarketPrice.Price.Span[i] / 2000))];
             var variance = volatility[state] * volatility[state] / 8760;
             MarketRig.AssertMean(-variance / 2, logs);
             MarketRig.AssertMean(variance, [.. logs.Select(x => Math.Pow(x + variance / 2, 2))]);
             Assert.All(paths, i => Assert.Equal(
                 (liquidity[state], demand[state], state == 2 ? 1.0 : 0),
-                (market.LiquidityScale.Span[i], market.DemandScale.Span[i], market.IsWild.Span[i])));
+                (market.MarketPrice.LiquidityScale.Span[i], market.MarketPrice.DemandScale.Span[i],
+                    market.IsWild.Span[i])));
         }
     }
 
@@ -78,10 +79,10 @@ public class RegimeMarketTests
         var (market, harness) = MarketRig.Run(new RegimeMarket(p), 1, 20_000, Hour);
         for (var i = 0; i < harness.Paths; i++)
         {
-            Assert.True(market.State.Span[i] == 2 || market.Price.Span[i] == 2000);
+            Assert.True(market.State.Span[i] == 2 || market.MarketPrice.Price.Span[i] == 2000);
         }
 
-        MarketRig.AssertMean(2000, market.Price.Span.ToArray());
+        MarketRig.AssertMean(2000, market.MarketPrice.Price.Span.ToArray());
     }
 
     [Fact]
@@ -120,9 +121,9 @@ public class RegimeMarketTests
         {
             var market = new RegimeMarket(p);
             var harness = new Harness(market, 2_000, Hour).Start();
-            harness.Step(1, t => MarketRig.Draw(market.Normal, harness, t, stream));
+            harness.Step(1, t => MarketRig.Draw(market.MarketPrice.Normal, harness, t, stream));
             state = market.State.Span.ToArray();
-            return market.Price.Span.ToArray();
+            return market.MarketPrice.Price.Span.ToArray();
         }
     }
 
@@ -131,7 +132,7 @@ public class RegimeMarketTests
     {
         var (market, _) = MarketRig.Run(new RegimeMarket(Own with { WildJumpIntensity = new(500) }), 50, 4, Hour);
 
-        Assert.Equal(Pinned, market.Price.Span[..4].ToArray());
+        Assert.Equal(Pinned, market.MarketPrice.Price.Span[..4].ToArray());
         Assert.Equal([0, 0, 1, 1], market.State.Span[..4].ToArray());
     }
 

@@ -22,7 +22,7 @@ public class ReplayMarketTests
         {
             run.Step(ticks, tick => BarRuns.Draw(market, run));
             sum += Bars[bar].Return;
-            Assert.All(market.Price.Span.ToArray(), x => Assert.Equal(2000 * Math.Exp(sum), x, 1e-8));
+            Assert.All(market.MarketPrice.Price.Span.ToArray(), x => Assert.Equal(2000 * Math.Exp(sum), x, 1e-8));
         }
     }
 
@@ -37,14 +37,14 @@ public class ReplayMarketTests
             run.Step(1, t => BarRuns.Draw(market, run));
             for (var path = 0; path < run.Paths; path++)
             {
-                var x = Math.Log(market.Price.Span[path] / 2000) - 0.01;
+                var x = Math.Log(market.MarketPrice.Price.Span[path] / 2000) - 0.01;
                 (high[path], low[path]) = (Math.Max(high[path], x), Math.Min(low[path], x));
             }
         }
 
         Assert.All(high, x => Assert.Equal(0.01, x, 1e-12));
         Assert.All(low, x => Assert.Equal(-0.25, x, 1e-12));
-        Assert.True(market.Price.Span.ToArray().Distinct().Count() <= 2);
+        Assert.True(market.MarketPrice.Price.Span.ToArray().Distinct().Count() <= 2);
     }
 
     [Fact]
@@ -52,7 +52,7 @@ public class ReplayMarketTests
     {
         var (market, run) = Market(new(), 7200);
         run.Step();
-        Assert.Equal(2000 * Math.Exp(-0.19), market.Price.Span[0], 1e-9);
+        Assert.Equal(2000 * Math.Exp(-0.19), market.MarketPrice.Price.Span[0], 1e-9);
     }
 
     [Fact]
@@ -60,12 +60,12 @@ public class ReplayMarketTests
     {
         var (market, run) = Market(new() { Begin = new(7200) }, 3600);
         run.Step(2);
-        Assert.Equal(2000, market.Price.Span[0]);
+        Assert.Equal(2000, market.MarketPrice.Price.Span[0]);
         run.Step(4);
-        var end = market.Price.Span[0];
+        var end = market.MarketPrice.Price.Span[0];
         Assert.Equal(2000 * Math.Exp(-0.12), end, 1e-9);
         run.Step(5, tick => BarRuns.Draw(market, run));
-        Assert.Equal(end, market.Price.Span[0]);
+        Assert.Equal(end, market.MarketPrice.Price.Span[0]);
     }
 
     [Theory]
@@ -76,11 +76,11 @@ public class ReplayMarketTests
     {
         var (market, run) = Market(new() { Begin = new(begin) }, 900);
         run.Step((int)(begin / 900));
-        Assert.Equal(2000, market.Price.Span[0]);
+        Assert.Equal(2000, market.MarketPrice.Price.Span[0]);
         run.Step(4, tick => BarRuns.Draw(market, run));
-        Assert.Equal(2000 * Math.Exp(0.01), market.Price.Span[0], 1e-8);
+        Assert.Equal(2000 * Math.Exp(0.01), market.MarketPrice.Price.Span[0], 1e-8);
         run.Step(4, tick => BarRuns.Draw(market, run));
-        Assert.Equal(2000 * Math.Exp(-0.19), market.Price.Span[0], 1e-8);
+        Assert.Equal(2000 * Math.Exp(-0.19), market.MarketPrice.Price.Span[0], 1e-8);
     }
 
     /// <summary>What was recorded together stays together: one start, and highs and lows at one time.</summary>
@@ -98,7 +98,8 @@ public class ReplayMarketTests
                 market.Step(new Tick(tick, 24, 300, 0, run.Paths, own, shared));
             }
 
-            return [market.Bar.Span.ToArray(), market.FirstNode.Span.ToArray(), market.SecondNode.Span.ToArray()];
+            return [market.RecordedBars.Bar.Span.ToArray(), market.RecordedBars.FirstNode.Span.ToArray(),
+                market.RecordedBars.SecondNode.Span.ToArray()];
         }
 
         Assert.Equal(Run("eth"), Run("btc"));
@@ -109,7 +110,7 @@ public class ReplayMarketTests
     {
         var (market, run) = Market(new() { Scale = new(1.5) }, 3600);
         run.Step(2);
-        Assert.Equal(2000 * Math.Exp(1.5 * -0.19), market.Price.Span[0], 1e-9);
+        Assert.Equal(2000 * Math.Exp(1.5 * -0.19), market.MarketPrice.Price.Span[0], 1e-9);
     }
 
     [Fact]
@@ -117,7 +118,7 @@ public class ReplayMarketTests
     {
         var (market, run) = Market(new() { StartAt = ReplayMarket.Place.Random }, 3600, 4000, count: 2);
         run.Step();
-        var starts = market.Bar.Span.ToArray().GroupBy(b => b).ToDictionary(g => g.Key, g => g.Count());
+        var starts = market.RecordedBars.Bar.Span.ToArray().GroupBy(b => b).ToDictionary(g => g.Key, g => g.Count());
 
         Assert.Equal([0, 1, 2], starts.Keys.Order());
         Assert.All(starts.Values, n => Assert.InRange(n, 4000 / 3 - 130, 4000 / 3 + 130));

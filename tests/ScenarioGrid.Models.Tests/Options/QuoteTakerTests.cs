@@ -64,7 +64,8 @@ public class QuoteTakerTests
     {
         var (taker, market) = (new QuoteTaker.Parameters(), new BatesMarket.Parameters());
         Assert.Equal(
-            (market.VarianceMean, market.MeanReversion, market.VolatilityOfVariance, market.Leverage),
+            (market.Variance.VarianceMean, market.Variance.MeanReversion, market.Variance.VolatilityOfVariance,
+                market.Variance.Leverage),
             (taker.VarianceMean, taker.MeanReversion, taker.VolatilityOfVariance, taker.Leverage));
         Assert.Equal((market.JumpIntensity, market.JumpMean, market.JumpVolatility),
             (taker.JumpIntensity, taker.JumpMean, taker.JumpVolatility));

@@ -66,10 +66,10 @@ public class OptionSurfaceTests
     public void The_default_smile_is_near_that_of_the_heston_market(double days)
     {
         var (market, quoted, years) = (new HestonMarket.Parameters(), new OptionSurface.Parameters(), days / 365);
-        var option = new HestonOption(years, new(market.MeanReversion, market.VarianceMean,
-            market.VolatilityOfVariance, market.Leverage), 0, default, market.VarianceStart);
+        var option = new HestonOption(years, new(market.Variance.MeanReversion, market.Variance.VarianceMean,
+            market.Variance.VolatilityOfVariance, market.Variance.Leverage), 0, default, market.Variance.VarianceStart);
         var atTheMoney = Smile.AtTheMoney(
-            market.VarianceStart, market.VarianceMean, market.MeanReversion, 0, 365, years);
+            market.Variance.VarianceStart, market.Variance.VarianceMean, market.Variance.MeanReversion, 0, 365, years);
         var phi = quoted.Curvature / (LaneMath.Pow(atTheMoney, quoted.Decay)
             * LaneMath.Pow(1 + atTheMoney, 1 - quoted.Decay));
         var slice = new SmileSlice(atTheMoney, phi, quoted.Skew);
@@ -77,7 +77,7 @@ public class OptionSurfaceTests
         {
             var strike = Math.Exp(z * Math.Sqrt(atTheMoney[0]));
             var implied = ImpliedVolatility.Deviation(
-                option.Price(1, strike, market.VarianceStart, z < 0 ? -1 : 1), 1, strike, z < 0 ? -1 : 1)[0];
+                option.Price(1, strike, market.Variance.VarianceStart, z < 0 ? -1 : 1), 1, strike, z < 0 ? -1 : 1)[0];
             Assert.Equal(implied / Math.Sqrt(years),
                 Math.Sqrt(slice.Variance(Math.Log(strike))[0] / years), 0.026);
         }

@@ -50,13 +50,14 @@ public class TailReserveTests
         double Share(Market market)
         {
             var (run, _) = MarketRig.Run(market, 1, 200_000, Day);
-            return run.Price.Span.ToArray().Count(x => x < 100 * Math.Exp(-0.1054152135559)) / 200_000.0;
+            return run.MarketPrice.Price.Span.ToArray().Count(x => x < 100 * Math.Exp(-0.1054152135559)) / 200_000.0;
         }
 
-        var calm = Share(new GbmMarket(new() { Spot = new(100), Volatility = new(Math.Sqrt(Variance)) }));
+        var calm =
+            Share(new GbmMarket(new() { Market = new() { Spot = new(100) }, Volatility = new(Math.Sqrt(Variance)) }));
         var jumpy = Share(new MertonJumpMarket(new()
         {
-            Spot = new(100), Volatility = new(0.6), JumpIntensity = new(12), JumpMean = new(-0.05),
+            Market = new() { Spot = new(100) }, Volatility = new(0.6), JumpIntensity = new(12), JumpMean = new(-0.05),
             JumpVolatility = new(0.12),
         }));
         Assert.Equal(Gaussian.Cdf(-(0.1054152135559 - Variance / 730) / Math.Sqrt(Variance / 365)), calm, 5e-4);

@@ -25,10 +25,10 @@ public class RecordedSeriesTests
         run.Step(288, tick =>
         {
             BarRuns.Draw(market, run);
-            low = Math.Min(low, market.Price.Span[0] / 2000);
+            low = Math.Min(low, market.MarketPrice.Price.Span[0] / 2000);
         });
         Assert.Equal(0.4767, low, 1e-9);
-        Assert.Equal(0.7242, market.Price.Span[0] / 2000, 1e-9);
+        Assert.Equal(0.7242, market.MarketPrice.Price.Span[0] / 2000, 1e-9);
     }
 
     [Fact]

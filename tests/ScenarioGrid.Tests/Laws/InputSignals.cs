@@ -40,7 +40,7 @@ internal sealed class InputSignals
         // in common.
         (double, double)? common = random.Next(2) == 0 ? null
             : (Math.Pow(10, 5 * random.NextDouble()), Math.Pow(10, 2 + 5 * random.NextDouble()));
-        var values = kind.Ports.Select((port, i) => Enumerable.Range(0, listCounts[i] * port.Rows)
+        var values = kind.Ports.Select((port, i) => Enumerable.Range(0, IsFed(port) ? listCounts[i] * port.Rows : 0)
             .Select(_ => new double[ticks * paths]).ToArray()).ToArray();
         for (var path = 0; path < paths; path++)
         {
@@ -66,8 +66,7 @@ internal sealed class InputSignals
     }
 
     /// <summary>True when a port is fed from outside and its slot is filled.</summary>
-    public bool Feeds(int port) => _present[port]
-        && _kind.Ports[port].Kind is LaneKind.Input or LaneKind.Inbox or LaneKind.Dial or LaneKind.Factor;
+    public bool Feeds(int port) => _present[port] && IsFed(_kind.Ports[port]);
 
     /// <summary>What a row of a lane reads at a tick, for paths from <paramref name="firstPath"/> on. Where parameters
     /// make more rows than usual, the first come round again.</summary>
@@ -98,6 +97,9 @@ internal sealed class InputSignals
     public string Describe(int tick, int path) => string.Join(", ", Enumerable.Range(0, _kind.Ports.Count)
         .Where(Feeds).Select(p =>
             FormattableString.Invariant($"{_kind.Ports[p].Name} = {_values[p][0][tick * _paths + path]:R}")));
+
+    private static bool IsFed(PortInfo port) =>
+        port.Kind is LaneKind.Input or LaneKind.Inbox or LaneKind.Dial or LaneKind.Factor;
 
     private static string SlotOf(PortInfo port) => string.Join('/', port.Route!.Slots);
 }

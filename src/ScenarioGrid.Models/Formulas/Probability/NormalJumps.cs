@@ -1,5 +1,3 @@
-using ScenarioGrid.Models.Formulas.Pricing;
-
 namespace ScenarioGrid.Models.Formulas.Probability;
 
 /// <summary>Jumps whose logs are normal: their sum over a tick.</summary>
@@ -19,22 +17,17 @@ public readonly record struct NormalJumps(double Mean, double Deviation)
     private const int SharedClock = 8006;
 
     /// <summary>Expected relative change of the price at a jump.</summary>
-    public double Growth => MertonCumulants.Growth(Mean, Deviation);
+    public double Growth => LaneMath.Expm1(Mean + Deviation * Deviation / 2);
 
     /// <summary>Mean square of the log of a jump.</summary>
     public double Variance => Mean * Mean + Deviation * Deviation;
 
     /// <summary>True when the count is 0 on all paths of the vector: u at most 1 - mean, which is below e^-mean by more
     /// than rounding.</summary>
-    /// <param name="mean">Expected count.</param>
-    /// <param name="uniform">The uniform that decides the count.</param>
     public static bool AreNone(Vec mean, Vec uniform) => (uniform <= 1 - mean - 1e-15).All;
 
     /// <summary>Number of jumps in a tick, at times that all markets share: where the mean is higher there are at least
     /// as many.</summary>
-    /// <param name="tick">The tick.</param>
-    /// <param name="i">Vector of paths.</param>
-    /// <param name="mean">Expected count, at least 0.</param>
     public static Vec Together(in Tick tick, int i, Vec mean)
     {
         var uniform = tick.SharedUniform(SharedClock, i);

@@ -89,12 +89,13 @@ public class HestonOptionTests
     [InlineData(1, 130)]
     public void Paths_of_the_market_pay_the_price(double sign, double strike)
     {
-        var p = new HestonMarket.Parameters { Spot = new(100) };
+        var p = new HestonMarket.Parameters { Market = new() { Spot = new(100) } };
         var (market, _) = MarketRig.Run(new HestonMarket(p), 120, 40_000, 6 * 3600);
-        var law = new VarianceLaw(p.MeanReversion, p.VarianceMean, p.VolatilityOfVariance, p.Leverage);
+        var law = new VarianceLaw(p.Variance.MeanReversion, p.Variance.VarianceMean, p.Variance.VolatilityOfVariance,
+            p.Variance.Leverage);
         MarketRig.AssertMean(
-            Price(sign, strike, Month, p.VarianceStart, law, 0, 0),
-            [.. market.Price.Span.ToArray().Select(x => Math.Max(sign * (x - strike), 0))]);
+            Price(sign, strike, Month, p.Variance.VarianceStart, law, 0, 0),
+            [.. market.MarketPrice.Price.Span.ToArray().Select(x => Math.Max(sign * (x - strike), 0))]);
     }
 
     /// <summary>A variance that does not move.</summary>

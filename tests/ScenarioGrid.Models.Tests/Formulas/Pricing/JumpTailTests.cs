@@ -34,11 +34,12 @@ public class JumpTailTests
     {
         var p = new MertonJumpMarket.Parameters
         {
-            Spot = new(100), Volatility = new(0.6), JumpIntensity = new(12), JumpMean = new(-0.05),
+            Market = new() { Spot = new(100) }, Volatility = new(0.6), JumpIntensity = new(12), JumpMean = new(-0.05),
             JumpVolatility = new(0.12),
         };
         var (market, _) = MarketRig.Run(new MertonJumpMarket(p), 1, 400_000, 86_400);
-        double[] losses = [.. market.Price.Span.ToArray().Select(x => -Math.Log(x / 100)).OrderDescending().Take(4000)];
+        double[] losses =
+            [.. market.MarketPrice.Price.Span.ToArray().Select(x => -Math.Log(x / 100)).OrderDescending().Take(4000)];
         MarketRig.AssertMean(0.1926559532258, losses);
     }
 }

@@ -1,10 +1,11 @@
 using ScenarioGrid.Models.Kernel;
 using ScenarioGrid.Models.Markets;
 using ScenarioGrid.Models.Tests.Kernel;
+using ScenarioGrid.Models.Tests.Markets;
 
-namespace ScenarioGrid.Models.Tests.Markets;
+namespace ScenarioGrid.Models.Tests.Parts.Prices;
 
-public class SeriesMarketTests
+public class RecordedBarsTests
 {
     private static readonly PriceSeries Bars = new(3600, [0.01, -0.2], [0.02, 0.01], [-0.01, -0.25]);
 
@@ -15,7 +16,7 @@ public class SeriesMarketTests
         var market = new ReplayMarket(new()) { Series = closes };
         var run = new Harness(market, 20_000, 900, 16).Start();
         run.Step(2, tick => BarRuns.Draw(market, run));
-        var logs = market.Price.Span.ToArray().Select(x => Math.Log(x / 2000)).ToArray();
+        var logs = market.MarketPrice.Price.Span.ToArray().Select(x => Math.Log(x / 2000)).ToArray();
         var mean = logs.Average();
         var variance = logs.Average(x => (x - mean) * (x - mean));
 
@@ -29,6 +30,6 @@ public class SeriesMarketTests
     {
         var market = new ReplayMarket(new()) { Series = Bars };
         new Harness(market, 8, 3600).Start();
-        Assert.Equal(Math.Sqrt(Bars.MeanSquare * 8760), market.Volatility.Span[0], 1e-12);
+        Assert.Equal(Math.Sqrt(Bars.MeanSquare * 8760), market.MarketPrice.Volatility.Span[0], 1e-12);
     }
 }

@@ -1,6 +1,4 @@
-using ScenarioGrid.Models.Formulas.Pricing;
-
-namespace ScenarioGrid.Models.Tests.Formulas.Pricing;
+namespace ScenarioGrid.Models.Tests.References;
 
 public class CumulantsTests
 {

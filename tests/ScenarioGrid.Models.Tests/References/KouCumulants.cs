@@ -1,4 +1,4 @@
-namespace ScenarioGrid.Models.Formulas.Pricing;
+namespace ScenarioGrid.Models.Tests.References;
 
 /// <summary>Cumulants of the log-return of a jump diffusion with doubly exponential jumps.</summary>
 /// <remarks>

@@ -1,4 +1,4 @@
-namespace ScenarioGrid.Models.Formulas.Pricing;
+namespace ScenarioGrid.Models.Tests.References;
 
 /// <summary>The first four cumulants of a log-return.</summary>
 /// <param name="First">Mean.</param>

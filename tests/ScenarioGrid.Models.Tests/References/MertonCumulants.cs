@@ -1,4 +1,4 @@
-namespace ScenarioGrid.Models.Formulas.Pricing;
+namespace ScenarioGrid.Models.Tests.References;
 
 /// <summary>Cumulants of the log-return of a jump diffusion with normal jumps.</summary>
 /// <remarks>
@@ -35,5 +35,5 @@ public static class MertonCumulants
 
     /// <summary>Expected relative change of the price at a jump: exp(m + d^2/2) - 1.</summary>
     public static double Growth(double mean, double deviation) =>
-        Kernel.LaneMath.Expm1(mean + deviation * deviation / 2);
+        Models.Kernel.LaneMath.Expm1(mean + deviation * deviation / 2);
 }
