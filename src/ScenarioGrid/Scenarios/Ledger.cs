@@ -19,13 +19,13 @@ public sealed class Ledger
     private readonly Lane[] _holds;
     private readonly Lane[] _enters;
     private readonly Lane[] _leaves;
-    private readonly double[] _before;
+    private readonly double[] _before, _now, _entered, _left;
 
     private Ledger(string instance, string asset, int paths, Lane[] holds, Lane[] enters, Lane[] leaves)
     {
         Instance = instance;
         Asset = asset;
-        _before = new double[paths];
+        (_before, _now, _entered, _left) = (new double[paths], new double[paths], new double[paths], new double[paths]);
         (_holds, _enters, _leaves) = (holds, enters, leaves);
     }
 
@@ -48,13 +48,7 @@ public sealed class Ledger
     }
 
     /// <summary>Takes the holdings as they are: before the first tick.</summary>
-    public void Open()
-    {
-        for (var i = 0; i < _before.Length / Vec.Width; i++)
-        {
-            Total(_holds, i).Store(_before, i);
-        }
-    }
+    public void Open() => Total(_holds, _before);
 
     /// <summary>Checks the tick just made and opens the next.</summary>
     /// <param name="tick">The tick just made.</param>
@@ -62,12 +56,13 @@ public sealed class Ledger
     /// <exception cref="ScenarioFault">A path does not balance.</exception>
     public void Check(in Tick tick, int paths)
     {
+        Total(_holds, _now);
+        Total(_enters, _entered);
+        Total(_leaves, _left);
         for (var i = 0; i < tick.Vectors; i++)
         {
-            var before = Vec.Load(_before, i);
-            var now = Total(_holds, i);
-            var enters = Total(_enters, i);
-            var leaves = Total(_leaves, i);
+            Vec before = Vec.Load(_before, i), now = Vec.Load(_now, i);
+            Vec enters = Vec.Load(_entered, i), leaves = Vec.Load(_left, i);
             var residual = Vec.Abs(now - before - (enters - leaves));
             var gross = Vec.Abs(enters) + Vec.Abs(leaves);
             var allowed = gross * FlowTolerance + (Vec.Abs(now) + Vec.Abs(before)) * HoldingTolerance;
@@ -80,18 +75,13 @@ public sealed class Ledger
         }
     }
 
-    private static Vec Total(Lane[] lanes, int i)
+    private static void Total(Lane[] lanes, Span<double> total)
     {
-        var total = Vec.Zero;
+        total.Clear();
         foreach (var lane in lanes)
         {
-            for (var row = 0; row < lane.Rows; row++)
-            {
-                total += lane[row, i];
-            }
+            Rows.Add(lane.AllRows, total);
         }
-
-        return total;
     }
 
     private void ThrowFirst(

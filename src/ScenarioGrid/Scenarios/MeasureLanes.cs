@@ -1,3 +1,4 @@
+using System.Runtime.InteropServices;
 using ScenarioGrid.Models.Kernel;
 
 namespace ScenarioGrid.Scenarios;
@@ -53,17 +54,28 @@ public sealed class MeasureLanes
         }
 
         Count();
-        for (var i = 0; i < _port.Vectors; i++)
+        Span<Vec> so = MemoryMarshal.Cast<double, Vec>(_values.AsSpan());
+        ReadOnlySpan<Vec> now = MemoryMarshal.Cast<double, Vec>(_port.Span)[..so.Length];
+        if (_over is Over.Max or Over.Min)
         {
-            var port = _port[i];
-            var so = Vec.Load(_values, i);
-            var next = _over switch
+            var isMax = _over == Over.Max;
+            for (var i = 0; i < so.Length; i++)
             {
-                Over.Max => Vec.Select((port > so) | !Vec.Equal(port, port), port, so),
-                Over.Min => Vec.Select((port < so) | !Vec.Equal(port, port), port, so),
-                _ => so + (_things is null ? port : port * _things[i]),
-            };
-            next.Store(_values, i);
+                // What is not a number is taken, so that it is found.
+                Vec next = now[i], best = so[i];
+                so[i] = Vec.Select((isMax ? next > best : next < best) | !Vec.Equal(next, next), next, best);
+            }
+        }
+        else if (_things is { } things)
+        {
+            for (var i = 0; i < so.Length; i++)
+            {
+                so[i] += now[i] * things[i];
+            }
+        }
+        else
+        {
+            Rows.Add(_port.Span, _values);
         }
     }
 
@@ -144,10 +156,7 @@ public sealed class MeasureLanes
     {
         foreach (var (lane, row) in _events)
         {
-            for (var i = 0; i < lane.Vectors; i++)
-            {
-                (Vec.Load(_counts, i) + lane[row, i]).Store(_counts, i);
-            }
+            Rows.Add(lane.Row(row), _counts);
         }
     }
 }
