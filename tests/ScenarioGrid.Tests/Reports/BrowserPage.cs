@@ -65,9 +65,15 @@ internal sealed class BrowserPage : IAsyncDisposable
         return answer["result"]!["value"];
     }
 
-    /// <summary>Writes the whole page as a picture.</summary>
+    /// <summary>Writes the whole page as a picture, for whoever sets <c>SCENARIOGRID_PICTURES=1</c> to look at it:
+    /// no test does.</summary>
     public async Task ScreenshotAsync(string file)
     {
+        if (Environment.GetEnvironmentVariable("SCENARIOGRID_PICTURES") != "1")
+        {
+            return;
+        }
+
         var size = (await CallAsync("Page.getLayoutMetrics"))["cssContentSize"]!;
         var shot = await CallAsync("Page.captureScreenshot", new()
         {

@@ -11,12 +11,15 @@
 
   // --- numbers and small pieces of the page ---
 
+  // Making a format takes a hundred times as long as using one.
+  const formats = {};
+  const formatOf = digits => formats[digits] ??= new Intl.NumberFormat('en-US', { maximumSignificantDigits: digits });
   const number = (value, digits = 4) => {
     if (value === null || value === undefined || Number.isNaN(value)) return '–';
     const size = Math.abs(value);
     return size !== 0 && (size < 1e-4 || size >= 1e9)
       ? value.toExponential(2).replace('e+', 'e').replace('-', '\u2212')
-      : value.toLocaleString('en-US', { maximumSignificantDigits: digits }).replace('-', '\u2212');
+      : formatOf(digits).format(value).replace('-', '\u2212');
   };
 
   const make = (tag, text, className) => {
@@ -361,8 +364,8 @@
   matchMedia('(prefers-color-scheme: dark)').addEventListener('change', redraw);
 
   document.querySelectorAll('table').forEach(nameCells);
-  document.querySelectorAll('figure[data-chart]').forEach(start);
   redraw();
+  document.querySelectorAll('figure[data-chart]').forEach(start);
   for (const type of ['mouseover', 'focusin']) {
     document.addEventListener(type, event => { const cell = cellAt(event); if (cell !== null) light(cell, null); });
   }
