@@ -1,4 +1,4 @@
-using ScenarioGrid.Models.Formulas.Pricing;
+using ScenarioGrid.Models.Parts.Trading;
 
 namespace ScenarioGrid.Models.Markets;
 
@@ -28,9 +28,6 @@ public sealed class OrderFlow(OrderFlow.Parameters p) : Component
         /// <summary>Value traded on a calm day, both sides together (own assumption).</summary>
         [Bounds(0, 1e9)] public Quantity<UsdPerSecond> Volume { get; init; } = new(20e6 / 86_400);
 
-        /// <summary>Median size of a trade (own assumption).</summary>
-        [Bounds(1, 1e7)] public Quantity<Usd> TradeSize { get; init; } = new(1000);
-
         /// <summary>Gas of a trade, 120k (swap).</summary>
         [Bounds(0, 1e7)] public Quantity<Gas> TradeGas { get; init; } = new(120_000);
 
@@ -44,24 +41,12 @@ public sealed class OrderFlow(OrderFlow.Parameters p) : Component
         /// <summary>What a fall from the peak by one adds to it (own assumption).</summary>
         [Bounds(0, 10)] public Quantity<Number> Panic { get; init; } = new(0.5);
 
-        /// <summary>Volatility of a calm day. Default: ETH 2020-2023, hourly.</summary>
-        [Bounds(0.01, 10)] public Quantity<Volatility> CalmVolatility { get; init; } = new(0.93);
-
-        /// <summary>Rise of the number of trades in percent when volatility rises by one percent.</summary>
-        [Bounds(0, 3)] public Quantity<Number> VolumeElasticity { get; init; } = new(1);
-
-        /// <summary>Trades that one trade calls forth.</summary>
-        [Bounds(0, 0.95)] public Quantity<Number> Excitation { get; init; } = new(0);
-
-        /// <summary>Mean time until they come.</summary>
-        [Bounds(1, 86_400)] public Quantity<Second> ExcitationTime { get; init; } = new(60);
-
-        /// <summary>Swing of the number of trades over the day.</summary>
-        [Bounds(0, 1)] public Quantity<Fraction> DaySwing { get; init; } = new(0);
-
-        /// <summary>Busiest time of the day; scenarios begin at 0:00.</summary>
-        [Bounds(0, 86_400)] public Quantity<Second> BusiestTime { get; init; } = new(57_600);
+        /// <summary>How large trades are, and when they come.</summary>
+        public UserParameters Users { get; init; } = new();
     }
+
+    /// <summary>Who sends the orders.</summary>
+    public Users Users { get; } = new(p.Users);
 
     /// <summary>Market price.</summary>
     public Lane<UsdPerToken> MarketPrice { get; } = Lane.Input<UsdPerToken>("market.price");
@@ -97,9 +82,6 @@ public sealed class OrderFlow(OrderFlow.Parameters p) : Component
     /// that.</summary>
     public Lane<UsdPerToken> PricesBefore { get; } = Lane.State<UsdPerToken>(rows: 2);
 
-    /// <summary>Trades per second above the base rate.</summary>
-    public Lane<Number> Excess { get; } = Lane.State<Number>();
-
     /// <summary>Value that traders want to trade.</summary>
     [Bounds(0)] public Lane<Usd> Wanted { get; } = Lane.Output<Usd>(0, Over.Total);
 
@@ -110,30 +92,19 @@ public sealed class OrderFlow(OrderFlow.Parameters p) : Component
     /// venues were behind in the traders' favour.</summary>
     public Lane<Usd> Cost { get; } = Lane.Output<Usd>(0, Over.Total);
 
-    public override void Start(in Tick tick)
-    {
-        MarketPrice.Span.CopyTo(PricesBefore.AllRows);
-        MarketPrice.Span.CopyTo(PricesBefore.AllRows[PricesBefore.Paths..]);
-    }
+    protected override void Start(in Tick tick, int i) => PricesBefore[0, i] = PricesBefore[1, i] = MarketPrice[i];
 
-    public override void Step(in Tick tick)
+    protected override void Begin(in Tick tick) => Users.Begin(tick, 0.5 * p.Liquidity, 0.5 * p.Volume * tick.Seconds);
+
+    protected override void Step(in Tick tick, int i)
     {
-        var flow = new UserFlow(0.5 * p.Liquidity, p.TradeSize, 0.5 * p.Volume * tick.Seconds);
-        var rate = new TradeRate(tick, p.CalmVolatility, p.VolumeElasticity, p.Excitation, p.ExcitationTime, p.DaySwing,
-            p.BusiestTime);
-        for (var i = 0; i < tick.Vectors; i++)
-        {
-            Settle(i);
-            var lean = Vec.Clamp(p.Lean + p.Panic * Drawdown[i], -1.0, 1);
-            var mean = rate.Mean(flow.Trades, MarketVolatility[i], Excess[i]);
-            var trades = flow.Draw(
-                tick.Words(0, i), mean * (1 - lean), mean * (1 + lean), out var bought, out var sold);
-            Excess[i] = rate.Next(Excess[i], trades);
-            GasUsed[i] = trades * p.TradeGas;
-            Buy[i] = bought;
-            Sell[i] = sold / MarketPrice[i];
-            Wanted[i] = bought + sold;
-        }
+        Settle(i);
+        var lean = Vec.Clamp(p.Lean + p.Panic * Drawdown[i], -1.0, 1);
+        var trades = Users.Ask(tick, i, !default(Mask), MarketVolatility[i], out var bought, out var sold, lean);
+        GasUsed[i] = trades * p.TradeGas;
+        Buy[i] = bought;
+        Sell[i] = sold / MarketPrice[i];
+        Wanted[i] = bought + sold;
     }
 
     /// <summary>What became of earlier orders.</summary>

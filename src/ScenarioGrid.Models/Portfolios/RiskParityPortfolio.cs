@@ -209,12 +209,7 @@ public sealed class RiskParityPortfolio(RiskParityPortfolio.Parameters p) : Comp
             RiskBudget.Solve(covariance, budgets, weights);
         }
 
-        var sum = Vec.Zero;
-        foreach (var weight in weights)
-        {
-            sum += weight;
-        }
-
+        var sum = Among.Total(weights);
         var exposure = p.VolatilityGoal > 0
             ? Vec.Min(p.VolatilityGoal * sum / RiskBudget.Volatility(covariance, weights), 1) : 1;
         for (var a = 0; a < n; a++)

@@ -337,11 +337,8 @@ public sealed class VenueRoute(VenueRoute.Parameters p) : Component
         public LiquidityLadder Buys { get; } =
             purchases.Ladder(i, memory[LiquidityLadder.LongMemorySize..]);
 
-        /// <summary>Coins for a net value, after others have sold and so made them cheaper: the way back
-        /// first.</summary>
-        /// <param name="sold">Net coins sold.</param>
-        /// <param name="paid">Value paid for them.</param>
-        /// <param name="value">Net value of the purchase.</param>
+        /// <summary>Coins for a net value, after others have sold net coins, were paid for them, and so made them
+        /// cheaper: the way back first.</summary>
         public Vec BuyBehind(Vec sold, Vec paid, Vec value)
         {
             var back = Vec.Min(value, paid);
@@ -358,11 +355,7 @@ public sealed class VenueRoute(VenueRoute.Parameters p) : Component
             return Vec.Where(back > 0, returned) + Buys.Out(value - back);
         }
 
-        /// <summary>Net value that buys so many coins, after others have sold: the inverse of <see
-        /// cref="BuyBehind"/>.</summary>
-        /// <param name="sold">Net coins sold.</param>
-        /// <param name="paid">Value paid for them.</param>
-        /// <param name="coins">Coins to buy, no more than there are.</param>
+        /// <summary>The inverse: net value that buys so many coins, no more than there are.</summary>
         public Vec BuyFor(Vec sold, Vec paid, Vec coins)
         {
             var back = Vec.Min(coins, sold);

@@ -179,7 +179,7 @@ public sealed class ConcentratedLiquidityVenue : Venue
     private static LiquidityGrid Grid(Parameters p)
     {
         var bins = (int)p.Bins;
-        var end = p.Shape == Form.Bell ? BellEnd * p.Range : p.Range.Value;
+        var end = p.Shape == Form.Bell ? BellEnd * p.Range : p.Range;
         double[] edges = new double[bins + 3], shape = new double[bins + 2], all = new double[bins + 2];
         (edges[0], edges[^1]) = (LaneMath.Exp(-0.5 * TailEnd), LaneMath.Exp(0.5 * TailEnd));
         Array.Fill(all, 1);
@@ -245,11 +245,11 @@ public sealed class ConcentratedLiquidityVenue : Venue
 
         public readonly Vec SellLimit(double share) => share >= 1
             ? Vec.Max(_grid.BaseMax - Base / Unit, 0) * Unit / Gamma
-            : _grid.TakeQuote(_root, share * _grid.QuoteAt(_root)).Taken * Unit / Gamma;
+            : _grid.Take(isBase: false, _root, share * _grid.QuoteAt(_root)).Taken * Unit / Gamma;
 
         public readonly Vec BuyLimit(double share) => share >= 1
             ? Vec.Max(_grid.QuoteMax - Quote / _scale, 0) * _scale / Gamma
-            : _grid.TakeBase(_root, share * _grid.BaseAt(_root)).Taken * _scale / Gamma;
+            : _grid.Take(isBase: true, _root, share * _grid.BaseAt(_root)).Taken * _scale / Gamma;
 
         public (Vec Out, Vec Fee) Sell(Vec sold)
         {

@@ -1,3 +1,4 @@
+using ScenarioGrid.Models.Formulas.Pricing;
 using ScenarioGrid.Models.Parts.Trading;
 
 namespace ScenarioGrid.Models.Venues;
@@ -34,7 +35,7 @@ public sealed class HybridVenue : Venue
         : base(new Exchange(isLadder: true))
     {
         _p = p;
-        var depth = 0.5 * p.AmmCapital * p.Liquidity * p.Concentration * (Math.Sqrt(1.01) - 1);
+        var depth = ConstantProduct.BuyDepth(0.5 * p.AmmCapital * p.Liquidity * p.Concentration);
         OrderBook = new OrderBook(p, Exchange, 1 - p.AmmCapital, depth);
     }
 
@@ -197,8 +198,7 @@ public sealed class HybridVenue : Venue
             Arbitrage(i);
         }
 
-        OrderBook.Close(i);
-        OrderBook.Publish(tick, i);
+        OrderBook.Close(tick, i);
         ClosePool(i);
     }
 

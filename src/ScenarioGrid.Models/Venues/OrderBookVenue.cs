@@ -42,7 +42,6 @@ public sealed class OrderBookVenue : Venue
     {
         OrderBook.Open(i);
         OrderBook.Trade(tick, i);
-        OrderBook.Close(i);
-        OrderBook.Publish(tick, i);
+        OrderBook.Close(tick, i);
     }
 }

@@ -166,7 +166,7 @@ public class StalePriceBorrowTests
             for (var knot = 0; knot < LiquidityLadder.Bins; knot++)
             {
                 _harness.Set(Attack.Purchases.Depths, knot, Quote
-                    * (Math.Sqrt(1 + LiquidityLadder.PriceMoves[knot]) - 1));
+                    * (Math.Sqrt(LiquidityLadder.BuyPrices[knot]) - 1));
             }
 
             _harness.Start();

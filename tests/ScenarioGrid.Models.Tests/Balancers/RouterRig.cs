@@ -64,8 +64,8 @@ internal static class RouterRig
     {
         double sold = share * Value(router.Sales.Order[v]), spent = share * Value(router.Purchases.Order[v]);
         var (x, y, gamma) = Pool(router, v);
-        var bid = sold > 0 ? ConstantProduct.Out(sold, x, y, gamma) / sold : gamma * y / x;
-        var ask = spent > 0 ? spent / ConstantProduct.Out(spent, y, x, gamma) : y / x / gamma;
+        var bid = sold > 0 ? ConstantProduct.Out(sold, x, y, gamma)[0] / sold : gamma * y / x;
+        var ask = spent > 0 ? spent / ConstantProduct.Out(spent, y, x, gamma)[0] : y / x / gamma;
         harness.Set(router.Sales.Fill[v], share).Set(router.Sales.AveragePrice[v], bid);
         harness.Set(router.Purchases.Fill[v], share).Set(router.Purchases.AveragePrice[v], ask);
     }

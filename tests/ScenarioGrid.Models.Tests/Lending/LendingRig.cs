@@ -119,7 +119,7 @@ internal sealed class LendingRig
     /// <summary>The sale is executed, then arbitrage brings the pool to the market price without a fee.</summary>
     private void Trade(int path, double market, double sale)
     {
-        var paid = ConstantProduct.Out(sale, _x[path], _y[path], 0.997);
+        var paid = ConstantProduct.Out(sale, _x[path], _y[path], 0.997)[0];
         Lending.Liquidators.Sales.AveragePrice.Span[path] = sale > 0 ? paid / sale : 0.997 * _y[path] / _x[path];
         _x[path] += sale;
         _y[path] -= paid;

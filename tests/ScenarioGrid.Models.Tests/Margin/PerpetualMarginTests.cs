@@ -72,7 +72,7 @@ public partial class PerpetualMarginTests
         var rig = new MarginRig(Plain with { InsuranceStart = new(1e9) }, depth: 10e6).Step(112);
         var (tokens, quote) = (rig.House.InFlight.Span[0], rig.House.Purchases.Order.Span[0]);
         var (x, y) = (10e6 / 112, 10e6);
-        Assert.Equal(tokens, ConstantProduct.Out(quote, y, x, 1), tolerance: 1e-6);
+        Assert.Equal(tokens, ConstantProduct.Out(quote, y, x, 1)[0], tolerance: 1e-6);
         Assert.Equal(112 * 1.075, (y + quote) / (x - tokens), tolerance: 1e-6);
         Assert.Equal(0, rig.House.Sales.Order.Span[0]);
         Assert.Equal(112 * (1e6 - tokens), rig.House.LateLiquidations.Span[0], tolerance: 1);

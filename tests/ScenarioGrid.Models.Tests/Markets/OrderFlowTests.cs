@@ -53,7 +53,7 @@ public class OrderFlowTests
     [Fact]
     public void Every_trade_bids_for_its_gas()
     {
-        var flow = new OrderFlow(Calm with { TradeSize = new(100) });
+        var flow = new OrderFlow(Calm with { Users = new() { TradeSize = new(100) } });
         Run(flow, Paths).Step();
         var trades = 20e6 / Day * Tick / (100 * Math.Exp(1.125));
         Assert.Equal(trades * 120_000, flow.GasUsed.Span.ToArray().Average(), 0.03 * trades * 120_000);

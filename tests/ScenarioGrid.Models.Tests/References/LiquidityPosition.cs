@@ -29,8 +29,8 @@ public static class LiquidityPosition
     public static double Value(double root, double low, double high, double liquidity)
     {
         var at = Math.Clamp(root, low, high);
-        return ConcentratedLiquidity.Base(at, high, liquidity) * root * root
-            + ConcentratedLiquidity.Quote(low, at, liquidity);
+        return LiquidityGrid.BaseBetween(at, high, liquidity)[0] * root * root
+            + LiquidityGrid.QuoteBetween(low, at, liquidity)[0];
     }
 
     /// <summary>Loss versus rebalancing per year as a share of the position's value; 0 out of range.</summary>

@@ -52,8 +52,8 @@ public class MultiAssetRoutingTests
             {
                 MultiAssetRouting.Leg first = new(r[0], r[1], gamma[0]), second = new(r[2], r[3], gamma[1]);
                 var path = MultiAssetRouting.Compose(first, second);
-                var between = ConstantProduct.Out(order, r[0], r[1], gamma[0]);
-                var expected = ConstantProduct.Out(between, r[2], r[3], gamma[1]);
+                var between = ConstantProduct.Out(order, r[0], r[1], gamma[0])[0];
+                var expected = ConstantProduct.Out(between, r[2], r[3], gamma[1])[0];
                 var actual = ConstantProduct.Out(order, path.In, path.Out, path.Gamma)[0];
                 Assert.Equal(expected, actual, 1e-12 * expected);
             });

@@ -63,8 +63,7 @@ public class VenueRouteTests
         harness.Step();
         Assert.Equal(3000, Value(route.Spot), 1e-9);
         Assert.Equal(1 - Gamma * Gamma, Value(route.Fee), 1e-12);
-        var ladder = new LiquidityLadder(new Vec[LiquidityLadder.LongMemorySize]);
-        ladder.Set(true, 3000, route.SellDepths, 0, 0);
+        var ladder = new LiquidityLadder(new Vec[LiquidityLadder.LongMemorySize], true, 3000, route.SellDepths, 0);
         foreach (var order in new[] { 0.01, 1, 50, 400 })
         {
             var told = ladder.Out(order * (1 - Value(route.Fee)))[0];

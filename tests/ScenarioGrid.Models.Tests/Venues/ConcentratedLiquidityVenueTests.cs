@@ -20,9 +20,9 @@ public class ConcentratedLiquidityVenueTests
         var (venue, harness) = Make(Narrow with { Arbitrage = false });
         var depth = 1e8 / (2 - 2 * Math.Exp(-0.05)) / Math.Sqrt(Price);
         harness.Set(venue.Exchange.Sell, sell).Step();
-        var root = ConcentratedLiquidity.AfterBase(Math.Sqrt(Price), depth, 0.997 * sell);
+        var root = LiquidityGrid.AfterBase(Math.Sqrt(Price), depth, 0.997 * sell)[0];
         Assert.Equal(root * root, Value(venue.Exchange.Spot), 1e-9 * Price);
-        var paid = ConcentratedLiquidity.Quote(root, Math.Sqrt(Price), depth);
+        var paid = LiquidityGrid.QuoteBetween(root, Math.Sqrt(Price), depth)[0];
         Assert.Equal(paid, Value(venue.Exchange.Proceeds), 1e-9 * 1e7);
     });
 
@@ -31,7 +31,7 @@ public class ConcentratedLiquidityVenueTests
     {
         var (venue, harness) = Make(Quiet with { TailShare = new(1), Arbitrage = false });
         harness.Set(venue.Exchange.Sell, 1000).Step();
-        var paid = ConstantProduct.Out(1000, 25_000, 5e7, 0.997);
+        var paid = ConstantProduct.Out(1000, 25_000, 5e7, 0.997)[0];
         Assert.Equal(paid, Value(venue.Exchange.Proceeds), 2e-3 * paid);
     }
 
@@ -81,8 +81,8 @@ public class ConcentratedLiquidityVenueTests
         var (venue, harness) = Make(Narrow with { Fee = new(0) });
         harness.Set(venue.Exchange.MarketPrice, Price * 0.95).Step();
         double root = Math.Sqrt(0.95), low = Math.Exp(-0.05), high = Math.Exp(0.05);
-        var coins = ConcentratedLiquidity.Base(1, high, 1);
-        var held = coins * 0.95 + ConcentratedLiquidity.Quote(low, 1, 1);
+        var coins = LiquidityGrid.BaseBetween(1, high, 1)[0];
+        var held = coins * 0.95 + LiquidityGrid.QuoteBetween(low, 1, 1)[0];
         Assert.Equal(LiquidityPosition.Value(root, low, high, 1) / held - 1,
             Value(venue.LiquidityPool.ImpermanentLoss), 1e-9);
         harness.Set(venue.Exchange.MarketPrice, Price * 0.5).Step();

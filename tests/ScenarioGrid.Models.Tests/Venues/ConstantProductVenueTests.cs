@@ -13,7 +13,7 @@ public class ConstantProductVenueTests
     {
         var (venue, harness) = Make(Quiet with { Arbitrage = false });
         harness.Set(venue.Exchange.Sell, sell).Step();
-        var paid = ConstantProduct.Out(sell, 25_000, 5e7, 0.997);
+        var paid = ConstantProduct.Out(sell, 25_000, 5e7, 0.997)[0];
         Assert.Equal(sell, Value(venue.Exchange.SoldBase));
         Assert.Equal(paid, Value(venue.Exchange.Proceeds), 1e-12 * paid);
         Assert.Equal(paid / sell, Value(venue.Exchange.AverageSellPrice), 1e-12 * Price);

@@ -99,7 +99,7 @@ public partial class HybridVenueTests
         var (venue, harness) = Make(Quiet);
         harness.Set(venue.ArbitrageOff(), 1e9).Set(venue.OrderBook.SequencerIsUp, 0).Set(venue.Exchange.Sell, 100)
             .Step();
-        var paid = ConstantProduct.Out(100, 0.2 * 12_500, 0.2 * 25e6, 0.9995);
+        var paid = ConstantProduct.Out(100, 0.2 * 12_500, 0.2 * 25e6, 0.9995)[0];
         Assert.Equal(1, Value(venue.Exchange.IsUp));
         Assert.Equal(paid, Value(venue.Exchange.Proceeds), 1e-9 * paid);
         Assert.Equal(1, Value(venue.AmmShare));
@@ -262,7 +262,7 @@ public partial class HybridVenueTests
         var top = Value(venue.OrderBook.MarketMakers.Anchor) * (isAsk ? 1 + 0.0001 : 1 - 0.0001);
         var lane = isAsk ? venue.OrderBook.Asks.Sizes : venue.OrderBook.Bids.Sizes;
         return [.. Enumerable.Range(0, grid.Levels)
-            .Select(j => new BookLevel(top * grid.PriceAt(j), lane[j, 0][0]))];
+            .Select(j => new BookLevel(top * grid.Factor[j], lane[j, 0][0]))];
     }
 
     internal static (HybridVenue Venue, Harness Harness) Make(Parameters p, int paths = 8, double seconds = 12)

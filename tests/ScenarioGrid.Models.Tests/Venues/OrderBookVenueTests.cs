@@ -91,14 +91,14 @@ public class OrderBookVenueTests
         }
     }
 
-    internal static double QuoteWeight() => new QuoteGrid(Quiet, isAsk: false).ShareAt(0);
+    internal static double QuoteWeight() => new QuoteGrid(Quiet, isAsk: false).Weight[0];
 
     internal static BookLevel[] Levels(Lane<Token> lane, OrderBookVenue venue, bool isAsk)
     {
         var grid = new QuoteGrid(Quiet, isAsk);
         var top = Value(venue.OrderBook.MarketMakers.Anchor) * (isAsk ? 1 + 0.0001 : 1 - 0.0001);
         return [.. Enumerable.Range(0, grid.Levels)
-            .Select(j => new BookLevel(top * grid.PriceAt(j), lane[j, 0][0]))];
+            .Select(j => new BookLevel(top * grid.Factor[j], lane[j, 0][0]))];
     }
 
     internal static (OrderBookVenue Venue, Harness Harness) Make(Parameters p, int paths = 8, double seconds = 12)

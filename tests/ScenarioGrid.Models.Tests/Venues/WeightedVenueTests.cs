@@ -19,7 +19,7 @@ public class WeightedVenueTests
             var (venue, harness) = Make(Quiet with { Arbitrage = false, WeightBase = new(weight) });
             double x = 1e8 * weight / Price, y = 1e8 * (1 - weight);
             harness.Set(venue.Exchange.Sell, sell).Step();
-            var paid = WeightedPool.Out(sell, x, y, weight / (1 - weight), 0.997);
+            var paid = WeightedPool.Out(sell, x, y, weight / (1 - weight), 0.997)[0];
             Assert.Equal(paid, Value(venue.Exchange.Proceeds), 1e-9 * paid);
             Assert.Equal(1 - paid / sell / Price, Value(venue.Exchange.Slippage), 1e-9);
         });

@@ -9,8 +9,7 @@ namespace ScenarioGrid.Models.Formulas.Pricing;
 /// arbitrage to the fair price p:               buys base where p > spot/g, sells it where p &lt; g spot
 /// impermanent loss at price ratio r:           2 sqrt(r) / (1 + r) - 1
 /// </code>
-/// <para>The fee stays in the pool, as in Uniswap v2. The overloads on one double give the bits of the vector
-/// form.</para>
+/// <para>The fee stays in the pool, as in Uniswap v2.</para>
 /// <para>Sources: Uniswap v2-core (getAmountOut, getAmountIn), v2-periphery (computeProfitMaximizingTrade).</para>
 /// </remarks>
 public static class ConstantProduct
@@ -26,17 +25,9 @@ public static class ConstantProduct
         return net * reserveOut / (reserveIn + net);
     }
 
-    /// <inheritdoc cref="Out(Vec, Vec, Vec, Vec)"/>
-    public static double Out(double input, double reserveIn, double reserveOut, double gamma) =>
-        Out(new Vec(input), reserveIn, reserveOut, gamma)[0];
-
     /// <summary>Input that an output below <paramref name="reserveOut"/> costs.</summary>
     public static Vec In(Vec output, Vec reserveIn, Vec reserveOut, Vec gamma) =>
         reserveIn * output / (gamma * (reserveOut - output));
-
-    /// <inheritdoc cref="In(Vec, Vec, Vec, Vec)"/>
-    public static double In(double output, double reserveIn, double reserveOut, double gamma) =>
-        In(new Vec(output), reserveIn, reserveOut, gamma)[0];
 
     /// <summary>Quote that buyers may spend before the spot is up by the fraction <paramref name="move"/>, fee
     /// aside.</summary>
@@ -61,11 +52,8 @@ public static class ConstantProduct
         return 2 * above * reserveIn / (sum + Vec.Sqrt(Vec.Fma(4 * gamma, above, sum * sum)));
     }
 
-    /// <summary>What an arbitrageur with the fair price pays in; both are 0 inside the band [g spot, spot/g].</summary>
-    /// <param name="reserveBase">Base reserve x, positive.</param>
-    /// <param name="reserveQuote">Quote reserve y, positive.</param>
-    /// <param name="gamma">1 - fee.</param>
-    /// <param name="fair">Fair price, quote per base, positive.</param>
+    /// <summary>What an arbitrageur with the fair price pays in; both are 0 inside the band [g spot, spot/g]. Reserves
+    /// and price are positive.</summary>
     public static Arbitrage ArbitrageTo(Vec reserveBase, Vec reserveQuote, Vec gamma, Vec fair)
     {
         var rootK = Vec.Sqrt(gamma * (reserveBase * reserveQuote));
@@ -82,9 +70,6 @@ public static class ConstantProduct
     /// <summary>Share of the value lost against the initial holding when the price is <paramref name="ratio"/> times
     /// as high.</summary>
     public static Vec ImpermanentLoss(Vec ratio) => 2 * Vec.Sqrt(ratio) / (1 + ratio) - 1;
-
-    /// <inheritdoc cref="ImpermanentLoss(Vec)"/>
-    public static double ImpermanentLoss(double ratio) => ImpermanentLoss(new Vec(ratio))[0];
 }
 
 /// <summary>An arbitrage trade: at most one of its two directions is not 0.</summary>

@@ -10,29 +10,23 @@ namespace ScenarioGrid.Models.Formulas.Pricing;
 /// <para>b = 2 makes the marginal impact a square root. Source: Alfonsi, Fruth and Schied, "Optimal execution
 /// strategies in limit order books with general shape functions" (2010).</para>
 /// </remarks>
-public sealed class DepthShape
+/// <param name="reach">Distance of the last quote from the best one, as a share of its price, positive.</param>
+/// <param name="power">Power b of the depth within a distance, positive.</param>
+/// <param name="isAsk">True for the asks, whose prices rise with the distance.</param>
+public sealed class DepthShape(double reach, double power, bool isAsk)
 {
     private const double Near = 1e-3;
 
-    /// <param name="reach">Distance of the last quote from the best one, as a share of its price, positive.</param>
-    /// <param name="power">Power b of the depth within a distance, positive.</param>
-    /// <param name="isAsk">True for the asks, whose prices rise with the distance.</param>
-    public DepthShape(double reach, double power, bool isAsk)
-    {
-        (Reach, Power, IsAsk) = (reach, power, isAsk);
-        SignedReach = isAsk ? reach : -reach;
-    }
-
     /// <summary>Distance of the last quote from the best one, as a share of its price.</summary>
-    public double Reach { get; }
+    public double Reach => reach;
 
     /// <summary>Power b of the depth within a distance.</summary>
-    public double Power { get; }
+    public double Power => power;
 
     /// <summary>True for the asks.</summary>
-    public bool IsAsk { get; }
+    public bool IsAsk => isAsk;
 
-    internal double SignedReach { get; }
+    internal double SignedReach { get; } = isAsk ? reach : -reach;
 
     /// <summary>Share of the side's depth within a distance of the best price.</summary>
     public double Within(double distance) => ShareOf(Math.Min(distance / Reach, 1))[0];
@@ -80,13 +74,9 @@ public readonly struct ShapedSide
     private readonly DepthShape _shape;
     private readonly Vec _fromShare;
 
-    /// <param name="shape">The law.</param>
-    /// <param name="top">Best price quoted, used up or not.</param>
-    /// <param name="size">Base N of the whole side, at least 0.</param>
-    /// <param name="left">Base that is left, in [0, size].</param>
+    /// <summary>A side of a size N of at least 0, of which base in [0, N] is left.</summary>
     public ShapedSide(DepthShape shape, Vec top, Vec size, Vec left)
     {
-        ArgumentNullException.ThrowIfNull(shape);
         (_shape, Top, Size, Base) = (shape, top, size, left);
         From = Vec.Select(size > 0, shape.DistanceOf(Vec.Max(1 - left / size, 0)), 1);
         _fromShare = shape.ShareOf(From);

@@ -60,11 +60,7 @@ public sealed class HestonOption
         }
     }
 
-    /// <summary>What options are worth, undiscounted.</summary>
-    /// <param name="forward">Forward F.</param>
-    /// <param name="strike">Strike K.</param>
-    /// <param name="variance">Variance per year now.</param>
-    /// <param name="sign">1 for a call, -1 for a put.</param>
+    /// <summary>What calls (sign 1) or puts (-1) are worth at a variance per year now, undiscounted.</summary>
     public Vec Price(Vec forward, Vec strike, Vec variance, Vec sign)
     {
         Vec log = LaneMath.Log(forward / strike), sum = 0;

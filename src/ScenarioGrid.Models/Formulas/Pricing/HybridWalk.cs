@@ -39,11 +39,8 @@ public struct HybridWalk
         _perGamma = 1 / gamma;
     }
 
-    /// <summary>The order meets the orders of a pool instead of its curve.</summary>
-    /// <param name="amount">Input to give, at least 0.</param>
-    /// <param name="orders">Orders of the pool.</param>
-    /// <param name="reserveIn">Input reserve that their fills have come to.</param>
-    /// <param name="gamma">1 - fee, positive.</param>
+    /// <summary>The order meets the orders of a pool instead of its curve, from the input reserve that their fills have
+    /// come to.</summary>
     public HybridWalk(Vec amount, in PostedOrders orders, Vec reserveIn, Vec gamma)
         : this(amount, reserveIn, Vec.Zero, gamma, orders.Most) => (_orders, _isPosted) = (orders, true);
 

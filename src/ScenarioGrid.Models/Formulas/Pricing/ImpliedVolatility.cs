@@ -26,12 +26,8 @@ public static class ImpliedVolatility
         0.8133039, 0.1479474, 0.06620157, -0.1371004, 0.1427739, 0.1024282, -0.1750197, -0.1131031, 0.1514052,
     ];
 
-    /// <summary>Standard deviation of the log of the price at expiry; over the root of the years it is the
-    /// volatility.</summary>
-    /// <param name="price">Price of the option, undiscounted.</param>
-    /// <param name="forward">Forward F.</param>
-    /// <param name="strike">Strike K.</param>
-    /// <param name="sign">1 for a call, -1 for a put.</param>
+    /// <summary>Standard deviation of the log of the price at expiry, from the undiscounted price of a call (sign 1) or
+    /// a put (-1); over the root of the years it is the volatility.</summary>
     /// <returns>0 for a price that is the intrinsic value, infinity for the most that an option can be worth, and NaN
     /// for what no volatility gives.</returns>
     public static Vec Deviation(Vec price, Vec forward, Vec strike, Vec sign)

@@ -58,9 +58,9 @@ public readonly ref struct InputCurves
 
     /// <summary>Sets a venue that is told by a ladder, on the paths of <paramref name="isLadder"/>; gamma = 1 - fee in
     /// (0, 1].</summary>
-    public void SetLadder(int venue, LiquidityLadder ladder, Vec gamma, Mask isLadder, Mask usable)
+    public void SetLadder(int venue, LiquidityLadder ladder, Vec gamma, Mask isLadder)
     {
-        var works = usable & (ladder.Filled[Bins] > 0);
+        var works = ladder.Filled[Bins] > 0;
         var scale = 1 / Vec.Sqrt(gamma);
         for (var bin = 0; bin < Bins; bin++)
         {
@@ -104,7 +104,7 @@ public readonly ref struct InputCurves
         for (var bin = 0; bin < Bins && (left > 0).Any; bin++)
         {
             Vec from = From(venue, bin), slope = _slope[venue * Bins + bin];
-            var into = bin == Bins - 1 ? left : Vec.Min(left, Room(venue, bin));
+            var into = Vec.Min(left, Room(venue, bin));
             left -= into;
             var pays = (into > 0) & (slope > 0);
             total += Vec.Where(pays, into / (from * (from + into / slope)));
@@ -134,7 +134,7 @@ public readonly ref struct InputCurves
         for (var bin = 0; bin < Bins; bin++)
         {
             Vec from = From(venue, bin), slope = _slope[venue * Bins + bin];
-            var room = bin == Bins - 1 ? double.PositiveInfinity : Room(venue, bin);
+            var room = Room(venue, bin);
             var into = Vec.Min(left, room);
             left -= into;
             var at = from + into / slope;
@@ -150,11 +150,13 @@ public readonly ref struct InputCurves
     /// <summary>Start of a bin; that of one without liquidity may be infinite.</summary>
     private Vec From(int venue, int bin) => _from[venue * Bins + bin];
 
-    /// <summary>Input that fills a bin which is not the last: infinite for the only bin of a pool.</summary>
+    /// <summary>Input that fills a bin: infinite for the last, and for the only bin of a pool.</summary>
     private Vec Room(int venue, int bin)
     {
         var slope = _slope[venue * Bins + bin];
-        return Vec.Where(slope > 0, slope * (From(venue, bin + 1) - From(venue, bin)));
+        return bin == Bins - 1
+            ? double.PositiveInfinity
+            : Vec.Where(slope > 0, slope * (From(venue, bin + 1) - From(venue, bin)));
     }
 
     private Vec Filled(int venue, int bin, Vec w)
@@ -198,7 +200,7 @@ public readonly ref struct InputCurves
         for (var bin = 0; bin < Bins; bin++)
         {
             var slope = _slope[venue * Bins + bin];
-            var room = bin == Bins - 1 ? double.PositiveInfinity : Room(venue, bin);
+            var room = Room(venue, bin);
             var ends = (slope > 0) & (left <= room) & (left < double.PositiveInfinity);
             root = Vec.Select(ends & Vec.Equal(root, double.PositiveInfinity), From(venue, bin) + left / slope, root);
             left = Vec.Select(left < double.PositiveInfinity, left - Vec.Min(left, room), left);

@@ -40,8 +40,7 @@ public sealed class JumpTail
         _deviation = Math.Sqrt(variance + count * jumps.Variance);
     }
 
-    /// <summary>Mean loss of the worst share of returns, as a log.</summary>
-    /// <param name="share">The share q, such as 0.01.</param>
+    /// <summary>Mean loss of the worst share q of returns, such as 0.01, as a log.</summary>
     public double Shortfall(double share)
     {
         var x = -ValueAtRisk(share);
@@ -53,7 +52,6 @@ public sealed class JumpTail
     }
 
     /// <summary>Loss that a share of returns exceeds, as a log.</summary>
-    /// <param name="share">The share q, such as 0.01.</param>
     public double ValueAtRisk(double share)
     {
         var (low, high) = (_mean - _deviation / Math.Sqrt(share), _mean + _deviation / Math.Sqrt(share));
@@ -68,7 +66,6 @@ public sealed class JumpTail
     }
 
     /// <summary>The shortfall over that of a normal return; 1 where nothing moves.</summary>
-    /// <param name="share">The share q, such as 0.01.</param>
     public double Multiple(double share)
     {
         var normal = _deviation * Gaussian.Density(Gaussian.Inverse(share))[0] / share - _mean;

@@ -1,17 +1,19 @@
 namespace ScenarioGrid.Models.Formulas.Pricing;
 
-/// <summary>Liquidity over bins of prices, shared by all paths.</summary>
+/// <summary>Concentrated liquidity over bins of prices, shared by all paths: within a bin a pool trades like a constant
+/// product of its own depth.</summary>
 /// <remarks>
 /// <code>
 /// edges s_0 &lt; ... &lt; s_J (roots of prices), depth L_j from s_j to s_(j+1), 0 where there is a gap
 /// X_j = sum over i &gt;= j of L_i (1/s_i - 1/s_(i+1))        Y_j = sum over i &lt; j of L_i (s_(i+1) - s_i)
 /// base held at s in bin j = X_(j+1) + L_j (1/s - 1/s_(j+1))     quote held = Y_j + L_j (s - s_j)
+/// within a bin, after base b in: L s / (L + b s)                after quote q in: s + q/L
 /// </code>
 /// <para>All paths walk all bins, each with a minimum and a maximum, so there is nothing to look up. Gaps are jumped at
 /// no cost. A swap that uses up one side stops at the last edge with liquidity and takes only what it could use. A swap
 /// within its bin is computed from the price itself and loses no digits however small it is. Amounts are net of
-/// fee.</para>
-/// <para>Source: Uniswap v3-core @d8b1c635, as prefix sums.</para>
+/// fee and at least 0, roots within [Low, High].</para>
+/// <para>Source: Uniswap v3-core @d8b1c635 (SqrtPriceMath, SwapMath), as prefix sums.</para>
 /// </remarks>
 public sealed class LiquidityGrid
 {
@@ -54,6 +56,19 @@ public sealed class LiquidityGrid
     /// <summary>Quote held at the highest edge.</summary>
     public double QuoteMax => _quote.All;
 
+    /// <summary>Root of the price after base came into a bin.</summary>
+    public static Vec AfterBase(Vec root, Vec depth, Vec baseIn) =>
+        depth * root / Vec.Fma(baseIn, root, depth);
+
+    /// <summary>Root of the price after quote came into a bin.</summary>
+    public static Vec AfterQuote(Vec root, Vec depth, Vec quoteIn) => root + quoteIn / depth;
+
+    /// <summary>Base that a bin holds between two roots of prices, the lower one first.</summary>
+    public static Vec BaseBetween(Vec low, Vec high, Vec depth) => depth * (high - low) / (low * high);
+
+    /// <summary>Quote that a bin holds between two roots of prices, the lower one first.</summary>
+    public static Vec QuoteBetween(Vec low, Vec high, Vec depth) => depth * (high - low);
+
     /// <summary>Depth at the root of a price; in a gap, 0.</summary>
     public Vec DepthAt(Vec root) => BinAt(root).Depth;
 
@@ -84,13 +99,11 @@ public sealed class LiquidityGrid
     }
 
     /// <summary>Sells base, as much as there is quote for.</summary>
-    /// <param name="root">Root of the price, within [Low, High].</param>
-    /// <param name="baseIn">Base, net of fee, at least 0.</param>
     public GridSwap SellBase(Vec root, Vec baseIn)
     {
         var bin = BinAt(root);
         var isNear = baseIn * root * bin.Low <= bin.Depth * (root - bin.Low);
-        var near = Vec.Select(baseIn > 0, ConcentratedLiquidity.AfterBase(root, bin.Depth, baseIn), root);
+        var near = Vec.Select(baseIn > 0, AfterBase(root, bin.Depth, baseIn), root);
 
         // The quotient may be rounded to just above the root itself.
         near = Vec.Clamp(near, bin.Low, root);
@@ -99,27 +112,25 @@ public sealed class LiquidityGrid
     }
 
     /// <summary>Spends quote, as much as there is base for.</summary>
-    /// <param name="root">Root of the price, within [Low, High].</param>
-    /// <param name="quoteIn">Quote, net of fee, at least 0.</param>
     public GridSwap BuyBase(Vec root, Vec quoteIn)
     {
         var bin = BinAt(root);
         var isNear = quoteIn <= bin.Depth * (bin.High - root);
-        var near = Vec.Select(quoteIn > 0, ConcentratedLiquidity.AfterQuote(root, bin.Depth, quoteIn), root);
+        var near = Vec.Select(quoteIn > 0, AfterQuote(root, bin.Depth, quoteIn), root);
         near = Vec.Min(near, bin.High);
         var swap = new GridSwap(near, quoteIn, quoteIn / (root * near));
         return isNear.All ? swap : Beyond(isSell: false, root, quoteIn, isNear, swap);
     }
 
-    /// <summary>Takes this much quote for base, or all there is.</summary>
-    /// <param name="root">Root of the price, within [Low, High].</param>
-    /// <param name="quoteOut">Quote, at least 0.</param>
-    public GridSwap TakeQuote(Vec root, Vec quoteOut) => Take(isBase: false, root, quoteOut);
-
-    /// <summary>Takes this much base for quote, or all there is.</summary>
-    /// <param name="root">Root of the price, within [Low, High].</param>
-    /// <param name="baseOut">Base, at least 0.</param>
-    public GridSwap TakeBase(Vec root, Vec baseOut) => Take(isBase: true, root, baseOut);
+    /// <summary>Takes this much of one coin for the other, or all there is.</summary>
+    public GridSwap Take(bool isBase, Vec root, Vec amount)
+    {
+        Vec held = HeldAt(isBase, root), target = Vec.Max(held - amount, 0);
+        var reached = RootOf(isBase, target, isOut: true);
+        var far = Vec.Select(target < held, isBase ? Vec.Max(reached, root) : Vec.Min(reached, root), root);
+        var paid = HeldAt(!isBase, far) - HeldAt(!isBase, root);
+        return new GridSwap(far, Vec.Max(paid, 0), held - target);
+    }
 
     /// <summary>Trades to the root of another price, or as far as there is liquidity.</summary>
     /// <returns>Base is taken in and quote out where the price falls; the other way round where it rises.</returns>
@@ -129,8 +140,7 @@ public sealed class LiquidityGrid
         var bin = BinAt(root);
         Vec low = Vec.Min(root, end), high = Vec.Max(root, end);
         var isNear = (low >= bin.Low) & (high <= bin.High);
-        Vec coins = ConcentratedLiquidity.Base(low, high, bin.Depth);
-        Vec quote = ConcentratedLiquidity.Quote(low, high, bin.Depth);
+        Vec coins = BaseBetween(low, high, bin.Depth), quote = QuoteBetween(low, high, bin.Depth);
         if (!isNear.All)
         {
             coins = Vec.Select(isNear, coins, BaseAt(low) - BaseAt(high));
@@ -210,15 +220,6 @@ public sealed class LiquidityGrid
             Vec.Select(isNear, near.Out, Vec.Max(given, 0)));
     }
 
-    private GridSwap Take(bool isBase, Vec root, Vec amount)
-    {
-        Vec held = HeldAt(isBase, root), target = Vec.Max(held - amount, 0);
-        var reached = RootOf(isBase, target, isOut: true);
-        var far = Vec.Select(target < held, isBase ? Vec.Max(reached, root) : Vec.Min(reached, root), root);
-        var paid = HeldAt(!isBase, far) - HeldAt(!isBase, root);
-        return new GridSwap(far, Vec.Max(paid, 0), held - target);
-    }
-
     private Vec HeldAt(bool isBase, Vec root) => isBase ? BaseAt(root) : QuoteAt(root);
 
     /// <summary>The root at which this much of a coin is held: across a gap, that on the side from which the price
@@ -240,10 +241,7 @@ public sealed class LiquidityGrid
         private readonly double _start;
         private readonly double[] _widths, _before, _slack;
 
-        /// <param name="start">Where nothing is held.</param>
-        /// <param name="widths">Width of each bin.</param>
-        /// <param name="depths">Depth of each bin.</param>
-        /// <param name="slack">1/depth of each bin.</param>
+        /// <summary>From where nothing is held, the width, depth and 1/depth of each bin.</summary>
         public Filling(
             double start, IEnumerable<double> widths, IEnumerable<double> depths, IEnumerable<double> slack)
         {

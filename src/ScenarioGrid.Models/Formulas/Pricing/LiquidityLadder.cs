@@ -41,22 +41,42 @@ public readonly ref struct LiquidityLadder
     private static readonly double[] SellRootsOf = [.. SellPricesOf.Select(m => 1 / Math.Sqrt(m))];
     private static readonly double[] BuyRootsOf = [.. BuyPricesOf.Select(Math.Sqrt)];
 
-    private readonly Span<Vec> _knots;
-    private readonly Span<Vec> _filled;
-    private readonly Span<Vec> _liquidity;
+    private readonly Span<Vec> _knots, _filled, _liquidity;
+    private readonly bool _isSell;
 
     /// <param name="memory"><see cref="MemorySize"/> vectors, any content; <see cref="LongMemorySize"/> make a long
     /// ladder.</param>
-    public LiquidityLadder(Span<Vec> memory)
+    /// <param name="isSell">True for the side of sellers, who bring base; buyers bring quote.</param>
+    /// <param name="spot">Marginal price before fee, positive.</param>
+    /// <param name="depths">What may come until the spot has moved to each point.</param>
+    public LiquidityLadder(Span<Vec> memory, bool isSell, Vec spot, scoped ReadOnlySpan<Vec> depths)
+        : this(memory, isSell, spot)
+    {
+        for (var bin = 0; bin < _liquidity.Length; bin++)
+        {
+            SetBin(bin, depths[bin]);
+        }
+    }
+
+    /// <summary>The same of a vector of paths, whose depths are the rows of a lane from one on.</summary>
+    public LiquidityLadder(Span<Vec> memory, bool isSell, Vec spot, Lane depths, int i, int row = 0)
+        : this(memory, isSell, spot)
+    {
+        for (var bin = 0; bin < _liquidity.Length; bin++)
+        {
+            SetBin(bin, depths[row + bin, i]);
+        }
+    }
+
+    private LiquidityLadder(Span<Vec> memory, bool isSell, Vec spot)
     {
         var bins = (memory.Length - 2) / 3;
+        _isSell = isSell;
         _knots = memory[..(bins + 1)];
         _filled = memory.Slice(bins + 1, bins + 1);
         _liquidity = memory.Slice(2 * bins + 2, bins);
+        (_knots[0], _filled[0]) = (RootOf(spot), 0);
     }
-
-    /// <summary>Moves of the price at the points for orders, as fractions of the spot: 0.001 to 0.1.</summary>
-    public static ReadOnlySpan<double> PriceMoves => Moves;
 
     /// <summary>Price over spot at all points, for sellers: 0.999 to 0.1.</summary>
     public static ReadOnlySpan<double> SellPrices => SellPricesOf;
@@ -78,51 +98,6 @@ public readonly ref struct LiquidityLadder
 
     /// <summary>Liquidity of each bin, at least 0.</summary>
     public ReadOnlySpan<Vec> Liquidity => _liquidity;
-
-    /// <summary>Sets the side of sellers.</summary>
-    /// <param name="spot">Marginal price before fee, positive.</param>
-    /// <param name="depths">Base that sellers may bring until the spot is down by each of <see cref="PriceMoves"/>.
-    /// </param>
-    public void SetSell(Vec spot, params ReadOnlySpan<Vec> depths) => Set(1 / Vec.Sqrt(spot), SellRootsOf, depths);
-
-    /// <summary>Sets the side of buyers.</summary>
-    /// <param name="spot">Marginal price before fee, positive.</param>
-    /// <param name="depths">Quote that buyers may bring until the spot is up by each of <see cref="PriceMoves"/>.
-    /// </param>
-    public void SetBuy(Vec spot, params ReadOnlySpan<Vec> depths) => Set(Vec.Sqrt(spot), BuyRootsOf, depths);
-
-    /// <summary>Sets a side from the rows of a lane.</summary>
-    /// <param name="isSell">True for the side of sellers.</param>
-    /// <param name="spot">Marginal price before fee, positive.</param>
-    /// <param name="depths">The depths, from <paramref name="row"/> on.</param>
-    /// <param name="row">Row of the first depth.</param>
-    /// <param name="i">Which vector of paths.</param>
-    public void Set(bool isSell, Vec spot, Lane depths, int row, int i)
-    {
-        Span<Vec> read = stackalloc Vec[_liquidity.Length];
-        for (var bin = 0; bin < read.Length; bin++)
-        {
-            read[bin] = depths[row + bin, i];
-        }
-
-        Set(isSell, spot, read);
-    }
-
-    /// <summary>Sets a side.</summary>
-    /// <param name="isSell">True for the side of sellers.</param>
-    /// <param name="spot">Marginal price before fee, positive.</param>
-    /// <param name="depths">What may come until the spot has moved to each point.</param>
-    public void Set(bool isSell, Vec spot, scoped ReadOnlySpan<Vec> depths)
-    {
-        if (isSell)
-        {
-            SetSell(spot, depths);
-        }
-        else
-        {
-            SetBuy(spot, depths);
-        }
-    }
 
     /// <summary>Net input that gets something: infinite where there is liquidity behind the last point.</summary>
     public Vec Capacity => Vec.Select(_liquidity[^1] > 0, double.PositiveInfinity, _filled[^1]);
@@ -166,26 +141,18 @@ public readonly ref struct LiquidityLadder
         return total;
     }
 
-    /// <summary>Marginal price, quote per base, after sellers bring this much base; 0 beyond all liquidity.</summary>
-    public Vec SellPriceAfter(Vec baseIn)
+    /// <summary>Marginal price, quote per base, after a net input; beyond all liquidity 0 for sellers and infinite for
+    /// buyers.</summary>
+    public Vec PriceAfter(Vec input)
     {
-        var inverse = 1 / RootAfter(baseIn);
-        return inverse * inverse;
-    }
-
-    /// <summary>Marginal price, quote per base, after buyers bring this much quote; infinite beyond all
-    /// liquidity.</summary>
-    public Vec BuyPriceAfter(Vec quoteIn)
-    {
-        var root = RootAfter(quoteIn);
+        var root = _isSell ? 1 / RootAfter(input) : RootAfter(input);
         return root * root;
     }
 
-    /// <summary>Base that sellers may bring until the marginal price is down at <paramref name="price"/>.</summary>
-    public Vec SellUntil(Vec price) => InputUntil(1 / Vec.Sqrt(price));
+    /// <summary>Net input that moves the marginal price to <paramref name="price"/>.</summary>
+    public Vec Until(Vec price) => InputUntil(RootOf(price));
 
-    /// <summary>Quote that buyers may bring until the marginal price is up at <paramref name="price"/>.</summary>
-    public Vec BuyUntil(Vec price) => InputUntil(Vec.Sqrt(price));
+    private Vec RootOf(Vec price) => _isSell ? 1 / Vec.Sqrt(price) : Vec.Sqrt(price);
 
     /// <summary>What of an input goes into a bin.</summary>
     private Vec Into(int bin, Vec input)
@@ -194,18 +161,10 @@ public readonly ref struct LiquidityLadder
         return bin == _liquidity.Length - 1 ? above : Vec.Min(above, _filled[bin + 1] - _filled[bin]);
     }
 
-    private void Set(Vec root, double[] factors, scoped ReadOnlySpan<Vec> depths)
+    private void SetBin(int bin, Vec depth)
     {
-        _knots[0] = root;
-        _filled[0] = 0;
-        for (var bin = 0; bin < _liquidity.Length; bin++)
-        {
-            SetBin(bin, bin == 0 ? 1 : factors[bin - 1], factors[bin], depths[bin]);
-        }
-    }
-
-    private void SetBin(int bin, double from, double to, Vec depth)
-    {
+        var roots = _isSell ? SellRootsOf : BuyRootsOf;
+        double from = bin == 0 ? 1 : roots[bin - 1], to = roots[bin];
         _knots[bin + 1] = _knots[0] * to;
         _filled[bin + 1] = Vec.Max(depth, _filled[bin]);
         _liquidity[bin] = (_filled[bin + 1] - _filled[bin]) / (_knots[0] * (to - from));

@@ -51,23 +51,19 @@ public struct NotionalCurve(Vec tokens, Vec asset, Vec rate, Vec years, Vec scal
     public static Vec RootFor(Vec expected, Vec highest, Vec years) =>
         years * LogNine / Vec.Max(Vec.Max(highest - expected, expected - 1), 1e-9);
 
-    /// <summary>Tokens for one of the asset at which a trade is made.</summary>
-    /// <param name="sold">Tokens sold to the pool; bought where negative.</param>
+    /// <summary>Tokens for one of the asset at which so many are sold to the pool, or bought where negative.</summary>
     public readonly Vec ExchangeFor(Vec sold) =>
         LaneMath.Log((Tokens + sold) / (Asset - sold)) / _scalar + Anchor;
 
-    /// <summary>Tokens that are sold in one trade at a price, as far as the pool takes them; bought where
+    /// <summary>Tokens that are sold in one trade at a price E, as far as the pool takes them; bought where
     /// negative.</summary>
-    /// <param name="exchange">The price: tokens for one of the asset.</param>
     public readonly Vec SoldAt(Vec exchange)
     {
         var share = 1 / (1 + LaneMath.Exp(-Exponent(exchange)));
         return Vec.Min(share, ShareMax) * (Tokens + Asset) - Tokens;
     }
 
-    /// <summary>Tokens that one buys in one trade.</summary>
-    /// <param name="paid">Asset paid, the fee aside.</param>
-    /// <param name="most">Tokens that may be bought.</param>
+    /// <summary>Tokens, up to a most, that one buys in one trade for asset paid, the fee aside.</summary>
     public readonly Vec BoughtFor(Vec paid, Vec most)
     {
         // Newton's method on d = paid E(-d), from above.
@@ -81,9 +77,8 @@ public struct NotionalCurve(Vec tokens, Vec asset, Vec rate, Vec years, Vec scal
         return bought;
     }
 
-    /// <summary>What many small trades do that end at a price: tokens sold, bought where negative, and the mean of what
-    /// each of them is worth in the asset.</summary>
-    /// <param name="exchange">Tokens for one of the asset after them.</param>
+    /// <summary>What many small trades do that end at a price E: tokens sold, bought where negative, and the mean of
+    /// what each of them is worth in the asset.</summary>
     public readonly (Vec Sold, Vec Price) MoveTo(Vec exchange)
     {
         var price = 0.5 / Exchange + 0.5 / exchange;
@@ -92,9 +87,7 @@ public struct NotionalCurve(Vec tokens, Vec asset, Vec rate, Vec years, Vec scal
         return (Vec.Min((ratio * Asset - Tokens) / (1 + ratio * price), most), price);
     }
 
-    /// <summary>Books a trade, where there is one.</summary>
-    /// <param name="sold">Tokens that came in.</param>
-    /// <param name="paid">Asset that went out.</param>
+    /// <summary>Books tokens that came in and asset that went out, where there is a trade.</summary>
     public void Trade(Vec sold, Vec paid)
     {
         var trades = !Vec.Equal(sold, 0);

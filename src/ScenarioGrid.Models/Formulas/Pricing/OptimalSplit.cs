@@ -89,11 +89,11 @@ public readonly ref struct OptimalSplit
         }
     }
 
-    /// <summary>Makes a venue that is set a ladder on the paths of <paramref name="isLadder"/>; gamma = 1 - fee in
-    /// (0, 1].</summary>
-    public void SetLadder(int venue, LiquidityLadder ladder, Vec gamma, Mask isLadder, Mask usable)
+    /// <summary>Makes a venue that is set a ladder on the paths of <paramref name="isLadder"/>, where it trades; gamma
+    /// = 1 - fee in (0, 1].</summary>
+    public void SetLadder(int venue, LiquidityLadder ladder, Vec gamma, Mask isLadder)
     {
-        _filling.Curves.SetLadder(venue, ladder, gamma, isLadder, usable);
+        _filling.Curves.SetLadder(venue, ladder, gamma, isLadder);
         _usable[venue] = Vec.Select(isLadder, _filling.Curves.Usable[venue], _usable[venue]);
         _isLadder[venue] = isLadder.AsOne();
         _needsFilling[venue] = Vec.Max(_needsFilling[venue], isLadder.AsOne());
@@ -142,45 +142,14 @@ public readonly ref struct OptimalSplit
     }
 
     /// <summary>Sum of <see cref="Amounts"/>.</summary>
-    public Vec TotalIn()
-    {
-        var total = Vec.Zero;
-        foreach (var amount in Amounts)
-        {
-            total += amount;
-        }
+    public Vec TotalIn() => Among.Total(Amounts);
 
-        return total;
-    }
+    /// <summary>The optimal split of an order of at least 0; returns the common marginal price mu (0 where no venue is
+    /// usable).</summary>
+    public Vec Optimal(Vec order) => Needs().None ? PoolOptimal(order) : Both(order, null);
 
-    /// <summary>The optimal split; returns the common marginal price mu (0 where no venue is usable).</summary>
-    /// <param name="order">Input to split, at least 0.</param>
-    public Vec Optimal(Vec order) => _isGeneral && Needs().Any ? Both(order, []) : PoolOptimal(order);
-
-    private Vec PoolOptimal(Vec order)
-    {
-        for (var v = 0; v < Venues; v++)
-        {
-            Amounts[v] = _usable[v];
-        }
-
-        return Fill(order);
-    }
-
-    /// <summary>The optimal split when each leg costs gas.</summary>
-    /// <param name="order">Input to split, at least 0.</param>
-    /// <param name="gas">Cost of a leg, in units of the output.</param>
-    public Vec Optimal(Vec order, Vec gas)
-    {
-        if (!_isGeneral || Needs().None)
-        {
-            return PoolOptimal(order, gas);
-        }
-
-        Span<Vec> each = stackalloc Vec[Venues];
-        each.Fill(gas);
-        return Both(order, each);
-    }
+    /// <summary>The same when each leg costs gas, in units of the output.</summary>
+    public Vec Optimal(Vec order, Vec gas) => Needs().None ? PoolOptimal(order, gas) : Both(order, gas);
 
     /// <summary>The optimal split when the legs cost gas of their own; needs the memory for venues of any
     /// kind.</summary>
@@ -194,7 +163,7 @@ public readonly ref struct OptimalSplit
             _filling.Curves.Discount(v, keep[v]);
         }
 
-        var mu = Filled(order, gas);
+        var mu = Filled(order, gas, !default(Mask));
         for (var v = 0; v < Venues; v++)
         {
             _filling.Curves.Discount(v, 1 / keep[v]);
@@ -209,23 +178,18 @@ public readonly ref struct OptimalSplit
         for (var pass = 1; pass < Venues; pass++)
         {
             var (sumRoot, sumWeight) = Sums();
-            var depth = order + sumWeight;
-            var legs = Vec.Zero;
-            var worst = Vec.Zero;
-            var dropped = new Vec(-1.0);
+            Vec depth = order + sumWeight, legs = 0;
+            var worst = new Among.Largest();
             for (var v = 0; v < Venues; v++)
             {
                 var active = Amounts[v] > 0;
                 var moved = sumRoot * Amounts[v];
                 var benefit = moved * moved / (_weight[v] * depth * (depth - _weight[v]));
-                var shortfall = Vec.Where(active, gas - benefit);
-                var isWorst = shortfall > worst;
-                worst = Vec.Select(isWorst, shortfall, worst);
-                dropped = Vec.Select(isWorst, v, dropped);
+                worst.See(v, Vec.Where(active, gas - benefit));
                 legs += active.AsOne();
             }
 
-            dropped = Vec.Select(legs > 1, dropped, -1.0);
+            var dropped = Vec.Select(legs > 1, worst.Index, -1.0);
             if ((dropped < 0).All)
             {
                 return mu;
@@ -242,9 +206,8 @@ public readonly ref struct OptimalSplit
         return mu;
     }
 
-    /// <summary>Largest relative distance of a marginal price from the common one that the optimum does not allow; for
-    /// amounts that no limit has cut since.</summary>
-    /// <param name="mu">The common marginal price, as the optimum gives it.</param>
+    /// <summary>Largest relative distance of a marginal price from the common one, mu as the optimum gives it, that the
+    /// optimum does not allow; for amounts that no limit has cut since.</summary>
     public Vec Residual(Vec mu)
     {
         var w = 1 / Vec.Sqrt(mu);
@@ -256,7 +219,7 @@ public readonly ref struct OptimalSplit
             worst = Vec.Max(worst, Vec.Where((_usable[v] > 0) & (mu > 0), off));
         }
 
-        if (_isGeneral && Needs() is { Any: true } needs)
+        if (Needs() is { Any: true } needs)
         {
             worst = Vec.Select(needs, Vec.Where(mu > 0, _filling.Residual(w)), worst);
         }
@@ -289,46 +252,38 @@ public readonly ref struct OptimalSplit
     }
 
     /// <summary>Paths on which the closed form of pools alone does not hold.</summary>
-    private Mask Needs()
-    {
-        var needs = Vec.Zero;
-        foreach (var one in _needsFilling)
-        {
-            needs = Vec.Max(needs, one);
-        }
-
-        return needs > 0;
-    }
+    private Mask Needs() => Among.Total(_needsFilling) > 0;
 
     /// <summary>Each path by the solution that it needs, so that none depends on its neighbours.</summary>
-    private Vec Both(Vec order, ReadOnlySpan<Vec> gas)
+    private Vec Both(Vec order, Vec? gas)
     {
+        Span<Vec> each = stackalloc Vec[gas is null ? 0 : Venues];
+        each.Fill(gas ?? 0);
         var needs = Needs();
-        if (needs.All)
-        {
-            return Filled(order, gas);
-        }
+        var mu = needs.All ? 0 : gas is { } cost ? PoolOptimal(order, cost) : PoolOptimal(order);
+        return Vec.Select(needs, Filled(order, each, needs), mu);
+    }
 
-        var mu = gas.IsEmpty ? PoolOptimal(order) : PoolOptimal(order, gas[0]);
+    /// <summary>Water-filling over venues of any kind, which sets the amounts of some paths; returns mu.</summary>
+    private Vec Filled(Vec order, ReadOnlySpan<Vec> gas, Mask where)
+    {
         var w = gas.IsEmpty ? _filling.Optimal(order) : _filling.Optimal(order, gas);
         for (var v = 0; v < Venues; v++)
         {
-            Amounts[v] = Vec.Select(needs, _filling.Amounts[v], Amounts[v]);
+            Amounts[v] = Vec.Select(where, _filling.Amounts[v], Amounts[v]);
         }
 
-        return Vec.Select(needs, Vec.Where(w > 0, 1 / (w * w)), mu);
-    }
-
-    private Vec Filled(Vec order, ReadOnlySpan<Vec> gas)
-    {
-        var w = gas.IsEmpty ? _filling.Optimal(order) : _filling.Optimal(order, gas);
-        _filling.Amounts.CopyTo(Amounts);
         return Vec.Where(w > 0, 1 / (w * w));
     }
 
-    /// <summary>Water-filling over the venues whose mark in <see cref="Amounts"/> is 1.</summary>
-    private Vec Fill(Vec order)
+    /// <summary>The closed form over the usable pools: <see cref="Amounts"/> first marks those that stay.</summary>
+    private Vec PoolOptimal(Vec order)
     {
+        for (var v = 0; v < Venues; v++)
+        {
+            Amounts[v] = _usable[v];
+        }
+
         var rootMu = Vec.Zero;
         for (var pass = 0; pass < Venues; pass++)
         {

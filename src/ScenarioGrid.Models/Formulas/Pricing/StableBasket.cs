@@ -15,9 +15,6 @@ namespace ScenarioGrid.Models.Formulas.Pricing;
 /// </remarks>
 public readonly struct StableBasket(double ann, int coins) : IStableCurve<StableBasket>
 {
-    /// <summary>Prices beyond these are taken as these, as for two coins.</summary>
-    private const double PriceMin = 1e-12, PriceMax = 1e12;
-
     /// <summary>Below this share of a balance a difference of balances has lost a digit.</summary>
     private const double Little = 0.1;
 
@@ -85,9 +82,8 @@ public readonly struct StableBasket(double ann, int coins) : IStableCurve<Stable
     public (Vec Out, Vec Left) Buy(Vec input, Vec x, Vec y, Vec d)
     {
         var after = y + input;
-        var sum = 2 * x + after + d * (1 / ann) - d;
-        var product = input * (x + Constant(y, d) * Series(y / after) / after);
-        var paid = 2 * product / (sum + Vec.Sqrt(Vec.Max(sum * sum - 4 * product, 0)));
+        var paid = StableSwap.SmallRoot(
+            2 * x + after + d * (1 / ann) - d, input * (x + Constant(y, d) * Series(y / after) / after));
         return (paid, Vec.Select(paid < 0.5 * x, x - paid, First(after, d)));
     }
 
@@ -95,7 +91,7 @@ public readonly struct StableBasket(double ann, int coins) : IStableCurve<Stable
     /// <remarks>The ratio is G, which is 1 where the pool is balanced.</remarks>
     public (Vec First, Vec Others) At(Vec price, ref Vec ratio)
     {
-        price = Vec.Clamp(price, PriceMin, PriceMax);
+        price = Vec.Clamp(price, StableSwap.PriceMin, StableSwap.PriceMax);
         var g = ratio;
         var isOpen = price > 0;
         for (var step = 0; step < StableSwap.IterationsMax && isOpen.Any; step++)
@@ -118,12 +114,6 @@ public readonly struct StableBasket(double ann, int coins) : IStableCurve<Stable
         var dfx = g / x * (price / one - 2 / x);
         var dfy = g / one * (_even * price / one - 1 / x);
         return -fx / (dfx - price * dfy);
-    }
-
-    public Vec PricePerShare(Vec x, Vec y, Vec price)
-    {
-        var all = x + y;
-        return price / Elasticity(x, y) * all * all / (y + price * x);
     }
 
     /// <summary>A start below the root of rise y + shift = c/y^m, and within a factor of two of it.</summary>

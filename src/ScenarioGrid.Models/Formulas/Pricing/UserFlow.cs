@@ -39,12 +39,8 @@ public readonly record struct UserFlow
     /// <summary>True when there are no users.</summary>
     public bool IsOff => Trades == 0;
 
-    /// <summary>Draws what users buy and sell in a tick, in quote.</summary>
-    /// <param name="words">Random numbers of the tick.</param>
-    /// <param name="buys">Mean number of buys.</param>
-    /// <param name="sells">Mean number of sells.</param>
-    /// <param name="buy">Value bought.</param>
-    /// <param name="sell">Value sold.</param>
+    /// <summary>Draws what users buy and sell in a tick, in quote, from the mean numbers of buys and sells; returns the
+    /// number of trades.</summary>
     /// <returns>Number of trades.</returns>
     public Vec Draw(in Words4 words, Vec buys, Vec sells, out Vec buy, out Vec sell)
     {

@@ -19,12 +19,10 @@ namespace ScenarioGrid.Models.Formulas.Pricing;
 public readonly ref struct WaterFilling
 {
     /// <summary>Vectors of scratch memory per venue.</summary>
-    public const int ScratchPerVenue = InputCurves.ScratchPerVenue + 2;
+    public const int ScratchPerVenue = InputCurves.ScratchPerVenue + 1;
 
     private const int StepsMax = 80;
     private const double Rounding = 4e-16;
-
-    private readonly Span<Vec> _kept;
 
     /// <param name="venues">Number of venues, at least 1.</param>
     /// <param name="scratch">Memory of <see cref="ScratchPerVenue"/> vectors per venue, any content.</param>
@@ -33,7 +31,6 @@ public readonly ref struct WaterFilling
         var curves = InputCurves.ScratchPerVenue * venues;
         Curves = new InputCurves(venues, scratch[..curves]);
         Amounts = scratch.Slice(curves, venues);
-        _kept = scratch.Slice(curves + venues, venues);
     }
 
     /// <summary>What the venues take.</summary>
@@ -43,18 +40,6 @@ public readonly ref struct WaterFilling
     public Span<Vec> Amounts { get; }
 
     private int Venues => Amounts.Length;
-
-    /// <summary>Output of all venues for <see cref="Amounts"/>.</summary>
-    private Vec TotalOut()
-    {
-        var total = Vec.Zero;
-        for (var v = 0; v < Venues; v++)
-        {
-            total += Curves.Out(v, Amounts[v]);
-        }
-
-        return total;
-    }
 
     /// <summary>Largest relative distance of a marginal price from mu that the optimum does not allow: none of a venue
     /// in use below or above mu, none of one not in use above it.</summary>
@@ -116,6 +101,7 @@ public readonly ref struct WaterFilling
     /// <param name="gas">Cost of the leg to each venue, in units of the output.</param>
     public Vec Optimal(Vec order, ReadOnlySpan<Vec> gas)
     {
+        Span<Vec> kept = stackalloc Vec[Venues];
         var w = Optimal(order);
         var paid = Net(gas);
         var done = order <= 0;
@@ -130,7 +116,7 @@ public readonly ref struct WaterFilling
 
             for (var v = 0; v < Venues; v++)
             {
-                _kept[v] = Amounts[v];
+                kept[v] = Amounts[v];
                 Curves.Usable[v] = Vec.Select(Vec.Equal(dropped, v), 0, Curves.Usable[v]);
             }
 
@@ -141,7 +127,7 @@ public readonly ref struct WaterFilling
             for (var v = 0; v < Venues; v++)
             {
                 Curves.Usable[v] = Vec.Select(isWorse & Vec.Equal(dropped, v), 1, Curves.Usable[v]);
-                Amounts[v] = Vec.Select(done, _kept[v], Amounts[v]);
+                Amounts[v] = Vec.Select(done, kept[v], Amounts[v]);
             }
 
             w = Vec.Select(done, w, without);
@@ -154,7 +140,12 @@ public readonly ref struct WaterFilling
     /// <summary>Output of all venues less the gas of the legs.</summary>
     private Vec Net(ReadOnlySpan<Vec> gas)
     {
-        var total = TotalOut();
+        var total = Vec.Zero;
+        for (var v = 0; v < Venues; v++)
+        {
+            total += Curves.Out(v, Amounts[v]);
+        }
+
         for (var v = 0; v < Venues; v++)
         {
             total -= Vec.Where(Amounts[v] > 0, gas[v]);
@@ -166,22 +157,19 @@ public readonly ref struct WaterFilling
     /// <summary>The leg that falls short of its gas by most; -1 where none does or only one is left.</summary>
     private Vec WorstLeg(Vec w, ReadOnlySpan<Vec> gas)
     {
-        var (legs, worst, dropped) = (Vec.Zero, Vec.Zero, new Vec(-1.0));
-        var all = Curves.At(w).Slope;
+        var worst = new Among.Largest();
+        Vec all = Curves.At(w).Slope, legs = 0;
         for (var v = 0; v < Venues; v++)
         {
             var amount = Amounts[v];
             var active = amount > 0;
             var others = all - Curves.At(v, w).Slope;
             var elsewhere = Vec.Where(others > 0, amount / (w * (w + amount / others)));
-            var shortfall = Vec.Where(active, gas[v] - (Curves.Out(v, amount) - elsewhere));
-            var isWorst = shortfall > worst;
-            worst = Vec.Select(isWorst, shortfall, worst);
-            dropped = Vec.Select(isWorst, v, dropped);
+            worst.See(v, Vec.Where(active, gas[v] - (Curves.Out(v, amount) - elsewhere)));
             legs += active.AsOne();
         }
 
-        return Vec.Select(legs > 1, dropped, -1.0);
+        return Vec.Select(legs > 1, worst.Index, -1.0);
     }
 
     /// <summary>w at which all usable venues together take the order; where they take less, the w beyond which they

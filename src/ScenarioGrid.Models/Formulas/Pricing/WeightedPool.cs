@@ -18,38 +18,21 @@ namespace ScenarioGrid.Models.Formulas.Pricing;
 /// </remarks>
 public static class WeightedPool
 {
-    /// <summary>Output for an input; at least 0, below <paramref name="reserveOut"/>.</summary>
-    /// <param name="input">Amount paid in, fee included, at least 0.</param>
-    /// <param name="reserveIn">Reserve of what is paid in, positive.</param>
-    /// <param name="reserveOut">Reserve of what is taken, positive.</param>
-    /// <param name="power">Weight of what is paid in over that of what is taken.</param>
-    /// <param name="gamma">1 - fee.</param>
+    /// <summary>Output for an input of at least 0, fee included: below the reserve. Reserves are positive, the power is
+    /// w_i/w_o.</summary>
     public static Vec Out(Vec input, Vec reserveIn, Vec reserveOut, double power, Vec gamma) =>
         -reserveOut * LaneMath.Expm1(-power * LaneMath.Log1p(gamma * input / reserveIn));
 
-    /// <inheritdoc cref="Out(Vec, Vec, Vec, double, Vec)"/>
-    public static double Out(double input, double reserveIn, double reserveOut, double power, double gamma) =>
-        Out(new Vec(input), reserveIn, reserveOut, power, gamma)[0];
-
     /// <summary>Input that an output below <paramref name="reserveOut"/> costs, fee included.</summary>
-    /// <inheritdoc cref="Out(Vec, Vec, Vec, double, Vec)"/>
     public static Vec In(Vec output, Vec reserveIn, Vec reserveOut, double power, Vec gamma) =>
         reserveIn / gamma * LaneMath.Expm1(-(1 / power) * LaneMath.Log1p(-output / reserveOut));
-
-    /// <inheritdoc cref="In(Vec, Vec, Vec, double, Vec)"/>
-    public static double In(double output, double reserveIn, double reserveOut, double power, double gamma) =>
-        In(new Vec(output), reserveIn, reserveOut, power, gamma)[0];
 
     /// <summary>Price of the base before fee.</summary>
     public static Vec Spot(Vec reserveBase, Vec reserveQuote, double weightBase) =>
         reserveQuote / reserveBase * (weightBase / (1 - weightBase));
 
-    /// <summary>What an arbitrageur with the fair price pays in; both are 0 inside the band [g spot, spot/g].</summary>
-    /// <param name="reserveBase">Base reserve x, positive.</param>
-    /// <param name="reserveQuote">Quote reserve y, positive.</param>
-    /// <param name="weightBase">Weight of the base.</param>
-    /// <param name="gamma">1 - fee.</param>
-    /// <param name="fair">Fair price, quote per base, positive.</param>
+    /// <summary>What an arbitrageur with the fair price pays in; both are 0 inside the band [g spot, spot/g]. Reserves
+    /// and price are positive.</summary>
     public static Arbitrage ArbitrageTo(Vec reserveBase, Vec reserveQuote, double weightBase, Vec gamma, Vec fair)
     {
         var move = fair / Spot(reserveBase, reserveQuote, weightBase);

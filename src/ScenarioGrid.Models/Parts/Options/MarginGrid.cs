@@ -27,19 +27,18 @@ public readonly record struct VolatilityMove(double Up, double Down, double Leas
 /// <param name="points">The scenarios.</param>
 /// <param name="move">How the volatility moves.</param>
 /// <param name="discountsGains">Whether what is worth something counts for less.</param>
-public sealed class MarginGrid(IReadOnlyList<StressPoint> points, VolatilityMove move, bool discountsGains = false)
+public sealed class MarginGrid(StressPoint[] points, VolatilityMove move, bool discountsGains = false)
 {
     private const int ExpiriesMax = 8;
 
-    private readonly StressPoint[] _points = [.. points];
     private readonly double[] _logs = [.. points.Select(p => LaneMath.Log(1 + p.Move))];
     private readonly (double Multiple, double Added, double Least)[] _shifts =
-        new (double, double, double)[points.Count * ExpiriesMax];
+        new (double, double, double)[points.Length * ExpiriesMax];
 
     private readonly double[] _gains = new double[ExpiriesMax];
 
     /// <summary>The scenarios.</summary>
-    public IReadOnlyList<StressPoint> Points => _points;
+    public IReadOnlyList<StressPoint> Points => points;
 
     /// <summary>SPAN: thirds of the range with the volatility up and down by ten points, and twice the range, of which
     /// a third counts.</summary>
@@ -73,9 +72,9 @@ public sealed class MarginGrid(IReadOnlyList<StressPoint> points, VolatilityMove
             var (years, days) = (book.Years(e), Math.Max(book.Years(e) * 365, 1));
             var (root, scale) = (Math.Sqrt(years), LaneMath.Pow(30 / days, days < 30 ? 0.3 : 0.13));
             _gains[e] = discountsGains ? 0.95 * LaneMath.Exp(-0.08 * years) : 1;
-            for (var s = 0; s < _points.Length; s++)
+            for (var s = 0; s < points.Length; s++)
             {
-                _shifts[s * ExpiriesMax + e] = _points[s].Volatility switch
+                _shifts[s * ExpiriesMax + e] = points[s].Volatility switch
                 {
                     1 => (1 + move.Up * scale, move.Added * root, move.Least * root),
                     -1 => (Math.Max(1 - move.Down * scale, 0), -move.Added * root, 0),
@@ -85,23 +84,17 @@ public sealed class MarginGrid(IReadOnlyList<StressPoint> points, VolatilityMove
         }
     }
 
-    /// <summary>Largest weighted loss of each portfolio, at least 0. Each contract is priced once a scenario, for all
-    /// of them.</summary>
-    /// <param name="book">What is listed.</param>
-    /// <param name="i">Vector of paths.</param>
-    /// <param name="price">Price of the underlying.</param>
-    /// <param name="options">Contracts that each portfolio holds.</param>
-    /// <param name="tokens">Tokens, or perpetuals, that it holds.</param>
-    /// <param name="worst">The losses.</param>
+    /// <summary>Largest weighted loss, at least 0, of each portfolio of options and of tokens or perpetuals, at a price
+    /// of the underlying. Each contract is priced once a scenario, for all of them.</summary>
     public void Scan(OptionBook book, int i, Vec price, double[][] options, ReadOnlySpan<Vec> tokens, Span<Vec> worst)
     {
         Span<Vec> profit = stackalloc Vec[worst.Length], value = stackalloc Vec[worst.Length];
         worst.Clear();
-        for (var s = 0; s < _points.Length; s++)
+        for (var s = 0; s < points.Length; s++)
         {
             for (var k = 0; k < worst.Length; k++)
             {
-                profit[k] = tokens[k] * price * _points[s].Move;
+                profit[k] = tokens[k] * price * points[s].Move;
             }
 
             for (var e = 0; e < book.Expiries; e++)
@@ -116,7 +109,7 @@ public sealed class MarginGrid(IReadOnlyList<StressPoint> points, VolatilityMove
 
             for (var k = 0; k < worst.Length; k++)
             {
-                worst[k] = Vec.Max(worst[k], -_points[s].Weight * profit[k]);
+                worst[k] = Vec.Max(worst[k], -points[s].Weight * profit[k]);
             }
         }
     }
@@ -125,7 +118,7 @@ public sealed class MarginGrid(IReadOnlyList<StressPoint> points, VolatilityMove
     private void Value(OptionBook book, int i, Vec price, double[][] options, int scenario, int expiry,
         Span<Vec> value, Span<Vec> profit)
     {
-        var moved = price * (1 + _points[scenario].Move);
+        var moved = price * (1 + points[scenario].Move);
         var (multiple, added, least) = _shifts[scenario * ExpiriesMax + expiry];
         for (var c = expiry * book.Strikes; c < (expiry + 1) * book.Strikes; c++)
         {

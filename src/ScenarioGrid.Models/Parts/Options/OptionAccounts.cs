@@ -143,10 +143,8 @@ public sealed class OptionAccounts(OptionAccountParameters p, OptionTraders trad
     public Vec Delta(int i, int account) => Share[account, i]
         * (Unit[i] * (OptionDelta[account / levels, i] + Perpetuals[account / levels, i]) + Tokens[account, i]);
 
-    /// <summary>Passes a loss on: tokens and money of the fund, winners, everybody.</summary>
-    /// <param name="i">Vector of paths.</param>
-    /// <param name="loss">The loss.</param>
-    /// <param name="taken">Value of the positions that it comes from.</param>
+    /// <summary>Passes on the loss of positions of some value taken: tokens and money of the fund, winners,
+    /// everybody.</summary>
     /// <returns>Tokens that liquidators need not sell, since winners have taken them.</returns>
     public Vec Bear(int i, Vec loss, Vec taken)
     {
@@ -207,12 +205,7 @@ public sealed class OptionAccounts(OptionAccountParameters p, OptionTraders trad
     /// <summary>Takes a loss from all accounts, by what each has of something.</summary>
     private Vec Collect(int i, ReadOnlySpan<Vec> money, ref Vec loss)
     {
-        var all = Vec.Zero;
-        foreach (var each in money)
-        {
-            all += each;
-        }
-
+        var all = Among.Total(money);
         var paid = PerpetualLiquidation.Pay(ref loss, all);
         var share = Vec.Where(paid > 0, paid / all);
         for (var a = 0; a < money.Length; a++)

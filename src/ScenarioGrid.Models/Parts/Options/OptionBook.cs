@@ -142,12 +142,8 @@ public sealed class OptionBook(OptionBookParameters p) : Part
         }
     }
 
-    /// <summary>Value of a contract at another price and volatility.</summary>
-    /// <param name="contract">The contract.</param>
-    /// <param name="i">Vector of paths.</param>
-    /// <param name="price">The price.</param>
-    /// <param name="moved">ln of it over the price of the last mark.</param>
-    /// <param name="deviation">Standard deviation of the log of the price at expiry, positive.</param>
+    /// <summary>Value of a contract at another price, moved in ln from that of the last mark, and another positive <see
+    /// cref="Deviation"/>.</summary>
     public Vec ValueAt(int contract, int i, Vec price, double moved, Vec deviation) => Black76.Price(
         price, Strike[contract, i], Moneyness[contract, i] + moved, deviation, Sign(contract), out _);
 

@@ -69,13 +69,9 @@ public sealed class OptionMargin(OptionMarginParameters p) : Part
     /// <summary>What gas and a wrong price cost who liquidates an account, over the value of its underlying.</summary>
     public Lane<Fraction> CostShare { get; } = Lane.Input<Fraction>("pricer.costShare", absent: 0);
 
-    /// <summary>Share of an account that liquidators take in a tick: what they reach, where their reward pays for it,
-    /// and no more than brings the rest back to its margin and a buffer.</summary>
-    /// <param name="i">Vector of paths.</param>
-    /// <param name="equity">Equity of the account; above its margin nothing is taken.</param>
-    /// <param name="margin">Its maintenance margin.</param>
-    /// <param name="reward">What they are paid for the whole account.</param>
-    /// <param name="size">Value of its underlying.</param>
+    /// <summary>Share that liquidators take in a tick of an account below its maintenance margin: what they reach,
+    /// where their reward for all of it pays for its size in the underlying, and no more than brings the rest back to
+    /// its margin and a buffer.</summary>
     public Vec Takes(int i, Vec equity, Vec margin, Vec reward, Vec size) => Vec.Where(
         (equity < margin) & (reward >= CostShare[i] * size),
         Vec.Min(Reach[i], Mending((1 + p.LiquidationBuffer) * margin - equity, equity - reward)));
@@ -87,14 +83,8 @@ public sealed class OptionMargin(OptionMarginParameters p) : Part
     /// <summary>Sets what depends on the time until each expiry: the same on all paths.</summary>
     public void Begin(OptionBook book) => _grid?.Begin(book);
 
-    /// <summary>Both margins of each portfolio, in dollars of its positions; the first is that of makers.</summary>
-    /// <param name="book">What is listed, at its marks.</param>
-    /// <param name="i">Vector of paths.</param>
-    /// <param name="price">Price of the underlying.</param>
-    /// <param name="options">Contracts of each portfolio; those without any come last and have none here.</param>
-    /// <param name="tokens">Perpetuals of each portfolio.</param>
-    /// <param name="initial">Margin that opens it.</param>
-    /// <param name="maintenance">Margin below which it is liquidated.</param>
+    /// <summary>Both margins of each portfolio of options and perpetuals, in dollars of its positions, at the marks of
+    /// the book. The first is that of makers; those without options come last and have no row of them.</summary>
     public void Ask(OptionBook book, int i, Vec price, double[][] options, ReadOnlySpan<Vec> tokens,
         Span<Vec> initial, Span<Vec> maintenance)
     {

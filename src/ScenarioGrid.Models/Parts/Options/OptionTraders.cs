@@ -32,9 +32,8 @@ public sealed class OptionTraders
 {
     private readonly double[] _sizes;
 
-    /// <param name="listed">What is listed.</param>
-    /// <param name="p">Parameters.</param>
-    /// <param name="isIsolated">Whether options and perpetuals of one owner are two accounts.</param>
+    /// <summary>Traders in what is listed; isolated where options and perpetuals of one owner are two
+    /// accounts.</summary>
     public OptionTraders(OptionBookParameters listed, OptionTraderParameters p, bool isIsolated)
     {
         var book = new OptionBook(listed);

@@ -38,9 +38,7 @@ public sealed class Smile(string slot = "surface") : Part
     /// <summary>How the bend falls with the variance.</summary>
     public Lane<Number> Decay { get; } = Lane.Input<Number>(slot + ".decay");
 
-    /// <summary>The smile of an expiry.</summary>
-    /// <param name="i">Vector of paths.</param>
-    /// <param name="years">Time to expiry, positive.</param>
+    /// <summary>The smile of an expiry in a positive number of years.</summary>
     public SmileSlice At(int i, double years)
     {
         var variance = AtTheMoney(Now[i], Later[i], Return[i], Added[i], Fading[i], years);
@@ -63,8 +61,7 @@ public sealed class Smile(string slot = "surface") : Part
 /// <param name="skew">Tilt, between -1 and 1.</param>
 public readonly struct SmileSlice(Vec atTheMoney, Vec phi, Vec skew)
 {
-    /// <summary>Total variance until the expiry.</summary>
-    /// <param name="x">ln(strike / forward).</param>
+    /// <summary>Total variance until the expiry, at x = ln(strike / forward).</summary>
     public Vec Variance(Vec x)
     {
         var y = phi * x;

@@ -20,13 +20,8 @@ namespace ScenarioGrid.Models.Parts.Options;
 public sealed record StandardMargin(
     double First = 0.15, double Least = 0.13, double Kept = 0.09, double FirstBeyond = 1.2, double KeptBeyond = 1.1)
 {
-    /// <summary>Both margins of what somebody holds of an expiry.</summary>
-    /// <param name="book">What is listed, at its marks.</param>
-    /// <param name="i">Vector of paths.</param>
-    /// <param name="price">Price of the underlying.</param>
-    /// <param name="held">Contracts that he has.</param>
-    /// <param name="expiry">The expiry.</param>
-    /// <param name="seesSpreads">Whether legs protect each other.</param>
+    /// <summary>Both margins of the contracts that somebody holds of an expiry, at the marks of the book; legs protect
+    /// each other where it sees spreads.</summary>
     public (Vec Initial, Vec Maintenance) Of(
         OptionBook book, int i, Vec price, double[] held, int expiry, bool seesSpreads)
     {

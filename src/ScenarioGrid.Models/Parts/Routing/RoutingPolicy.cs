@@ -56,13 +56,8 @@ public sealed class RoutingPolicy(RoutingParameters p) : Part
     /// <summary>True when all goes to one venue without a look at its price.</summary>
     public bool IsBlind => p.Policy is SplitRule.Single or SplitRule.RoundRobin;
 
-    /// <summary>Sets the amounts by the policy; returns how far the optimum is from equal prices.</summary>
-    /// <param name="split">The venues as the policy knows them.</param>
-    /// <param name="tick">The tick.</param>
-    /// <param name="i">Vector of paths.</param>
-    /// <param name="isSell">True for an order that sells.</param>
-    /// <param name="spot">Price that gas is counted at where the venues pay in base.</param>
-    /// <param name="order">What is to be split.</param>
+    /// <summary>Sets the amounts by the policy, over the venues as it knows them; returns how far the optimum is from
+    /// equal prices. Gas is counted at the spot where the venues pay in base.</summary>
     public Vec Split(in OptimalSplit split, in Tick tick, int i, bool isSell, Vec spot, Vec order)
     {
         switch (p.Policy)
@@ -86,7 +81,7 @@ public sealed class RoutingPolicy(RoutingParameters p) : Part
                 split.Greedy(order, (int)p.Slices);
                 break;
             case SplitRule.Single:
-                split.Single(order);
+                split.Turn(order, 0);
                 break;
             case SplitRule.RoundRobin:
                 split.Turn(order, Turn[i]);
@@ -141,12 +136,12 @@ public sealed class RoutingPolicy(RoutingParameters p) : Part
 
     private void Stick(in OptimalSplit split, in Tick tick, int i, Vec order)
     {
-        Span<Vec> homes = stackalloc Vec[(int)p.Slices], most = stackalloc Vec[split.Venues];
+        Span<Vec> homes = stackalloc Vec[(int)p.Slices];
         for (var client = 0; client < homes.Length; client++)
         {
             homes[client] = Vec.Floor(split.Venues * tick.PathUniform(client, i));
         }
 
-        split.Sticky(order, homes, p.LoadBound, most);
+        split.Sticky(order, homes, p.LoadBound);
     }
 }

@@ -55,11 +55,8 @@ public static class SplitRules
         }
     }
 
-    /// <summary>In proportion to the input that brings the marginal price of each venue down to 1/root^2 of what it
-    /// is.</summary>
-    /// <param name="split">The venues.</param>
-    /// <param name="order">Input.</param>
-    /// <param name="root">Above 1; 1/sqrt(0.99) for the depth until the price is down by 100 basis points.</param>
+    /// <summary>In proportion to the input that brings the marginal price of each venue down to 1/root^2 of what it is:
+    /// a root of 1/sqrt(0.99) for the depth until the price is down by 100 basis points.</summary>
     public static void DepthWeighted(this in OptimalSplit split, Vec order, double root)
     {
         var total = Vec.Zero;
@@ -75,16 +72,10 @@ public static class SplitRules
         }
     }
 
-    /// <summary>All to the first usable venue.</summary>
-    public static void Single(this in OptimalSplit split, Vec order) => split.Turn(order, 0);
-
-    /// <summary>All to one usable venue after the other.</summary>
-    /// <param name="split">The venues.</param>
-    /// <param name="order">Input.</param>
-    /// <param name="turn">Number of orders before this one.</param>
+    /// <summary>All to one usable venue after the other; the turn is the number of orders before this one.</summary>
     public static void Turn(this in OptimalSplit split, Vec order, Vec turn)
     {
-        var count = Count(split);
+        var count = Among.Total(split.Usable);
         var left = turn - count * Vec.Floor(turn / Vec.Max(count, 1));
         for (var v = 0; v < split.Venues; v++)
         {
@@ -93,17 +84,12 @@ public static class SplitRules
         }
     }
 
-    /// <summary>Equal shares of clients who stay with their venue, as consistent hashing with bounded loads places
-    /// them: a venue that has its share goes over to the next.</summary>
-    /// <param name="split">The venues.</param>
-    /// <param name="order">Input.</param>
-    /// <param name="homes">Venue that each client hashes to, a whole number from 0.</param>
-    /// <param name="bound">c of the most clients of a venue, ceil(c * clients * share of the input reserves); at least
-    /// 1.</param>
-    /// <param name="most">Memory of a vector per venue, any content.</param>
-    public static void Sticky(this in OptimalSplit split, Vec order, ReadOnlySpan<Vec> homes, double bound,
-        Span<Vec> most)
+    /// <summary>Equal shares of clients who stay with their home, the venue from 0 on that each hashes to, as
+    /// consistent hashing with bounded loads places them: beyond ceil(bound * clients * share of the input reserves),
+    /// for a bound of at least 1, they go over to the next.</summary>
+    public static void Sticky(this in OptimalSplit split, Vec order, ReadOnlySpan<Vec> homes, double bound)
     {
+        Span<Vec> most = stackalloc Vec[split.Venues];
         var total = Reserves(split);
         for (var v = 0; v < split.Venues; v++)
         {
@@ -136,7 +122,7 @@ public static class SplitRules
     /// <summary>The same to every usable venue.</summary>
     public static void Uniform(this in OptimalSplit split, Vec order)
     {
-        var count = Count(split);
+        var count = Among.Total(split.Usable);
         for (var v = 0; v < split.Venues; v++)
         {
             split.Amounts[v] = Vec.Where(split.Usable[v] > 0, order / count);
@@ -165,14 +151,11 @@ public static class SplitRules
         AllToHighest(split, order);
     }
 
-    /// <summary>All to the best quote of d venues drawn without replacement from the usable ones.</summary>
-    /// <param name="split">The venues.</param>
-    /// <param name="order">Input.</param>
-    /// <param name="d">How many are asked.</param>
-    /// <param name="uniforms">One uniform in (0, 1) per venue.</param>
+    /// <summary>All to the best quote of d venues drawn without replacement from the usable ones, by one uniform in (0,
+    /// 1) per venue.</summary>
     public static void PowerOf(this in OptimalSplit split, Vec order, int d, ReadOnlySpan<Vec> uniforms)
     {
-        var left = Count(split);
+        var left = Among.Total(split.Usable);
 
         // Venue after venue is taken with probability still needed / still left: every subset is equally likely.
         var needed = Vec.Min(d, left);
@@ -194,33 +177,17 @@ public static class SplitRules
         var slice = order / slices;
         for (var s = 0; s < slices; s++)
         {
-            var best = Vec.Zero;
-            var index = new Vec(-1.0);
+            var best = new Among.Largest();
             for (var v = 0; v < split.Venues; v++)
             {
-                var gain = split.Out(v, split.Amounts[v] + slice) - split.Out(v, split.Amounts[v]);
-                var better = gain > best;
-                best = Vec.Select(better, gain, best);
-                index = Vec.Select(better, v, index);
+                best.See(v, split.Out(v, split.Amounts[v] + slice) - split.Out(v, split.Amounts[v]));
             }
 
             for (var v = 0; v < split.Venues; v++)
             {
-                split.Amounts[v] += Vec.Where(Vec.Equal(index, v), slice);
+                split.Amounts[v] += Vec.Where(Vec.Equal(best.Index, v), slice);
             }
         }
-    }
-
-    /// <summary>Number of usable venues.</summary>
-    private static Vec Count(in OptimalSplit split)
-    {
-        var count = Vec.Zero;
-        foreach (var one in split.Usable)
-        {
-            count += one;
-        }
-
-        return count;
     }
 
     /// <summary>Input reserves of the usable venues.</summary>
@@ -239,17 +206,15 @@ public static class SplitRules
     /// equals.</summary>
     private static void AllToHighest(in OptimalSplit split, Vec order)
     {
-        Vec best = 0, index = -1.0;
+        var best = new Among.Largest();
         for (var v = 0; v < split.Venues; v++)
         {
-            var better = split.Amounts[v] > best;
-            best = Vec.Select(better, split.Amounts[v], best);
-            index = Vec.Select(better, v, index);
+            best.See(v, split.Amounts[v]);
         }
 
         for (var v = 0; v < split.Venues; v++)
         {
-            split.Amounts[v] = Vec.Where(Vec.Equal(index, v), order);
+            split.Amounts[v] = Vec.Where(Vec.Equal(best.Index, v), order);
         }
     }
 }

@@ -1,3 +1,5 @@
+using ScenarioGrid.Models.Formulas.Pricing;
+
 namespace ScenarioGrid.Models.Parts.Routing;
 
 /// <summary>Orders of one side at several venues: tokens to sell, or dollars to spend.</summary>
@@ -18,10 +20,6 @@ public sealed class VenueLegs<TGiven>(string slot) : Part
     public LaneList<TGiven> Order { get; } = Lane.Pushes<TGiven>(slot + (IsSale ? ".sell" : ".buy"));
 
     /// <summary>What a venue took of its last leg, and what that brought.</summary>
-    public (Vec Given, Vec Got) Filled(int venue, int i)
-    {
-        var given = Order[venue][i] * Fill[venue][i];
-        return (given, IsSale ? given * AveragePrice[venue][i]
-            : Vec.Where(given > 0, given / AveragePrice[venue][i]));
-    }
+    public (Vec Given, Vec Got) Filled(int venue, int i) =>
+        OrderFill.Of(IsSale, Order[venue][i], Fill[venue][i], AveragePrice[venue][i]);
 }

@@ -93,11 +93,8 @@ public sealed class VenueQuotes(RoutingParameters p) : Part
         }
     }
 
-    /// <summary>Tells a split what the venues pay.</summary>
-    /// <param name="split">The split.</param>
-    /// <param name="i">Vector of paths.</param>
-    /// <param name="isSell">True for orders that sell.</param>
-    /// <param name="isLatest">True for the quotes of now, false for the last that were asked for.</param>
+    /// <summary>Tells a split what the venues pay: by the latest quotes, those of now, or by the last that were asked
+    /// for.</summary>
     public void Tell(in OptimalSplit split, int i, bool isSell, bool isLatest)
     {
         for (var v = 0; v < split.Venues; v++)
@@ -138,15 +135,14 @@ public sealed class VenueQuotes(RoutingParameters p) : Part
         var first = v * QuotesPerVenue;
         var spot = isLatest ? Spot[v][i] : QuotedLadder[first, i];
         Lane depths = !isLatest ? QuotedLadder : isSell ? SellDepths[v] : BuyDepths[v];
-        var ladder = new LiquidityLadder(memory);
-        ladder.Set(isSell, Vec.Max(spot, 1e-12), depths, isLatest ? 0 : first + (isSell ? 1 : 1 + Bins), i);
-        return ladder;
+        var row = isLatest ? 0 : first + (isSell ? 1 : 1 + Bins);
+        return new LiquidityLadder(memory, isSell, Vec.Max(spot, 1e-12), depths, i, row);
     }
 
     private void TellLadder(in OptimalSplit split, int v, int i, bool isSell, bool isLatest, Mask isUsed)
     {
         var ladder = Ladder(stackalloc Vec[LiquidityLadder.MemorySize], v, i, isSell, isLatest);
-        split.SetLadder(v, ladder, 1 - Fee[v][i], isUsed, isUsed);
+        split.SetLadder(v, ladder, 1 - Fee[v][i], isUsed);
     }
 
     /// <summary>Paths on which the venue is no ladder keep what they had: what a path knows is its own.</summary>

@@ -107,7 +107,7 @@ public struct BookPool
     public readonly Vec DepthTo((Vec Input, Vec Root, Vec Most) curve, bool isBaseIn, Vec price, double root)
     {
         var reach = IsPosted
-            ? Orders(isBaseIn).TargetOf(isBaseIn ? price : 1 / price) - At(isBaseIn)
+            ? Target(isBaseIn, price) - At(isBaseIn)
             : Vec.Min(curve.Root * root, curve.Most) - curve.Input;
         return Vec.Max(reach, 0) * PerGamma;
     }

@@ -33,24 +33,16 @@ public readonly struct Bid : IBookSide
 /// sequencer is down.</para>
 /// <para>Source: Obizhaeva and Wang (2013) for resilience.</para>
 /// </remarks>
-public sealed class BookSide<TSide> : Part
+public sealed class BookSide<TSide>(BookParameters p) : Part
     where TSide : struct, IBookSide
 {
     private const double Spent = 1e-12;
 
-    private readonly QuoteGrid _grid;
-    private readonly DepthShape? _shape;
-
-    public BookSide(BookParameters p)
-    {
-        ArgumentNullException.ThrowIfNull(p);
-        _grid = new QuoteGrid(p, IsAsk);
-        _shape = p.Mode == BookMode.Shape ? new DepthShape(p.Reach, p.DepthPower, IsAsk) : null;
-        Sizes = Lane.State<Token>(0, _shape is null ? _grid.Levels : 1);
-    }
+    private readonly QuoteGrid _grid = new(p, IsAsk);
+    private readonly DepthShape? _shape = p.Mode == BookMode.Shape ? new(p.Reach, p.DepthPower, IsAsk) : null;
 
     /// <summary>Base at each level, best first; of the whole side where the book is a shape.</summary>
-    public Lane<Token> Sizes { get; }
+    public Lane<Token> Sizes { get; } = Lane.State<Token>(0, p.Mode == BookMode.Shape ? 1 : (int)p.Levels);
 
     /// <summary>Base that trades took from a shape, or gave to it, and makers have not put right.</summary>
     [Bounds(0)] public Lane<Token> Impact { get; } = Lane.State<Token>();
@@ -66,10 +58,7 @@ public sealed class BookSide<TSide> : Part
     /// <summary>Share of the depth within a distance of the best price.</summary>
     public double Within(double distance) => _shape?.Within(distance) ?? _grid.Within(distance);
 
-    /// <summary>Fills the side.</summary>
-    /// <param name="i">Vector of paths.</param>
-    /// <param name="value">Value of the side.</param>
-    /// <param name="price">Price at which it buys base.</param>
+    /// <summary>Fills the side with the base that a value buys at a price.</summary>
     public void Start(int i, double value, Vec price)
     {
         (Shown, Impact[i]) = (value / price, 0);
@@ -107,12 +96,8 @@ public sealed class BookSide<TSide> : Part
         return sum;
     }
 
-    /// <summary>Takes quotes that the market has passed.</summary>
-    /// <param name="i">Vector of paths.</param>
-    /// <param name="up">Where the book trades.</param>
-    /// <param name="top">Best price, as it stands behind the market.</param>
-    /// <param name="fair">Market price.</param>
-    /// <param name="kept">1 - fee of the taker.</param>
+    /// <summary>Where the book is up, takes the quotes from a stale top on that the fair price has passed, for takers
+    /// whose fee leaves them the share kept.</summary>
     /// <returns>Base taken from asks, or the bids taken in units of the best price; and what the makers lost.</returns>
     public (Vec Taken, Vec Loss) Snipe(int i, Mask up, Vec top, Vec fair, double kept)
     {

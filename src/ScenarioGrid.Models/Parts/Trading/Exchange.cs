@@ -141,12 +141,8 @@ public sealed class Exchange(bool isLadder, int arbitrageLag = 1) : Part
     public Vec LiquidityWanted(int i) =>
         Vec.Clamp(LiquidityMultiple[i] * MarketLiquidity[i], MultipleMin, MultipleMax);
 
-    /// <summary>Tells every sender what became of his order; returns the share that sellers lost.</summary>
-    /// <param name="i">Vector of paths.</param>
-    /// <param name="sold">Base sold and what it brought.</param>
-    /// <param name="bought">Quote spent and what it bought.</param>
-    /// <param name="best">What the next seller gets for one, and the next buyer pays.</param>
-    /// <param name="before">Price before the sales, and before the purchases.</param>
+    /// <summary>Tells every sender what became of his order, from the best prices, which the next seller gets and the
+    /// next buyer pays, and those before the sales and the purchases; returns the share that sellers lost.</summary>
     public Vec Settle(int i, Fill sold, Fill bought, (Vec Bid, Vec Ask) best, (Vec Sale, Vec Purchase) before)
     {
         if ((sold.In + sold.Out + bought.In + bought.Out > 0).None)

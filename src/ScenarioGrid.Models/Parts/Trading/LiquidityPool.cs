@@ -129,9 +129,8 @@ public sealed class LiquidityPool(PoolParameters p, Exchange exchange, PoolRepor
         exchange.AverageBuyPrice[i] = price / (1 - p.Fee);
     }
 
-    /// <summary>Works out what is the same on all paths of a tick.</summary>
-    /// <param name="tick">The tick.</param>
-    /// <param name="quote">Quote of a constant product as deep as the pool at its start.</param>
+    /// <summary>Works out what is the same on all paths of a tick, from the quote of a constant product as deep as the
+    /// pool at its start.</summary>
     public void Begin(in Tick tick, double quote)
     {
         Users.Begin(tick, quote, 0.5 * p.Turnover * p.Liquidity * tick.Years);
@@ -217,7 +216,7 @@ public sealed class LiquidityPool(PoolParameters p, Exchange exchange, PoolRepor
     private Vec Trade<TCurve>(in Tick tick, int i, ref TCurve curve, Mask up)
         where TCurve : struct, IPoolCurve
     {
-        if (!Users.Ask(tick, i, up, exchange.MarketVolatility[i], out var buy, out var sell))
+        if ((Users.Ask(tick, i, up, exchange.MarketVolatility[i], out var buy, out var sell) > 0).None)
         {
             return 0;
         }

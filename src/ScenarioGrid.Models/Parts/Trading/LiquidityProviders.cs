@@ -57,12 +57,8 @@ public sealed class LiquidityProviders(ProviderParameters p) : Part
         _perYear = _weight / tick.Years;
     }
 
-    /// <summary>Multiple by which the reserves grow.</summary>
-    /// <param name="tick">The tick.</param>
-    /// <param name="i">Vector of paths.</param>
-    /// <param name="up">Where the venue trades; elsewhere nobody moves.</param>
-    /// <param name="wanted">Multiple of the dial.</param>
-    /// <param name="lossRate">Loss to arbitrageurs per year, over the value.</param>
+    /// <summary>Multiple by which the reserves grow where the venue is up, by the multiple of the dial that is wanted,
+    /// and the loss to arbitrageurs per year over the value.</summary>
     public Vec Growth(in Tick tick, int i, Mask up, Vec wanted, Vec lossRate)
     {
         var factor = wanted / Multiple[i];

@@ -50,18 +50,12 @@ public sealed class MarketMakers(BookParameters p) : Part
     /// <summary>Log of the depth multiple.</summary>
     public Lane<Number> LogDepth { get; } = Lane.State<Number>();
 
-    /// <summary>High of the last 24 hours.</summary>
-    public Lane<UsdPerToken> High { get; } = Lane.State<UsdPerToken>(1);
-
     /// <summary>Highs of the last eight stretches of three hours.</summary>
     public Ring<UsdPerToken> Highs { get; } = new(8, 1);
 
-    /// <summary>Half-spread in calm times.</summary>
-    public double HalfSpreadCalm => Math.Min(p.HalfSpread, HalfSpreadMost);
-
     public void Start(int i, Vec price)
     {
-        Anchor[i] = High[i] = price;
+        Anchor[i] = price;
         Highs.Fill(i, price);
     }
 
@@ -74,18 +68,12 @@ public sealed class MarketMakers(BookParameters p) : Part
         Highs.Begin(tick, HighSeconds);
     }
 
-    /// <summary>Moves the depth that makers want; returns it as a multiple of calm depth.</summary>
-    /// <param name="i">Vector of paths.</param>
-    /// <param name="price">Market price.</param>
-    /// <param name="sigma">Its volatility.</param>
-    /// <param name="dial">Multiple that shocks and regime leave.</param>
+    /// <summary>Moves the depth that makers want, by the market price, its volatility and the multiple that shocks and
+    /// regime leave; returns it as a multiple of calm depth.</summary>
     public Vec Depth(int i, Vec price, Vec sigma, Vec dial)
     {
-        TurnHighs(i);
-        Highs[0, i] = Vec.Max(Highs[0, i], price);
-        High[i] = Vec.Max(High[i], price);
         _excess = Vec.Max(sigma / p.Users.CalmVolatility - 1, 0);
-        var drawdown = 1 - price / High[i];
+        var drawdown = 1 - price / High(i, price);
         var wanted = LogDepthWanted(_excess, drawdown, p.WithdrawalByVolatility, p.WithdrawalByDrawdown);
         if (!Vec.Equal(dial, 1).All)
         {
@@ -133,20 +121,17 @@ public sealed class MarketMakers(BookParameters p) : Part
     /// <summary>Tells what a fall adds to itself where sellers lose such a share.</summary>
     public void Flee(int i, Vec lost) => FlightGain[i] = p.WithdrawalByDrawdown * OnChainShare[i] * lost;
 
-    /// <summary>Opens a new stretch of three hours, and forgets the oldest, when the time has come.</summary>
-    private void TurnHighs(int i)
+    /// <summary>High of the last 24 hours, this price among them.</summary>
+    private Vec High(int i, Vec price)
     {
-        if (Highs.Opened == 0)
+        Highs.Open(i, 0);
+        var high = Highs[0, i] = Vec.Max(Highs[0, i], price);
+        for (var row = 0; row < Highs.Count; row++)
         {
-            return;
+            high = Vec.Max(high, Highs.Slots[row, i]);
         }
 
-        Highs.Open(i, 0);
-        High[i] = 0;
-        for (var age = 0; age < Highs.Count; age++)
-        {
-            High[i] = Vec.Max(High[i], Highs[age, i]);
-        }
+        return high;
     }
 
     /// <summary>How far makers are behind the market.</summary>

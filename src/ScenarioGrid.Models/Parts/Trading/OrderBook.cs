@@ -35,13 +35,10 @@ public sealed class OrderBook : Part
     private Vec _fair, _askTouch, _bidTouch;
     private Mask _chain, _bookUp, _stays;
 
-    /// <param name="p">Parameters of the book.</param>
-    /// <param name="exchange">Where others find it.</param>
-    /// <param name="capital">Share of the liquidity that is behind the makers' quotes.</param>
-    /// <param name="poolDepth">Depth at 100 bps of the pool beside it.</param>
+    /// <summary>A book whose makers have a share of the liquidity as their capital, beside a pool of some depth at 100
+    /// bps.</summary>
     public OrderBook(BookParameters p, Exchange exchange, double capital, double poolDepth = 0)
     {
-        ArgumentNullException.ThrowIfNull(p);
         (_p, _exchange, _poolDepth, _kept) = (p, exchange, poolDepth, 1 - p.TakerFee);
         (Asks, Bids) = (new BookSide<Ask>(p), new BookSide<Bid>(p));
         Users = new Users(p.Users);
@@ -131,7 +128,7 @@ public sealed class OrderBook : Part
         MarketMakers.Start(i, _fair);
         Asks.Start(i, _perSide, _fair);
         Bids.Start(i, _perSide, _fair);
-        Place(_fair, MarketMakers.HalfSpreadCalm);
+        Place(_fair, _p.HalfSpread);
     }
 
     public void Begin(in Tick tick)
@@ -222,12 +219,13 @@ public sealed class OrderBook : Part
         _exchange.Publish(i, Flows);
     }
 
-    /// <summary>Follows the makers' orders through the tick, and sends its matches to the chain.</summary>
-    public void Close(int i)
+    /// <summary>Follows the makers' orders through the tick, sends its matches to the chain, and publishes.</summary>
+    public void Close(in Tick tick, int i)
     {
         TrackedOrders.Follow(
             i, _fair, _stays, (_askTouch, Asks.Touch(i), Asks.Top), (_bidTouch, Bids.Touch(i), Bids.Top));
         BookSettlement.Settle(i, _chain, Matched);
+        Publish(tick, i);
     }
 
     private void Clear(int i)
@@ -258,7 +256,7 @@ public sealed class OrderBook : Part
     /// <summary>What users want to trade in the tick, before the fee, and the mid that they see.</summary>
     private (Vec Sell, Vec Buy, Vec Mid) Ask(in Tick tick, int i)
     {
-        if (!Users.Ask(tick, i, IsUp, _exchange.MarketVolatility[i], out var buy, out var sell))
+        if ((Users.Ask(tick, i, IsUp, _exchange.MarketVolatility[i], out var buy, out var sell) > 0).None)
         {
             return default;
         }

@@ -61,7 +61,7 @@ public sealed class Orders<TGiven>(string slot) : Part
     public Vec Value(int i, Vec market) => Vec.Select(IsStuck(i) & (market > 0), market, Spot[i]);
 
     /// <summary>Orders that the venue has tried and told of.</summary>
-    public Vec Due(int i) => OrderFill.Due(Open[i], Order[i], Latency[i]);
+    public Vec Due(int i) => Vec.Max(Open[i] - Vec.Where(Latency[i] >= 1.5, Order[i]), 0);
 
     /// <summary>Takes what the venue tells: what it took, what that brought, and what it sent back.</summary>
     public (Vec Given, Vec Got, Vec Back) Settle(int i)
@@ -73,11 +73,7 @@ public sealed class Orders<TGiven>(string slot) : Part
     }
 
     /// <summary>What the venue took of an order that it tells of, and what that brought.</summary>
-    public (Vec Given, Vec Got) Filled(int i, Vec order)
-    {
-        var given = order * Fill[i];
-        return (given, IsSale ? given * AveragePrice[i] : Vec.Where(given > 0, given / AveragePrice[i]));
-    }
+    public (Vec Given, Vec Got) Filled(int i, Vec order) => OrderFill.Of(IsSale, order, Fill[i], AveragePrice[i]);
 
     /// <summary>Sends an order, where the venue is up.</summary>
     public Vec Send(int i, Vec order)
@@ -87,14 +83,12 @@ public sealed class Orders<TGiven>(string slot) : Part
         return Order[i];
     }
 
-    /// <summary>What moves the spot to a price, the fee included.</summary>
-    /// <param name="i">Vector of paths.</param>
-    /// <param name="price">The price.</param>
-    /// <param name="root">Square root of the multiple, above 1, between it and the spot.</param>
+    /// <summary>What moves the spot to a price, the fee included; the root is that of the multiple, above 1, between
+    /// the two.</summary>
     public Vec Reach(int i, Vec price, Vec root)
     {
-        var pool = Reserve[i] * (root - 1);
-        return (Curve[i] >= 0.5).None ? pool / (1 - Fee[i]) : ReachByLadder(i, price, pool);
+        var (pool, isLadder) = (Reserve[i] * (root - 1), Curve[i] >= 0.5);
+        return (isLadder.None ? pool : Vec.Select(isLadder, ReachByLadder(i, price), pool)) / (1 - Fee[i]);
     }
 
     /// <summary>Reserve of the venue, or of a constant product that is as deep to a point of its ladder.</summary>
@@ -115,7 +109,8 @@ public sealed class Orders<TGiven>(string slot) : Part
     {
         var given = Order[i] * (1 - Fee[i]);
         var root = IsSale ? Reserve[i] / (Reserve[i] + given) : (Reserve[i] + given) / Reserve[i];
-        return (Curve[i] >= 0.5).None ? root * root : MoveOnLadder(i, given, root * root);
+        var isLadder = Curve[i] >= 0.5;
+        return isLadder.None ? root * root : Vec.Select(isLadder, PriceOnLadder(i, given) / Spot[i], root * root);
     }
 
     /// <summary>What the venue takes, as a long ladder: a constant product gives it back by its reserves.</summary>
@@ -129,24 +124,13 @@ public sealed class Orders<TGiven>(string slot) : Part
             depths[point] = Vec.Select(isLadder, Depths[point, i], Reserve[i] * (roots[point] - 1));
         }
 
-        var ladder = new LiquidityLadder(memory);
-        ladder.Set(IsSale, Vec.Max(Spot[i], 1e-12), depths);
-        return ladder;
+        return new LiquidityLadder(memory, IsSale, Vec.Max(Spot[i], 1e-12), depths);
     }
 
-    private Vec ReachByLadder(int i, Vec price, Vec pool)
-    {
-        var ladder = new LiquidityLadder(stackalloc Vec[LiquidityLadder.LongMemorySize]);
-        ladder.Set(IsSale, Spot[i], Depths, 0, i);
-        return Vec.Select(Curve[i] >= 0.5, IsSale ? ladder.SellUntil(price) : ladder.BuyUntil(price), pool)
-            / (1 - Fee[i]);
-    }
+    private Vec ReachByLadder(int i, Vec price) =>
+        new LiquidityLadder(stackalloc Vec[LiquidityLadder.LongMemorySize], IsSale, Spot[i], Depths, i).Until(price);
 
-    private Vec MoveOnLadder(int i, Vec given, Vec pool)
-    {
-        var ladder = new LiquidityLadder(stackalloc Vec[LiquidityLadder.LongMemorySize]);
-        ladder.Set(IsSale, Spot[i], Depths, 0, i);
-        var after = IsSale ? ladder.SellPriceAfter(given) : ladder.BuyPriceAfter(given);
-        return Vec.Select(Curve[i] >= 0.5, after / Spot[i], pool);
-    }
+    private Vec PriceOnLadder(int i, Vec given) =>
+        new LiquidityLadder(stackalloc Vec[LiquidityLadder.LongMemorySize], IsSale, Spot[i], Depths, i)
+            .PriceAfter(given);
 }

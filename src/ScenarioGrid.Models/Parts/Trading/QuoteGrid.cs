@@ -10,41 +10,27 @@ namespace ScenarioGrid.Models.Parts.Trading;
 /// </remarks>
 public sealed class QuoteGrid
 {
-    /// <param name="p">Parameters of the book.</param>
-    /// <param name="isAsk">True for the asks, whose prices rise from level to level.</param>
+    /// <summary>The asks, whose prices rise from level to level, or the bids.</summary>
     public QuoteGrid(BookParameters p, bool isAsk)
     {
-        ArgumentNullException.ThrowIfNull(p);
         Levels = (int)p.Levels;
-        Weight = new double[Levels];
-        Factor = new double[Levels];
-        Root = new double[Levels];
-        InverseRoot = new double[Levels];
-        Inverse = new double[Levels];
-        var reach = Distance(p.TickSize, p.TickGrowth, Levels);
-        var before = 0.0;
-        for (var j = 0; j < Levels; j++)
-        {
-            var distance = Distance(p.TickSize, p.TickGrowth, j);
-            var next = Distance(p.TickSize, p.TickGrowth, j + 1);
-            var within = LaneMath.Pow(next / reach, p.DepthPower);
-            Weight[j] = within - before;
-            Factor[j] = isAsk ? 1 + distance : 1 - distance;
-            Root[j] = Math.Sqrt(Factor[j]);
-            InverseRoot[j] = 1 / Root[j];
-            Inverse[j] = 1 / Factor[j];
-            before = within;
-        }
+        double[] distances = [.. Enumerable.Range(0, Levels + 1).Select(j => Distance(p.TickSize, p.TickGrowth, j))];
+        double[] within = [0, .. distances[1..].Select(d => LaneMath.Pow(d / distances[^1], p.DepthPower))];
+        Weight = [.. within.Zip(within[1..], (before, after) => after - before)];
+        Factor = [.. distances[..^1].Select(distance => isAsk ? 1 + distance : 1 - distance)];
+        Root = [.. Factor.Select(Math.Sqrt)];
+        InverseRoot = [.. Root.Select(root => 1 / root)];
+        Inverse = [.. Factor.Select(factor => 1 / factor)];
     }
 
     /// <summary>Number of levels.</summary>
     public int Levels { get; }
 
     /// <summary>Share of the side's depth at each level.</summary>
-    internal double[] Weight { get; }
+    public double[] Weight { get; }
 
     /// <summary>Price of each level over the best one.</summary>
-    internal double[] Factor { get; }
+    public double[] Factor { get; }
 
     /// <summary>Root of that.</summary>
     internal double[] Root { get; }
@@ -54,26 +40,11 @@ public sealed class QuoteGrid
     /// <summary>Best price over that of each level.</summary>
     internal double[] Inverse { get; }
 
-    /// <summary>Share of the side's depth at a level.</summary>
-    public double ShareAt(int level) => Weight[level];
-
-    /// <summary>Price of a level over the best one.</summary>
-    public double PriceAt(int level) => Factor[level];
-
     /// <summary>Distance of a level from the best one, as a share of its price.</summary>
     public static double Distance(double tick, double growth, int level) => growth > 1e-6
         ? tick * LaneMath.Expm1(level * LaneMath.Log1p(growth)) / growth
         : tick * level;
 
     /// <summary>Share of the side's depth within a distance of the best price.</summary>
-    public double Within(double distance)
-    {
-        var sum = 0.0;
-        for (var j = 0; j < Levels; j++)
-        {
-            sum += Math.Abs(Factor[j] - 1) <= distance ? Weight[j] : 0;
-        }
-
-        return sum;
-    }
+    public double Within(double distance) => Weight.Where((_, j) => Math.Abs(Factor[j] - 1) <= distance).Sum();
 }

@@ -1,5 +1,3 @@
-using ScenarioGrid.Models.Formulas.Pricing;
-
 namespace ScenarioGrid.Models.Parts.Trading;
 
 /// <summary>When somebody trades back to a target, and how far.</summary>
@@ -97,11 +95,8 @@ public sealed class Rebalancer(RebalancerParameters p) : Part
         Cash[i] += proceeds - spent;
     }
 
-    /// <summary>What of a gap is traded now.</summary>
-    /// <param name="i">Vector of paths.</param>
-    /// <param name="gap">Tokens that it lacks.</param>
-    /// <param name="size">Tokens of which the width of the band is a share.</param>
-    /// <param name="bend">Share of them by which a move of 100 % opens the gap.</param>
+    /// <summary>What is traded now of a gap, the tokens that it lacks. The width of the band is a share of a size in
+    /// tokens, and so is the bend, by which a move of 100 % opens the gap.</summary>
     public Vec Due(int i, Vec gap, Vec size, Vec bend)
     {
         if (!_isDue)
@@ -112,12 +107,20 @@ public sealed class Rebalancer(RebalancerParameters p) : Part
         var width = size * p.Rule switch
         {
             RebalancingRule.Interval => Vec.Zero,
-            RebalancingRule.Optimal => TradingBand.Edge(Sales.Fee[i], bend, p.Aversion),
+            RebalancingRule.Optimal => Edge(Sales.Fee[i], bend, p.Aversion),
             _ => p.Width,
         };
         return p.Rule is RebalancingRule.Threshold
             ? Vec.Where(Vec.Abs(gap) > width, gap)
             : gap - Vec.Clamp(gap, -width, width);
+    }
+
+    /// <summary>Width of the optimal band. For the hedge of options it is in tokens an option, and the bend is gamma
+    /// times the price; for a weight w it is a weight, and the bend is w (1 - w).</summary>
+    public static Vec Edge(Vec cost, Vec bend, double aversion)
+    {
+        var cube = 1.5 * cost * bend * bend / aversion;
+        return Vec.Where(cube > 1e-300, LaneMath.Exp(LaneMath.Log(Vec.Max(cube, 1e-300)) / 3));
     }
 
     /// <summary>Buys tokens, or sells them where there are fewer than none.</summary>

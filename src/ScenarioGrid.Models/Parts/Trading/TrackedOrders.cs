@@ -17,12 +17,8 @@ public sealed class TrackedOrders(BookParameters p) : Part
     /// <summary>Tracked order at the best bid, and what stands before it.</summary>
     public Lane<Token> TrackedBid { get; } = Lane.State<Token>(0, 2);
 
-    /// <summary>Follows a tick.</summary>
-    /// <param name="i">Vector of paths.</param>
-    /// <param name="price">Market price.</param>
-    /// <param name="stays">Where the makers' prices stayed.</param>
-    /// <param name="asks">What stood at the best ask before the tick's orders and after them, and its price.</param>
-    /// <param name="bids">The same of the best bid.</param>
+    /// <summary>Follows a tick at a market price, by where the makers' prices stayed, and by what stood at the best
+    /// price of each side before the tick's orders and after them.</summary>
     public void Follow(
         int i, Vec price, Mask stays, (Vec Before, Vec After, Vec Price) asks, (Vec Before, Vec After, Vec Price) bids)
     {

@@ -25,29 +25,40 @@ public sealed record UserParameters : PartParameters
     /// (own choice).</summary>
     [Bounds(0, 86_400)] public Quantity<Second> BusiestTime { get; init; } = new(57_600);
 
-    /// <summary>Volatility at which the turnover holds, and at which the makers of a book quote their usual spread and
-    /// depth (ETH 2020 to 2023, hourly: 93 %/yr; 2 %/yr at a peg).</summary>
+    /// <summary>Volatility of a calm day, at which the usual volume is traded, and the makers of a book quote their
+    /// usual spread and depth (ETH 2020 to 2023, hourly: 93 %/yr; 2 %/yr at a peg).</summary>
     [Bounds(0.01, 10)] public Quantity<Volatility> CalmVolatility { get; init; } = new(0.93);
 }
 
-/// <summary>Uninformed users who trade at one place: buys and sells, each a Poisson number of log-normal trades.
-/// </summary>
-/// <remarks>See <see cref="UserFlow"/> for the trades and <see cref="TradeRate"/> for their number.</remarks>
+/// <summary>Uninformed users: buys and sells, each a Poisson number of the log-normal trades of <see cref="UserFlow"/>;
+/// more when prices move, at some hours of the day, and after other trades.</summary>
+/// <remarks>
+/// <para>Per side, over a tick of h seconds, N the mean number on a calm day, s and s0 the volatility and the calm
+/// one, E the trades that one trade calls forth, T the mean time until they come, X the excess rate of both
+/// sides:</para>
+/// <code>
+/// mean = N (1 - E) season (s/s0)^elasticity + X T (1 - exp(-h/T))/2
+/// X'   = X exp(-h/T) + (E/T) trades of both sides
+/// season = mean over the tick of 1 + swing cos(2 pi (time of day - busiest time)/day)
+/// </code>
+/// <para>In the long run the mean is N, whatever E and the swing. What trades of a tick call forth comes in later
+/// ones.</para>
+/// <para>Source: A. G. Hawkes, "Spectra of some self-exciting and mutually exciting point processes", Biometrika 58
+/// (1971), with an exponential kernel.</para>
+/// </remarks>
 public sealed class Users(UserParameters p) : Part
 {
     private const int Draw = 0;
+    private const double TwoPi = 6.283185307179586, DaySeconds = 86_400;
 
-    private double _value = -1;
+    private double _value = -1, _own, _called, _kept, _perTrade;
     private UserFlow _flow;
-    private TradeRate _rate;
 
     /// <summary>Users' trades per second above the base rate.</summary>
     public Lane<Number> Excess { get; } = Lane.State<Number>();
 
-    /// <summary>Sets the mean of a tick.</summary>
-    /// <param name="tick">The tick.</param>
-    /// <param name="quote">Quote of a constant product as deep as the place in calm times: it cuts the trades.</param>
-    /// <param name="value">Mean value of a side's trades.</param>
+    /// <summary>Sets the mean value of a side's trades in a tick; they are cut by a constant product of so much quote,
+    /// as deep as their place in calm times.</summary>
     public void Begin(in Tick tick, double quote, double value)
     {
         if (value != _value)
@@ -56,23 +67,48 @@ public sealed class Users(UserParameters p) : Part
             (_value, _flow) = (value, new UserFlow(quote, p.TradeSize, value));
         }
 
-        _rate = new TradeRate(tick, p.CalmVolatility, p.VolumeElasticity, p.Excitation, p.ExcitationTime, p.DaySwing,
-            p.BusiestTime);
+        _kept = LaneMath.Exp(-tick.Seconds / p.ExcitationTime);
+        _own = (1 - p.Excitation) * Season(tick);
+        _called = p.ExcitationTime * (1 - _kept);
+        _perTrade = p.Excitation / p.ExcitationTime;
     }
 
-    /// <summary>Draws what users want to buy and sell, in quote, where the place is as deep as in calm times; false
-    /// where nobody trades.</summary>
-    public bool Ask(in Tick tick, int i, Mask open, Vec volatility, out Vec buy, out Vec sell)
+    /// <summary>Draws what users want to buy and sell, in quote, where the place is as deep as in calm times; returns
+    /// the number of trades. Sells exceed the mean by the share that they lean, and buys fall short of it.</summary>
+    public Vec Ask(in Tick tick, int i, Mask open, Vec volatility, out Vec buy, out Vec sell, Vec lean = default)
     {
         buy = sell = 0;
         if (_flow.IsOff)
         {
-            return false;
+            return 0;
         }
 
-        var perSide = Vec.Where(open, _rate.Mean(_flow.Trades, volatility, Excess[i]));
-        var trades = _flow.Draw(tick.Words(Draw, i), perSide, perSide, out buy, out sell);
-        Excess[i] = _rate.Next(Excess[i], trades);
-        return (trades > 0).Any;
+        var mean = Vec.Where(open, Mean(_flow.Trades, volatility, Excess[i]));
+        var trades = _flow.Draw(tick.Words(Draw, i), mean * (1 - lean), mean * (1 + lean), out buy, out sell);
+        Excess[i] = Next(Excess[i], trades);
+        return trades;
+    }
+
+    /// <summary>Mean number of trades of a side, from N, s and X.</summary>
+    public Vec Mean(double trades, Vec volatility, Vec excess)
+    {
+        var relative = volatility / p.CalmVolatility;
+        var activity = p.VolumeElasticity == 1 ? relative : LaneMath.Pow(relative, p.VolumeElasticity);
+        return trades * _own * activity + 0.5 * excess * _called;
+    }
+
+    /// <summary>X after a tick with so many trades of both sides.</summary>
+    public Vec Next(Vec excess, Vec trades) => excess * _kept + _perTrade * trades;
+
+    private double Season(in Tick tick)
+    {
+        if (p.DaySwing == 0)
+        {
+            return 1;
+        }
+
+        const double PerSecond = TwoPi / DaySeconds;
+        double begin = PerSecond * (tick.Start - p.BusiestTime), length = PerSecond * tick.Seconds;
+        return 1 + p.DaySwing * (Trigonometry.Sin(begin + length) - Trigonometry.Sin(begin)) / length;
     }
 }

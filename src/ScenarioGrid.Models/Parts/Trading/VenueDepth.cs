@@ -13,21 +13,16 @@ public readonly ref struct VenueDepth
     private readonly Mask _isLadder, _isIdle;
     private readonly LiquidityLadder _sell, _buy;
 
-    /// <param name="sales">Orders to sell there.</param>
-    /// <param name="purchases">Orders to buy there.</param>
-    /// <param name="isIdle">Paths on which nobody does arbitrage.</param>
-    /// <param name="i">Vector of paths.</param>
-    /// <param name="memory"><see cref="MemorySize"/> vectors where any path has a ladder.</param>
+    /// <summary>The venue of some orders, idle where nobody does arbitrage; needs <see cref="MemorySize"/> vectors
+    /// where any path has a ladder.</summary>
     public VenueDepth(Orders<Token> sales, Orders<Usd> purchases, Mask isIdle, int i, Span<Vec> memory)
     {
         (_x, _y, _gamma, _spot) = (sales.Reserve[i], purchases.Reserve[i], 1 - sales.Fee[i], sales.Spot[i]);
         (_isLadder, _isIdle) = (sales.Curve[i] >= 0.5, isIdle);
         if (_isLadder.Any)
         {
-            _sell = new LiquidityLadder(memory[..LiquidityLadder.LongMemorySize]);
-            _buy = new LiquidityLadder(memory[LiquidityLadder.LongMemorySize..]);
-            _sell.Set(isSell: true, _spot, sales.Depths, 0, i);
-            _buy.Set(isSell: false, _spot, purchases.Depths, 0, i);
+            _sell = new(memory[..LiquidityLadder.LongMemorySize], isSell: true, _spot, sales.Depths, i);
+            _buy = new(memory[LiquidityLadder.LongMemorySize..], isSell: false, _spot, purchases.Depths, i);
         }
     }
 
@@ -90,7 +85,7 @@ public readonly ref struct VenueDepth
             return (trade.BaseIn, trade.QuoteOut);
         }
 
-        var net = _sell.SellUntil(price / _gamma);
+        var net = _sell.Until(price / _gamma);
         return (Vec.Select(_isLadder, net / _gamma, trade.BaseIn),
             Vec.Select(_isLadder, _sell.Out(net), trade.QuoteOut));
     }
@@ -104,7 +99,7 @@ public readonly ref struct VenueDepth
             return (trade.QuoteIn, trade.BaseOut);
         }
 
-        var net = _buy.BuyUntil(price * _gamma);
+        var net = _buy.Until(price * _gamma);
         return (Vec.Select(_isLadder, net / _gamma, trade.QuoteIn),
             Vec.Select(_isLadder, _buy.Out(net), trade.BaseOut));
     }
@@ -128,7 +123,7 @@ public readonly ref struct VenueDepth
     {
         var above = Vec.Max(price, _spot);
         var below = Vec.Min(price, _spot);
-        Vec quoteIn = _buy.BuyUntil(above), baseIn = _sell.SellUntil(below);
+        Vec quoteIn = _buy.Until(above), baseIn = _sell.Until(below);
         return (quoteIn - _sell.Out(baseIn), _buy.Out(quoteIn) - baseIn);
     }
 }

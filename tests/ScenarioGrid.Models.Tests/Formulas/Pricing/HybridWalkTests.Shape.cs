@@ -66,7 +66,7 @@ public partial class HybridWalkTests
                 var book = Math.Min(side.BaseTo(end)[0], amount);
                 if (book < amount)
                 {
-                    var curve = ConstantProduct.Out(amount - book, 1000, 2e6, 0.9995);
+                    var curve = ConstantProduct.Out(amount - book, 1000, 2e6, 0.9995)[0];
                     Assert.True(side.ValueTo(end)[0] + curve <= best * (1 + 1e-12));
                 }
             }

@@ -84,8 +84,7 @@ public class LadderRouteTests
 
     private static LiquidityLadder Ladder(double[] depths, double price = 1)
     {
-        var ladder = new LiquidityLadder(new Vec[LiquidityLadder.LongMemorySize]);
-        ladder.SetSell(price, [.. depths.Select(d => (Vec)d)]);
-        return ladder;
+        Vec[] points = [.. depths.Select(d => (Vec)d)];
+        return new LiquidityLadder(new Vec[LiquidityLadder.LongMemorySize], isSell: true, price, points);
     }
 }

@@ -3,7 +3,7 @@ using ScenarioGrid.Models.Tests.References;
 
 namespace ScenarioGrid.Models.Tests.Formulas.Pricing;
 
-public class LiquidityGridTests
+public partial class LiquidityGridTests
 {
     private static readonly LiquidityGrid Full = Ticks([-887_220, 887_220], [2]);
 
@@ -24,7 +24,7 @@ public class LiquidityGridTests
     {
         var sale = Full.SellBase(1, 0.997);
         ReferenceCases.Check("A11", sale.Out[0], Tick(sale));
-        var exact = Full.TakeBase(1, 1);
+        var exact = Full.Take(isBase: true, 1, 1);
         ReferenceCases.Check("A12", exact.Taken[0] / 0.997, Tick(exact));
         var down = Full.To(1, Math.Sqrt(0.5));
         ReferenceCases.Check("A13", down.Taken[0] / 0.997, down.Out[0]);
@@ -119,10 +119,10 @@ public class LiquidityGridTests
             var grid = new LiquidityGrid(bins.Edges, bins.Depths);
             var root = Math.Min(grid.Low + part * (grid.High - grid.Low), grid.High);
             var sale = grid.SellBase(root, amount);
-            var back = grid.TakeQuote(root, sale.Out);
+            var back = grid.Take(isBase: false, root, sale.Out);
             Assert.Equal(sale.Taken[0], back.Taken[0], 1e-8);
             var purchase = grid.BuyBase(root, amount);
-            var again = grid.TakeBase(root, purchase.Out);
+            var again = grid.Take(isBase: true, root, purchase.Out);
             Assert.Equal(purchase.Taken[0], again.Taken[0], 1e-8);
             var to = grid.To(root, sale.Root);
             Assert.Equal(sale.Out[0], to.Out[0], 1e-9);
@@ -138,7 +138,7 @@ public class LiquidityGridTests
         var back = grid.SellBase(swap.Root, swap.Out);
         Assert.Equal((1.05, 1.0), (Math.Round(back.Root[0], 12), Math.Round(back.Out[0], 12)));
         Assert.Equal(1.1, grid.BuyBase(1.05, 0.5).Root[0], 1e-14);
-        Assert.Equal(1.5, grid.SellBase(1.6, ConcentratedLiquidity.Base(1.5, 1.6, 10)).Root[0], 1e-14);
+        Assert.Equal(1.5, grid.SellBase(1.6, LiquidityGrid.BaseBetween(1.5, 1.6, 10)[0]).Root[0], 1e-14);
     }
 
     [Fact]

@@ -5,6 +5,9 @@ namespace ScenarioGrid.Models.Tests.Formulas.Pricing;
 
 public class LiquidityLadderTests
 {
+    /// <summary>Moves of the price at the points for orders, as fractions of the spot.</summary>
+    internal static readonly double[] Moves = [10e-4, 50e-4, 100e-4, 200e-4, 1000e-4];
+
     private static readonly Gen<double[]> Depths =
         Gen.Double[0, 1e5].Array[LiquidityLadder.Bins].Select(steps =>
         {
@@ -24,16 +27,16 @@ public class LiquidityLadderTests
                 var depths = Roots(isSell).Select(r => input * (r - 1)).ToArray();
                 var amount = share * input;
                 double Near(double value) => 1e-11 * value;
-                var paid = ConstantProduct.Out(amount, input, output, 1);
+                var paid = ConstantProduct.Out(amount, input, output, 1)[0];
                 var actual = Read(isSell, price, depths, l => l.Out(amount)[0]);
                 Assert.Equal(paid, actual, Near(paid));
                 var inverse = (input + amount) * (input + amount) / (input * output);
                 var after = isSell ? 1 / inverse : inverse;
                 var reached = Read(isSell, price, depths,
-                    l => (isSell ? l.SellPriceAfter(amount) : l.BuyPriceAfter(amount))[0]);
+                    l => l.PriceAfter(amount)[0]);
                 Assert.Equal(after, reached, Near(after));
                 Assert.Equal(
-                    amount, Read(isSell, price, depths, l => (isSell ? l.SellUntil(after) : l.BuyUntil(after))[0]),
+                    amount, Read(isSell, price, depths, l => l.Until(after)[0]),
                     1e-11 * (amount + input));
             });
 
@@ -43,9 +46,9 @@ public class LiquidityLadderTests
         {
             for (var bin = 0; bin < LiquidityLadder.Bins; bin++)
             {
-                var move = LiquidityLadder.PriceMoves[bin];
+                var move = Moves[bin];
                 var at = price * (isSell ? 1 - move : 1 + move);
-                var amount = Read(isSell, price, depths, l => (isSell ? l.SellUntil(at) : l.BuyUntil(at))[0]);
+                var amount = Read(isSell, price, depths, l => l.Until(at)[0]);
                 Assert.Equal(depths[bin], amount, 1e-10 * (1 + depths[^1]));
             }
         });
@@ -100,18 +103,18 @@ public class LiquidityLadderTests
         var all = Read(true, 100, depths, l => l.Out(40)[0]);
         Assert.InRange(all, 40 * 98, 40 * 100);
         Assert.Equal(all, Read(true, 100, depths, l => l.Out(1000)[0]));
-        Assert.Equal(0, Read(true, 100, depths, l => l.SellPriceAfter(41)[0]));
+        Assert.Equal(0, Read(true, 100, depths, l => l.PriceAfter(41)[0]));
         Assert.Equal(0, Read(true, 100, [0, 0, 0, 0, 0], l => l.Out(5)[0]));
-        Assert.Equal(double.PositiveInfinity, Read(false, 100, depths, l => l.BuyPriceAfter(41)[0]));
+        Assert.Equal(double.PositiveInfinity, Read(false, 100, depths, l => l.PriceAfter(41)[0]));
     }
 
     [Fact]
     public void The_price_jumps_over_a_gap()
     {
         double[] depths = [10, 10, 30, 40, 50];
-        Assert.Equal(99.9, Read(true, 100, depths, l => l.SellPriceAfter(10)[0]), 1e-9);
-        Assert.Equal(99.5, Read(true, 100, depths, l => l.SellPriceAfter(10 + 1e-9)[0]), 1e-6);
-        Assert.Equal(10, Read(true, 100, depths, l => l.SellUntil(99.7)[0]), 1e-9);
+        Assert.Equal(99.9, Read(true, 100, depths, l => l.PriceAfter(10)[0]), 1e-9);
+        Assert.Equal(99.5, Read(true, 100, depths, l => l.PriceAfter(10 + 1e-9)[0]), 1e-6);
+        Assert.Equal(10, Read(true, 100, depths, l => l.Until(99.7)[0]), 1e-9);
     }
 
     private static double[] Roots(bool isSell) =>
@@ -119,16 +122,7 @@ public class LiquidityLadderTests
 
     private static T Read<T>(bool isSell, double price, double[] depths, Reading<T> reading)
     {
-        var ladder = new LiquidityLadder(new Vec[LiquidityLadder.MemorySize]);
-        if (isSell)
-        {
-            ladder.SetSell(price, depths[0], depths[1], depths[2], depths[3], depths[4]);
-        }
-        else
-        {
-            ladder.SetBuy(price, depths[0], depths[1], depths[2], depths[3], depths[4]);
-        }
-
-        return reading(ladder);
+        Vec[] points = [.. depths.Select(depth => (Vec)depth)];
+        return reading(new LiquidityLadder(new Vec[LiquidityLadder.MemorySize], isSell, price, points));
     }
 }

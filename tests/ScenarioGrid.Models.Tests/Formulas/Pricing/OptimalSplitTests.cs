@@ -77,7 +77,7 @@ public class OptimalSplitTests
                 var total = reserves.Sum();
                 Assert.All(amounts.Zip(reserves), pair =>
                     Assert.Equal(order * pair.Second / total, pair.First, 1e-9 * (order + total)));
-                Assert.Equal(ConstantProduct.Out(order, total, total * price, 1), paid, 1e-9 * total * price);
+                Assert.Equal(ConstantProduct.Out(order, total, total * price, 1)[0], paid, 1e-9 * total * price);
             });
 
     [Fact]

@@ -60,7 +60,7 @@ public class PostedOrdersTests
     [Fact]
     public void Finer_orders_are_closer_to_the_curve()
     {
-        var curve = ConstantProduct.Out(7.0, 1000, 2e6, 1);
+        var curve = ConstantProduct.Out(7.0, 1000, 2e6, 1)[0];
         var before = double.PositiveInfinity;
         foreach (var spacing in new[] { 0.1, 0.01, 0.001, 0.0001 })
         {

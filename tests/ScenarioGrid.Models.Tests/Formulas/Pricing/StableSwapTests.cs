@@ -24,7 +24,7 @@ public class StableSwapTests
     public void A_large_swap_of_two_coins_equals_the_integer_simulation()
     {
         ReferenceCases.Check("A23", StableBalances.Out([1.5e8, 1.5e8], 0, 1, 8.5e7, 200));
-        Assert.Equal(84313595.928905553, StableSwap.Out(8.5e7, 1.5e8, 1.5e8, 3e8, 200)[0], 1e-5);
+        Assert.Equal(84313595.928905553, Pair(200).Sell(8.5e7, 1.5e8, 1.5e8, 3e8).Out[0], 1e-5);
     }
 
     [Fact]
@@ -75,12 +75,12 @@ public class StableSwapTests
         {
             double x = 1000 * Math.Exp(tilt), y = 1000;
             var d = StableBalances.Invariant([x, y], ann);
-            Assert.Equal(d, StableSwap.Invariant(x, y, ann, x + y)[0], 1e-13 * d);
-            Assert.Equal(d, StableSwap.Invariant(x, y, ann, 0.3 * d)[0], 1e-13 * d);
-            Assert.Equal(StableBalances.Price([x, y], 0, 1, ann), StableSwap.Price(x, y, d, ann)[0], 1e-11);
-            Assert.Equal(y, StableSwap.Balance(x, d, ann)[0], 1e-9 * y);
+            Assert.Equal(d, Pair(ann).Invariant(x, y, x + y)[0], 1e-13 * d);
+            Assert.Equal(d, Pair(ann).Invariant(x, y, 0.3 * d)[0], 1e-13 * d);
+            Assert.Equal(StableBalances.Price([x, y], 0, 1, ann), Pair(ann).Price(x, y, d)[0], 1e-11);
+            Assert.Equal(y, Pair(ann).Others(x, d)[0], 1e-9 * y);
             var expected = StableBalances.Out([x, y], 0, 1, share * x, ann);
-            Assert.Equal(expected, StableSwap.Out(share * x, x, y, d, ann)[0], 1e-9 * y);
+            Assert.Equal(expected, Pair(ann).Sell(share * x, x, y, d).Out[0], 1e-9 * y);
         });
 
     [Fact]
@@ -89,10 +89,10 @@ public class StableSwapTests
         {
             double x = 1000 * Math.Exp(tilt), y = 1000;
             Vec d = StableBalances.Invariant([x, y], ann);
-            var paid = StableSwap.Out(share * x, x, y, d, ann)[0];
+            var paid = Pair(ann).Sell(share * x, x, y, d).Out[0];
             Assert.Equal(d[0], StableBalances.Invariant([x * (1 + share), y - paid], ann), 1e-9 * d[0]);
-            var rate = StableSwap.Out(1e-9 * x, x, y, d, ann)[0] / (1e-9 * x);
-            Assert.Equal(StableSwap.Price(x, y, d, ann)[0], rate, 1e-6 * rate);
+            var rate = Pair(ann).Sell(1e-9 * x, x, y, d).Out[0] / (1e-9 * x);
+            Assert.Equal(Pair(ann).Price(x, y, d)[0], rate, 1e-6 * rate);
         });
 
     [Fact]
@@ -100,9 +100,9 @@ public class StableSwapTests
         Gen.Select(Gen.Double[-12, 12], Amplification).Sample((log, ann) =>
         {
             var price = Math.Exp(log);
-            var (x, y) = StableSwap.At(price, ann);
+            var (x, y) = Point(price, ann);
             Assert.Equal(1, StableBalances.Invariant([x[0], y[0]], ann), 1e-12);
-            Assert.Equal(price, StableSwap.Price(x, y, 1.0, ann)[0], 1e-9 * Math.Max(price, 1 / price) * price);
+            Assert.Equal(price, Pair(ann).Price(x, y, 1.0)[0], 1e-9 * Math.Max(price, 1 / price) * price);
         }, iter: 10_000);
 
     // The specification's own way: 60 halvings of the amount paid in, until the marginal price is the wanted one.
@@ -114,12 +114,12 @@ public class StableSwapTests
             for (var step = 0; step < 60; step++)
             {
                 var half = 0.5 * (low + high);
-                var y = StableSwap.Balance(0.5 + half, 1.0, ann);
-                (low, high) = StableSwap.Price(0.5 + half, y, 1.0, ann)[0] > price ? (half, high) : (low, half);
+                var y = Pair(ann).Others(0.5 + half, 1.0);
+                (low, high) = Pair(ann).Price(0.5 + half, y, 1.0)[0] > price ? (half, high) : (low, half);
             }
 
-            var point = StableSwap.At(price, ann).First[0];
-            var slope = StableSwap.Elasticity(point, StableSwap.Balance(point, 1.0, ann), ann)[0];
+            var point = Point(price, ann).First[0];
+            var slope = Pair(ann).Elasticity(point, Pair(ann).Others(point, 1.0))[0];
             Assert.Equal(low + 0.5, point, 1e-12 * (1 + 100 * slope));
         });
 
@@ -129,15 +129,15 @@ public class StableSwapTests
         {
             (double Share, double Price) At(double x)
             {
-                var y = StableSwap.Balance(x, 1.0, ann)[0];
+                var y = Pair(ann).Others(x, 1.0)[0];
                 return (x / (x + y), StableBalances.Price([x, y], 0, 1, ann));
             }
 
             const double Step = 1e-5;
             var (low, high) = (At(share * (1 - Step)), At(share * (1 + Step)));
             var slope = (low.Price - high.Price) / (high.Share - low.Share);
-            Vec x = share, y = StableSwap.Balance(share, 1.0, ann);
-            Assert.Equal(slope, StableSwap.PricePerShare(x, y, At(share).Price, ann)[0], 1e-3 * slope + 1e-6);
+            Vec x = share, y = Pair(ann).Others(share, 1.0);
+            Assert.Equal(slope, Pair(ann).PricePerShare(x, y, At(share).Price)[0], 1e-3 * slope + 1e-6);
         });
 
     [Theory]
@@ -147,7 +147,7 @@ public class StableSwapTests
     {
         var price = StableBalances.Price([share, 1 - share], 0, 1, 200);
         var d = StableBalances.Invariant([share, 1 - share], 200);
-        Assert.Equal(feedsItself, StableSwap.PricePerShare(share / d, (1 - share) / d, price, 200)[0] > 1);
+        Assert.Equal(feedsItself, Pair(200).PricePerShare(share / d, (1 - share) / d, price)[0] > 1);
     }
 
     [Fact]
@@ -155,10 +155,10 @@ public class StableSwapTests
         Gen.Select(Gen.Double[-3, 3], Amplification).Sample((log, ann) =>
         {
             const double Step = 1e-7;
-            double Amount(double shift) => StableSwap.At(Math.Exp(log + shift), ann).First[0];
-            var (x, y) = StableSwap.At(Math.Exp(log), ann);
+            double Amount(double shift) => Point(Math.Exp(log + shift), ann).First[0];
+            var (x, y) = Point(Math.Exp(log), ann);
             var slope = (Amount(-Step) - Amount(Step)) / (2 * Step);
-            Assert.Equal(slope, StableSwap.Elasticity(x, y, ann)[0], 1e-4 * slope + 1e-6);
+            Assert.Equal(slope, Pair(ann).Elasticity(x, y)[0], 1e-4 * slope + 1e-6);
         });
 
     [Fact]
@@ -166,14 +166,22 @@ public class StableSwapTests
     {
         foreach (var price in new[] { 1e-300, 1e-12, 1e-5, 1, 1e5, 1e12, double.PositiveInfinity })
         {
-            var (x, y) = StableSwap.At(price, 200);
+            var (x, y) = Point(price, 200);
             Assert.True(x[0] > 0 && y[0] > 0 && double.IsFinite(x[0]) && double.IsFinite(y[0]), $"{price}: {x[0]}");
         }
 
-        Assert.True(double.IsNaN(StableSwap.Invariant(0, 1, 200, 1)[0]));
+        Assert.True(double.IsNaN(Pair(200).Invariant(0, 1, 1)[0]));
         Assert.Contains("balance 0 is 0", Assert.Throws<ArgumentException>(
             () => StableBalances.Invariant([0, 1], 200)).Message, StringComparison.Ordinal);
         Assert.Throws<ArgumentException>(() => StableBalances.Invariant([1], 200));
+    }
+
+    private static StablePair Pair(double ann) => new(ann);
+
+    private static (Vec First, Vec Others) Point(Vec price, double ann)
+    {
+        Vec ratio = 1;
+        return Pair(ann).At(price, ref ratio);
     }
 
     private static BigInteger ContractInvariant(BigInteger[] x, int ann)

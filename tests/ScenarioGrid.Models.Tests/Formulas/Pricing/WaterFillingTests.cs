@@ -107,12 +107,12 @@ public class WaterFillingTests
         {
             var venues = c.Venues.Select(v => v with { Cap = null }).ToArray();
             var best = Solve(venues, s => s.Optimal(c.Order)).Out;
-            Vec[] homes = [1.0, 0.0, venues.Length - 1.0, 0.0], most = new Vec[venues.Length];
+            Vec[] homes = [1.0, 0.0, venues.Length - 1.0, 0.0];
             Rule[] rules =
             [
                 s => s.Uniform(c.Order), s => s.BestPrice(c.Order), s => s.BestQuote(c.Order), s => s.ProRata(c.Order),
-                s => s.Greedy(c.Order, 5), s => s.Single(c.Order), s => s.Turn(c.Order, 3.0),
-                s => s.DepthWeighted(c.Order, LiquidityLadder.SellRoots[2]), s => s.Sticky(c.Order, homes, 1.25, most),
+                s => s.Greedy(c.Order, 5), s => s.Turn(c.Order, 0), s => s.Turn(c.Order, 3.0),
+                s => s.DepthWeighted(c.Order, LiquidityLadder.SellRoots[2]), s => s.Sticky(c.Order, homes, 1.25),
             ];
             for (var r = 0; r < rules.Length; r++)
             {
@@ -190,9 +190,9 @@ public class WaterFillingTests
             split.Set(v, venue.Size, venue.Size * venue.Price, venue.Gamma, all);
             if (venue.Depths is { } d)
             {
-                var ladder = new LiquidityLadder(new Vec[LiquidityLadder.MemorySize]);
-                ladder.SetSell(venue.Price, d[0], d[1], d[2], d[3], d[4]);
-                split.SetLadder(v, ladder, venue.Gamma, all, all);
+                var ladder = new LiquidityLadder(
+                    new Vec[LiquidityLadder.MemorySize], isSell: true, venue.Price, [d[0], d[1], d[2], d[3], d[4]]);
+                split.SetLadder(v, ladder, venue.Gamma, all);
             }
 
             if (venue.Cap is { } cap)
@@ -218,7 +218,7 @@ public class WaterFillingTests
         }
 
         public double Paid(double amount) => Depths is null
-            ? ConstantProduct.Out(amount, Size, Size * Price, Gamma)
+            ? ConstantProduct.Out(amount, Size, Size * Price, Gamma)[0]
             : Read(l => l.Out(Gamma * amount));
 
         private double Read(Func<Ladder, double> reading) => reading(new Ladder(Price, Depths!));
@@ -232,8 +232,8 @@ public class WaterFillingTests
 
         private LiquidityLadder Make()
         {
-            var ladder = new LiquidityLadder(new Vec[LiquidityLadder.MemorySize]);
-            ladder.SetSell(price, d[0], d[1], d[2], d[3], d[4]);
+            var ladder = new LiquidityLadder(
+                new Vec[LiquidityLadder.MemorySize], isSell: true, price, [d[0], d[1], d[2], d[3], d[4]]);
             return ladder;
         }
     }

@@ -15,14 +15,14 @@ public class WeightedPoolTests
 
     [Fact]
     public void Output_and_input_equal_the_published_vectors() => ReferenceCases.Check("A25",
-        WeightedPool.Out(15, 100, 100, 50.0 / 40, 1), WeightedPool.In(15, 100, 100, 50.0 / 40, 1));
+        WeightedPool.Out(15, 100, 100, 50.0 / 40, 1)[0], WeightedPool.In(15, 100, 100, 50.0 / 40, 1)[0]);
 
     [Fact]
     public void Equal_weights_are_a_constant_product() =>
         Gen.Select(Gen.Double[1e-6, 1e9], Reserve, Reserve, Gen.Double[0.9, 1]).Sample((input, x, y, gamma) =>
         {
-            var expected = ConstantProduct.Out(input, x, y, gamma);
-            Assert.Equal(expected, WeightedPool.Out(input, x, y, 1, gamma), 1e-12 * expected);
+            var expected = ConstantProduct.Out(input, x, y, gamma)[0];
+            Assert.Equal(expected, WeightedPool.Out(input, x, y, 1, gamma)[0], 1e-12 * expected);
             Assert.Equal(y / x, WeightedPool.Spot(x, y, 0.5)[0], 1e-14 * y / x);
         });
 
@@ -31,7 +31,7 @@ public class WeightedPoolTests
         Gen.Select(Gen.Double[1e-6, 2], Reserve, Reserve, Weight).Sample((share, x, y, w) =>
         {
             var power = w / (1 - w);
-            var back = WeightedPool.In(WeightedPool.Out(share * x, x, y, power, 0.997), x, y, power, 0.997);
+            var back = WeightedPool.In(WeightedPool.Out(share * x, x, y, power, 0.997)[0], x, y, power, 0.997)[0];
             Assert.Equal(share * x, back, 1e-7 * share * x);
         });
 
@@ -39,7 +39,7 @@ public class WeightedPoolTests
     public void The_invariant_never_falls() =>
         Gen.Select(Gen.Double[0, 3], Reserve, Reserve, Weight, Gen.Double[0.9, 1]).Sample((share, x, y, w, gamma) =>
         {
-            var outgoing = WeightedPool.Out(share * x, x, y, w / (1 - w), gamma);
+            var outgoing = WeightedPool.Out(share * x, x, y, w / (1 - w), gamma)[0];
             var before = WeightedInvariant.Of([x, y], [w, 1 - w]);
 
             // The less is left of a reserve, the more the rounding of what went out is of it.
@@ -51,8 +51,8 @@ public class WeightedPoolTests
     public void Scaling_reserves_and_order_scales_the_output() =>
         Gen.Select(Gen.Double[1e-3, 1e3], Gen.Double[1, 1e6], Reserve, Weight).Sample((c, input, x, w) =>
         {
-            var once = WeightedPool.Out(input, x, 2 * x, w / (1 - w), 0.997);
-            var scaled = WeightedPool.Out(c * input, c * x, 2 * c * x, w / (1 - w), 0.997);
+            var once = WeightedPool.Out(input, x, 2 * x, w / (1 - w), 0.997)[0];
+            var scaled = WeightedPool.Out(c * input, c * x, 2 * c * x, w / (1 - w), 0.997)[0];
             Assert.Equal(c * once, scaled, 1e-12 * c * once);
         });
 
@@ -89,8 +89,8 @@ public class WeightedPoolTests
         {
             var trade = WeightedPool.ArbitrageTo(1000.0, 1000.0, w, 0.997, fair);
             double quote = trade.QuoteIn[0] * size, coin = trade.BaseIn[0] * size;
-            var profit = WeightedPool.Out(quote, 1000, 1000, (1 - w) / w, 0.997) * fair - quote
-                + WeightedPool.Out(coin, 1000, 1000, w / (1 - w), 0.997) - coin * fair;
+            var profit = WeightedPool.Out(quote, 1000, 1000, (1 - w) / w, 0.997)[0] * fair - quote
+                + WeightedPool.Out(coin, 1000, 1000, w / (1 - w), 0.997)[0] - coin * fair;
             Assert.True(profit <= trade.Profit[0] + 1e-9, $"{profit:R} > {trade.Profit[0]:R}");
         });
 
@@ -98,7 +98,7 @@ public class WeightedPoolTests
     public void Impermanent_loss_with_equal_weights_is_that_of_the_constant_product_and_a_heavy_base_loses_less() =>
         Gen.Double[1e-3, 1e3].Sample(ratio =>
         {
-            var even = ConstantProduct.ImpermanentLoss(ratio);
+            var even = ConstantProduct.ImpermanentLoss(ratio)[0];
             Assert.Equal(even, WeightedPool.ImpermanentLoss(ratio, 0.5)[0], 1e-12);
 
             // Unless the base loses nearly all of its price: then the heavy pool holds more of it.

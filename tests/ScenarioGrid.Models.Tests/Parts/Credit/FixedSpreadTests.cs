@@ -67,7 +67,7 @@ public class FixedSpreadTests
         Assert.True(Profit(best * 1.001) < Profit(best) && Profit(best * 0.999) < Profit(best));
 
         static double Profit(double repaid) =>
-            ConstantProduct.Out(repaid * 1.05 / 1700, 5000, 8.5e6, 0.997) - repaid - 50;
+            ConstantProduct.Out(repaid * 1.05 / 1700, 5000, 8.5e6, 0.997)[0] - repaid - 50;
     }
 
     // C12.

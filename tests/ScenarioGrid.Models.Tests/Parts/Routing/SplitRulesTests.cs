@@ -47,7 +47,7 @@ public class SplitRulesTests
     public void Venues_that_are_down_have_no_turn()
     {
         Pool[] pools = [new(0, 0, 1), new(100, 200, 1), new(100, 200, 1)];
-        Assert.Equal([0, 5, 0], Run(pools, s => s.Single(5)).Amounts);
+        Assert.Equal([0, 5, 0], Run(pools, s => s.Turn(5, 0)).Amounts);
         Assert.Equal([0, 5, 0], Run(pools, s => s.Turn(5, 6)).Amounts);
         Assert.Equal([0, 0, 5], Run(pools, s => s.Turn(5, 7)).Amounts);
     }
@@ -77,6 +77,6 @@ public class SplitRulesTests
     {
         Pool[] pools = [new(100, 200, 1), new(100, 200, 1)];
         var homes = Vectors([.. Enumerable.Repeat(home, 10)]);
-        Assert.Equal([first, second], Run(pools, s => s.Sticky(10, homes, 1.25, new Vec[2])).Amounts);
+        Assert.Equal([first, second], Run(pools, s => s.Sticky(10, homes, 1.25)).Amounts);
     }
 }

@@ -87,7 +87,7 @@ public class OrdersTests
         }
 
         var ladder = sender.Sales.Ladder(0, new Vec[LiquidityLadder.LongMemorySize]);
-        var paid = ConstantProduct.Out(700, 1000, 1000 * Price, 1);
+        var paid = ConstantProduct.Out(700, 1000, 1000 * Price, 1)[0];
         Assert.Equal(paid, ladder.Out(700)[0], 1e-9 * paid);
     }
 

@@ -17,9 +17,9 @@ public class QuoteGridTests
     {
         var grid = new QuoteGrid(Book, isAsk);
 
-        Assert.Equal(1, grid.PriceAt(0));
-        Assert.Equal(1 + sign * 0.001, grid.PriceAt(1), 1e-12);
-        Assert.Equal(1 + sign * 0.0021, grid.PriceAt(2), 1e-12);
+        Assert.Equal(1, grid.Factor[0]);
+        Assert.Equal(1 + sign * 0.001, grid.Factor[1], 1e-12);
+        Assert.Equal(1 + sign * 0.0021, grid.Factor[2], 1e-12);
     }
 
     [Fact]
@@ -28,11 +28,11 @@ public class QuoteGridTests
         var grid = new QuoteGrid(Book, isAsk: true);
         var reach = QuoteGrid.Distance(0.001, 0.1, 12);
 
-        Assert.Equal(1, Enumerable.Range(0, 12).Sum(grid.ShareAt), 1e-12);
+        Assert.Equal(1, grid.Weight[..12].Sum(), 1e-12);
         for (var j = 1; j < 12; j++)
         {
             var within = QuoteGrid.Distance(0.001, 0.1, j) / reach;
-            Assert.Equal(within * within, Enumerable.Range(0, j).Sum(grid.ShareAt), 1e-12);
+            Assert.Equal(within * within, grid.Weight[..j].Sum(), 1e-12);
         }
     }
 
@@ -41,8 +41,8 @@ public class QuoteGridTests
     {
         var grid = new QuoteGrid(Book, isAsk: true);
 
-        Assert.Equal(grid.ShareAt(0), grid.Within(0.0005), 1e-15);
-        Assert.Equal(grid.ShareAt(0) + grid.ShareAt(1), grid.Within(0.0011), 1e-15);
+        Assert.Equal(grid.Weight[0], grid.Within(0.0005), 1e-15);
+        Assert.Equal(grid.Weight[0] + grid.Weight[1], grid.Within(0.0011), 1e-15);
         Assert.Equal(1, grid.Within(1), 1e-12);
     }
 

@@ -5,7 +5,7 @@ using ScenarioGrid.Models.Tests.Kernel;
 
 namespace ScenarioGrid.Models.Tests.Parts.Trading;
 
-public class RebalancerTests
+public partial class RebalancerTests
 {
     private const double Fee = 0.003;
 

@@ -10,7 +10,7 @@ using Book = ScenarioGrid.Models.Tests.Venues.OrderBookVenueTests;
 namespace ScenarioGrid.Models.Tests.Parts.Trading;
 
 /// <summary>Users of pools and books.</summary>
-public class UsersTests
+public partial class UsersTests
 {
     private const int Paths = 4000, Ticks = 20;
 

@@ -1,9 +1,10 @@
-using ScenarioGrid.Models.Formulas.Pricing;
 using ScenarioGrid.Models.Kernel;
+using ScenarioGrid.Models.Parts.Trading;
 
-namespace ScenarioGrid.Models.Tests.Formulas.Pricing;
+namespace ScenarioGrid.Models.Tests.Parts.Trading;
 
-public class TradeRateTests
+/// <summary>How many users trade in a tick.</summary>
+public partial class UsersTests
 {
     private const double Hour = 3600, Day = 86_400;
 
@@ -49,9 +50,16 @@ public class TradeRateTests
         Assert.Equal(Rate(10, Hour, swing: 1).Mean(100, 0.8, 0.0)[0], minutes, 1e-9);
     }
 
-    private static TradeRate Rate(
+    private static Users Rate(
         double index, double seconds, double elasticity = 1, double excitation = 0, double excitationTime = 60,
-        double swing = 0) => new(
-            new Tick((int)Math.Floor(index), 100_000, seconds, 0, 8, default, default), new(0.8), new(elasticity),
-            new(excitation), new(excitationTime), new(swing), new(57_600));
+        double swing = 0)
+    {
+        var users = new Users(new()
+        {
+            CalmVolatility = new(0.8), VolumeElasticity = new(elasticity), Excitation = new(excitation),
+            ExcitationTime = new(excitationTime), DaySwing = new(swing), BusiestTime = new(57_600),
+        });
+        users.Begin(new Tick((int)Math.Floor(index), 100_000, seconds, 0, 8, default, default), 1e6, 0);
+        return users;
+    }
 }

@@ -3,21 +3,22 @@ using ScenarioGrid.Models.Tests.References;
 
 namespace ScenarioGrid.Models.Tests.Formulas.Pricing;
 
-public class ConcentratedLiquidityTests
+/// <summary>One bin, and a position over one range.</summary>
+public partial class LiquidityGridTests
 {
     private const double TwoTo96 = 79228162514264337593543950336.0;
 
     [Fact]
     public void Roots_after_a_swap_equal_the_published_vectors() => ReferenceCases.Check("A7",
-        ConcentratedLiquidity.AfterQuote(1, 1, 0.1) * TwoTo96, ConcentratedLiquidity.AfterBase(1, 1, 0.1) * TwoTo96);
+        LiquidityGrid.AfterQuote(1, 1, 0.1)[0] * TwoTo96, LiquidityGrid.AfterBase(1, 1, 0.1)[0] * TwoTo96);
 
     [Fact]
     public void A_step_to_a_price_equals_the_published_vector()
     {
         const double Fee = 600e-6;
         var root = Math.Sqrt(1.01);
-        var paid = ConcentratedLiquidity.Quote(1, root, 2);
-        ReferenceCases.Check("A8", paid, paid * Fee / (1 - Fee), ConcentratedLiquidity.Base(1, root, 2));
+        var paid = LiquidityGrid.QuoteBetween(1, root, 2)[0];
+        ReferenceCases.Check("A8", paid, paid * Fee / (1 - Fee), LiquidityGrid.BaseBetween(1, root, 2)[0]);
     }
 
     [Fact]
@@ -68,9 +69,9 @@ public class ConcentratedLiquidityTests
         Gen.Select(Gen.Double[0.1, 10], Gen.Double[1, 1e6], Gen.Double[1e-6, 5]).Sample((root, depth, share) =>
         {
             var paid = share * depth / root;
-            var after = ConcentratedLiquidity.AfterBase(root, depth, paid);
-            Assert.Equal(paid, ConcentratedLiquidity.Base(after, root, depth), 1e-9 * paid);
-            var quote = ConcentratedLiquidity.Quote(after, root, depth);
-            Assert.Equal(root, ConcentratedLiquidity.AfterQuote(after, depth, quote), 1e-12 * root);
+            var after = LiquidityGrid.AfterBase(root, depth, paid)[0];
+            Assert.Equal(paid, LiquidityGrid.BaseBetween(after, root, depth)[0], 1e-9 * paid);
+            var quote = LiquidityGrid.QuoteBetween(after, root, depth)[0];
+            Assert.Equal(root, LiquidityGrid.AfterQuote(after, depth, quote)[0], 1e-12 * root);
         });
 }
