@@ -9,11 +9,10 @@ namespace ScenarioGrid.Models.Markets;
 /// <code>
 /// lean   = clip(lean + panic drawdown, -1, 1)
 /// buys   ~ Poisson(N (1 - lean) activity),   sells ~ Poisson(N (1 + lean) activity)
-/// size   = min(median exp(1.5 z), 5 % of the quote that lifts a pool of this liquidity by 100 bps)
 /// cost   = what was given - what came back, at the market price
 /// </code>
-/// <para>The activity is that of the users of a venue: it rises with volatility, swings over the day, and trades call
-/// forth others. Users of a venue trade there and nowhere else; these go where the router sends them, within its
+/// <para>Activity and sizes are those of the users of a venue, the sizes cut by the depth of a pool of this
+/// liquidity. Users of a venue trade there and nowhere else; these go where the router sends them, within its
 /// slippage limit for users, and give up when they have waited too long. Their gas bids for the blocks of their chain,
 /// where it is named; that of a venue's users is part of the chain's usual demand.</para>
 /// <para>Shapes: every lane is [paths]. Assumes that what waits at the router does not keep anybody from sending

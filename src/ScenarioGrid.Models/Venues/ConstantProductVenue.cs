@@ -9,26 +9,7 @@ namespace ScenarioGrid.Models.Venues;
 /// <code>
 /// x y = k       spot = y/x       loss rate = volatility^2/8       value = 2 y
 /// </code>
-/// <para>Per path and step of h years, market price p:</para>
-/// <code>
-/// fee(t)    = clip(fee + feeVolatilityGain * volatility * sqrt(12 s in years), fee, feeMax)
-/// 1 liquidity   x, y *= multiple(t)/multiple(t-1) * exp(liquiditySpeed * tanh((feeYield - loss rate - hurdle)
-///                       / hurdleScale) * h)
-/// 2 orders      base for sale first, then quote to spend; each takes at most outflowLimit of the reserve
-/// 3 users       buys and sells, each a Poisson number of log-normal trades (log-deviation 1.5, cut at 5 % of the
-///               depth at 100 bp), rate (volatility/calm)^elasticity season plus self-excitation; what matches is
-///               crossed at the spot, only the rest moves the price
-/// 4 arbitrage   to the band [g spot, spot/g] around p, when it earns more than its gas
-/// 5 breaker     halts for haltTime when |ln spot(t)/spot(t - breakerWindow)| is above breakerThreshold
-/// </code>
-/// <para>The sum of a side's trades is drawn log-normal with the mean and variance of the cut trades; trades shrink
-/// with the depth when it falls below that of the start. feeYield is the pool's fees per year over its value, smoothed
-/// with half-life yieldMemory.</para>
-/// <para>Within a tick arbitrageurs answer the orders of that tick, as fits ticks longer than a block. Where a tick is
-/// one block, <c>next-tick</c> lets them come first in the next one: the price that an oracle reads then shows the
-/// orders. The breaker looks back on a grid of an eighth of its window.</para>
-/// <para>Sources: Uniswap v2-core; loss versus rebalancing: Milionis et al. (2022); order flow and liquidity: own
-/// model, volume in proportion to volatility.</para>
+/// <para>Source: Uniswap v2-core.</para>
 /// </remarks>
 [Component("constant-product-venue")]
 public sealed class ConstantProductVenue : Venue

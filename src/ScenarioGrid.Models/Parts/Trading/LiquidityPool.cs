@@ -65,12 +65,16 @@ public enum Timing
 /// fee(t)        clip(fee + feeVolatilityGain * volatility * sqrt(12 s in years), fee, feeMax)
 /// 1 liquidity   of the providers, and what others move
 /// 2 orders      base for sale first, then quote to spend; each takes at most outflowLimit of the holding
-/// 3 users       what matches is crossed at the spot, only the rest moves the price
+/// 3 users       what matches is crossed at the spot, only the rest moves the price; trades shrink with the depth when
+///               it falls below that of the start
 /// 4 arbitrage   to the band [g spot, spot/g] around the market price, when it earns more than its gas
 /// 5 breaker
 /// </code>
+/// <para>Within a tick arbitrageurs answer the orders of that tick, as fits ticks longer than a block. Where a tick is
+/// one block, <c>next-tick</c> lets them come first in the next one: the price that an oracle reads then shows the
+/// orders.</para>
 /// <para>Source: Milionis, Moallemi, Roughgarden and Zhang, "Automated market making and loss-versus-rebalancing"
-/// (2022).</para>
+/// (2022); order flow and liquidity: own model, volume in proportion to volatility.</para>
 /// </remarks>
 /// <param name="p">Parameters of the pool.</param>
 /// <param name="exchange">Where others find it.</param>
@@ -221,7 +225,6 @@ public sealed class LiquidityPool(PoolParameters p, Exchange exchange, PoolRepor
             return 0;
         }
 
-        // Trades shrink with the depth when it falls below that of the start.
         var depth = Vec.Min(curve.Depth(), 1);
         buy *= depth;
         sell *= depth;

@@ -8,8 +8,9 @@ namespace ScenarioGrid.Models.Parts.Trading;
 /// <para>Market price p, its high of the last 24 hours, volatility s over calm volatility s0, R the log-move of
 /// p:</para>
 /// <code>
-/// depth       ln D* = min(-a_s (s/s0 - 1)+ - a_d drawdown, ln multiple)      a multiple above 1 adds
-///             ln D  = ln D* + (ln D before - ln D*) exp(-rate h),  the rate downwards is faster than upwards
+/// depth       ln D* = min(-withdrawalByVolatility (s/s0 - 1)+ - withdrawalByDrawdown drawdown, ln multiple)
+///             a multiple above 1 adds
+///             ln D  = ln D* + (ln D before - ln D*) exp(-rate h),  withdrawalRate downwards, returnRate upwards
 /// anchor      ln anchor = ln p - (ln p/anchor) exp(-h/l)          l: their latency and their gateway's delay
 /// stale       quotes stand behind by R sqrt(l/h (1 - exp(-h/l))) (plus what is left of older moves), so that the mean
 ///             is s sqrt(l) sqrt(2/pi) for l far below h

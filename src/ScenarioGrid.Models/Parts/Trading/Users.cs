@@ -42,7 +42,8 @@ public sealed record UserParameters : PartParameters
 /// season = mean over the tick of 1 + swing cos(2 pi (time of day - busiest time)/day)
 /// </code>
 /// <para>In the long run the mean is N, whatever E and the swing. What trades of a tick call forth comes in later
-/// ones.</para>
+/// ones. A trade is log-normal with a log-deviation of 1.5, cut at 5 % of the depth at 100 bps; the sum of a side's is
+/// drawn log-normal with the mean and variance of the cut trades.</para>
 /// <para>Source: A. G. Hawkes, "Spectra of some self-exciting and mutually exciting point processes", Biometrika 58
 /// (1971), with an exponential kernel.</para>
 /// </remarks>
