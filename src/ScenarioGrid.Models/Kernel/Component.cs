@@ -140,6 +140,21 @@ public sealed class SameInstanceAttribute(string one, string other) : Attribute
 [AttributeUsage(AttributeTargets.Property)]
 public sealed class SoleAttribute : Attribute;
 
+/// <summary>An input that means what its reader takes it for only where another output of the same instance is a
+/// certain constant.</summary>
+/// <param name="port">The other output.</param>
+/// <param name="value">The constant.</param>
+/// <param name="otherwise">What is wrong with any other instance, and how to mend it: "... which " stands before
+/// it.</param>
+[AttributeUsage(AttributeTargets.Property)]
+public sealed class RequiresAttribute(string port, double value, string otherwise) : Attribute
+{
+    public string Otherwise { get; } = otherwise;
+
+    /// <summary>True where a kind has that constant.</summary>
+    public bool IsMetBy(ComponentKind kind) => kind.Port(port)?.Initial == value;
+}
+
 /// <summary>At least one of these slots must be named: without any the component would do nothing.</summary>
 [AttributeUsage(AttributeTargets.Class, AllowMultiple = true)]
 public sealed class NeedsAttribute(params string[] slots) : Attribute

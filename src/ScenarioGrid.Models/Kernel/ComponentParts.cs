@@ -80,6 +80,9 @@ public sealed record PortInfo(
     /// <summary>True where only one of a kind may read it of another: <see cref="SoleAttribute"/>.</summary>
     public bool IsSole { get; } = Way[^1].IsDefined(typeof(SoleAttribute));
 
+    /// <summary>What an input asks of whom it reads, besides the port.</summary>
+    public RequiresAttribute? Requires { get; } = Way[^1].GetCustomAttribute<RequiresAttribute>();
+
     /// <summary>Name of the parameter that a dial multiplies: <see cref="ScalesAttribute"/>.</summary>
     public string? Scales { get; } = Way[^1].GetCustomAttribute<ScalesAttribute>()?.Parameter;
 

@@ -24,7 +24,7 @@ namespace ScenarioGrid.Models.Margin;
 [SameInstance("surface/market", "oracle/market"), SameInstance("surface/market", "router/market")]
 public sealed class PortfolioMargin : Component
 {
-    /// <summary>Point of the ladder, 1 % from the price, by which the depth of a venue is judged.</summary>
+    /// <summary>Point of the ladder, 2 % from the price, by which the depth of a venue is judged.</summary>
     private const int DepthPoint = 3;
 
     private readonly Parameters _p;

@@ -90,7 +90,7 @@ public sealed class Wiring
     {
         ArgumentNullException.ThrowIfNull(kind);
         ArgumentNullException.ThrowIfNull(port);
-        return FindPort(kind, port) is >= 0 and var theirs
+        return FindPort(kind, port) is >= 0 and var theirs && port.Requires?.IsMetBy(kind) != false
             && kind.Ports[theirs].Unit.Fits(port.Unit) && HasRowsFor(kind.Ports[theirs], port);
     }
 
@@ -209,6 +209,11 @@ public sealed class Wiring
             _faults.Add(new WiringFault(spec.Name, slot, named, "PORT_ROWS",
                 $"{spec.Name}.{info.Name} takes {info.Rows} rows, but {other.Name}.{info.Route.Port} has "
                 + other.Kind.Ports[theirs].Rows));
+        }
+        else if (info.Requires?.IsMetBy(other.Kind) == false)
+        {
+            _faults.Add(new WiringFault(spec.Name, slot, named, "WRONG_KIND",
+                $"{spec.Name}.{slot}: '{other.Name}' is {other.Kind.AName}, which {info.Requires.Otherwise}"));
         }
         else
         {

@@ -28,8 +28,11 @@ public sealed class JumpTail
     {
         var (variance, count) = (volatility * volatility * years, intensity * years);
         var drift = -variance / 2 - count * jumps.Growth;
-        var weight = LaneMath.Exp(-count);
-        for (var n = 0; n <= count || weight > 1e-18; n++)
+
+        // The weights go up from that of no jump; where that is too small for a double, from where they begin to count.
+        var first = count < 700 ? 0 : (int)(count - 10 * Math.Sqrt(count));
+        var weight = LaneMath.Exp(first == 0 ? -count : Stirling.LogPoissonTerm(first, count));
+        for (var n = first; n <= count || weight > 1e-18; n++)
         {
             var deviation = Math.Sqrt(variance + n * jumps.Deviation * jumps.Deviation);
             _parts.Add((weight, drift + n * jumps.Mean, Math.Max(deviation, 1e-12)));

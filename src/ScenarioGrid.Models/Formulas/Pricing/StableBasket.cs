@@ -84,7 +84,8 @@ public readonly struct StableBasket(double ann, int coins) : IStableCurve<Stable
         var after = y + input;
         var paid = StableSwap.SmallRoot(
             2 * x + after + d * (1 / ann) - d, input * (x + Constant(y, d) * Series(y / after) / after));
-        return (paid, Vec.Select(paid < 0.5 * x, x - paid, First(after, d)));
+        var (isLittle, left) = (paid < 0.5 * x, First(after, d));
+        return (Vec.Select(isLittle, paid, x - left), Vec.Select(isLittle, x - paid, left));
     }
 
     /// <inheritdoc/>

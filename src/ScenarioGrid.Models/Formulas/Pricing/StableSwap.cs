@@ -123,7 +123,8 @@ public readonly struct StablePair(double ann) : IStableCurve<StablePair>
         var after = x + input;
         var paid = StableSwap.SmallRoot(
             2 * y + after + d * (1 / ann) - d, input * (y + d * d * d / (4 * ann * x * after)));
-        return (paid, Vec.Select(paid < 0.5 * y, y - paid, Others(after, d)));
+        var (isLittle, left) = (paid < 0.5 * y, Others(after, d));
+        return (Vec.Select(isLittle, paid, y - left), Vec.Select(isLittle, y - paid, left));
     }
 
     public (Vec Out, Vec Left) Buy(Vec input, Vec x, Vec y, Vec d) => Sell(input, y, x, d);

@@ -10,6 +10,7 @@ public sealed class VenueLegs<TGiven>(string slot) : Part
     private static readonly bool IsSale = typeof(TGiven) == typeof(Token);
 
     /// <summary>Share that each venue took of what it was offered.</summary>
+    [Requires("latency", 1, "tells what became of an order a tick later than a venue, too late to be booked here")]
     public LaneList<Fraction> Fill { get; } = Lane.Inputs<Fraction>(slot + (IsSale ? ".sellFill" : ".buyFill"));
 
     /// <summary>Average price of what it took.</summary>

@@ -28,6 +28,15 @@ public class JumpTailTests
     public void Without_jumps_nothing_is_missed(double volatility, double intensity, double expected) => Assert.Equal(
         expected, new JumpTail(Day, volatility, intensity, new NormalJumps(0, 0.1)).Multiple(0.01), 1e-12);
 
+    /// <summary>Beyond 745 jumps the chance of none is 0 in a double.</summary>
+    [Theory]
+    [InlineData(699)]
+    [InlineData(701)]
+    [InlineData(780)]
+    [InlineData(10_000)]
+    public void Very_many_small_jumps_are_normal(double jumps) =>
+        Assert.InRange(new JumpTail(1, 0.1, jumps, new NormalJumps(0, 0.01)).Multiple(0.01), 1, 1.001);
+
     /// <summary>Days of the market itself.</summary>
     [Fact]
     public void The_market_has_such_days()
