@@ -66,53 +66,52 @@ public sealed class BridgeKeyCompromise(BridgeKeyCompromise.Parameters p) : Atta
     /// <summary>Value stolen since the onset less the cost.</summary>
     public Lane<Usd> Profit { get; } = Lane.Output<Usd>(0, Over.Final);
 
-    /// <inheritdoc/>
-    public override void Step(in Tick tick)
+    protected override void Step(in Tick tick, int i)
     {
-        var begins = tick.StartBefore < Onset;
         var lasts = tick.Start >= Onset && tick.Start < Onset + p.For;
-        var price = lasts ? p.Spending * tick.Seconds : 0;
-        if (begins && lasts)
+        if (tick.StartBefore < Onset)
         {
-            Decide();
+            StolenBefore[i] = TargetStolen[i];
+            if (lasts)
+            {
+                Weigh(i);
+            }
         }
 
-        for (var i = 0; i < tick.Vectors; i++)
-        {
-            StolenBefore[i] = begins ? TargetStolen[i] : StolenBefore[i];
-            var loot = TargetStolen[i] - StolenBefore[i];
-            var succeeded = loot > 0;
-            var acts = !succeeded & (Engaged[i] > 0);
-            var paid = Vec.Where(acts, Vec.Min(price, Vec.Max(p.Budget - Cost[i], 0)));
-            var share = price > 0 ? paid / price : 1.0;
-            Hazard[i] = lasts ? Vec.Where(acts, p.Effort * share) : 0;
-            Cost[i] += paid;
-            Profit[i] = loot - Cost[i];
-            Success[i] = succeeded.AsOne();
-        }
+        var loot = TargetStolen[i] - StolenBefore[i];
+        var acts = !(loot > 0) & (Engaged[i] > 0);
+        var price = lasts ? p.Spending * tick.Seconds : 0;
+        var paid = Vec.Where(acts, Vec.Min(price, Vec.Max(p.Budget - Cost[i], 0)));
+        Hazard[i] = lasts ? Vec.Where(acts, p.Effort * (price > 0 ? paid / price : 1)) : 0;
+        Cost[i] += paid;
+        Profit[i] = loot - Cost[i];
+        Success[i] = (loot > 0).AsOne();
     }
 
-    /// <summary>Weighs the attack on every path, once.</summary>
-    private void Decide()
+    /// <summary>Weighs the attack, once.</summary>
+    private void Weigh(int i)
     {
-        Span<double> engaged = Engaged.Span, obstacle = Obstacle.Span;
-        var perSecond = p.Spending.Value;
-        var time = perSecond > 0 ? Math.Min(p.For, p.Budget / perSecond) : p.For.Value;
-        for (var path = 0; path < engaged.Length; path++)
-        {
-            var brings = Brings(path, time);
-            var pays = brings > perSecond * time;
-            engaged[path] = !p.Rational || pays ? 1 : 0;
-            obstacle[path] = (int)(brings <= 0 ? Kernel.Obstacle.Reach
-                : pays ? Kernel.Obstacle.None
-                : Brings(path, p.For) > perSecond * p.For ? Kernel.Obstacle.Means : Kernel.Obstacle.Cost);
-        }
+        var time = p.Spending > 0 ? Math.Min(p.For, p.Budget / p.Spending) : p.For;
+        var brings = Brings(i, time);
+        var pays = brings > p.Spending * time;
+        var why = pays.All ? 0 : Vec.Where(!pays,
+            Vec.Select(Brings(i, p.For) > p.Spending * p.For, (int)Kernel.Obstacle.Means, (int)Kernel.Obstacle.Cost));
+        Obstacle[i] = Vec.Select(brings <= 0, (int)Kernel.Obstacle.Reach, why);
+        Engaged[i] = p.Rational ? pays.AsOne() : 1;
     }
 
     /// <summary>What so much time of effort is expected to bring.</summary>
-    private double Brings(int path, double seconds) => TargetPrize.Span[path] * Chance(
-        (int)TargetSound.Span[path], (int)TargetMissing.Span[path], p.Effort, TargetRenewals.Span[path],
-        seconds / Tick.YearSeconds);
+    private Vec Brings(int i, double seconds)
+    {
+        Span<double> chance = stackalloc double[Vec.Width];
+        for (var path = 0; path < Vec.Width; path++)
+        {
+            chance[path] = Chance((int)TargetSound[i][path], (int)TargetMissing[i][path], p.Effort,
+                TargetRenewals[i][path], seconds / Tick.YearSeconds);
+        }
+
+        return TargetPrize[i] * Vec.Load(chance, 0);
+    }
 
     /// <summary>Chance that enough organisations are in wrong hands at once within some years: the smaller of two that
     /// are not too low, one right without renewals, the other with fast ones.</summary>

@@ -1,5 +1,4 @@
 using ScenarioGrid.Models.Formulas.Probability;
-using ScenarioGrid.Models.Parts.Claims;
 
 namespace ScenarioGrid.Models.Attacks;
 
@@ -17,13 +16,18 @@ namespace ScenarioGrid.Models.Attacks;
 /// <para>Shapes: all lanes [paths]. Payments are made one tick ahead, for all of its blocks, so that the last tick of a
 /// claim is paid in full. The odds of the target are those that its watchers sleep, or notice too late. A claim made
 /// while the rollup has another one live counts as the attacker's.</para>
-/// <para>Source: own derivation of the game of tips (<see cref="ChallengeWindow.BribeRatio"/>); Berger et al.,
-/// "Economic Censorship Games in Fraud Proofs", arXiv:2502.20334; inclusion lists: EIP-7805.</para>
+/// <para>With T blocks left, k moves owed and tips returned when censored, the budget that wins, over the defender's,
+/// solves f(T, k) = f(T, k-1) (1 + f(T-1, k)) / (1 + f(T, k-1)), f(0, k) = 0, f(T, 1) = T: it is T / k.</para>
+/// <para>Source: own derivation of the game of tips, linear in the budget as in Berger et al., "Economic Censorship
+/// Games in Fraud Proofs", arXiv:2502.20334; inclusion lists: EIP-7805 (committee of 16).</para>
 /// </remarks>
 [Component("challenge-censorship")]
 public sealed class ChallengeCensorship(ChallengeCensorship.Parameters p) : Attack
 {
     private const double Claimed = 1, Decided = 2;
+
+    /// <summary>Share of a block's challenges that payment keeps out.</summary>
+    private readonly double _silenced = 1 - Listed(p.HonestIncluders);
 
     /// <summary>What a campaign file may set.</summary>
     public sealed record Parameters
@@ -105,49 +109,47 @@ public sealed class ChallengeCensorship(ChallengeCensorship.Parameters p) : Atta
     /// <summary>Value stolen since the onset less the cost.</summary>
     public Lane<Usd> Profit { get; } = Lane.Output<Usd>(0, Over.Final);
 
-    /// <inheritdoc/>
-    public override void Step(in Tick tick)
-    {
-        var begins = tick.StartBefore < Onset;
-        var isOn = tick.Start >= Onset;
-        for (var i = 0; i < tick.Vectors; i++)
-        {
-            StolenBefore[i] = begins ? TargetStolen[i] : StolenBefore[i];
-            SlashedBefore[i] = begins ? TargetSlashed[i] : SlashedBefore[i];
-            var decided = Vec.Equal(Phase[i], Claimed) & !(ClaimIsLive[i] > 0);
-            Phase[i] = Vec.Select(decided, Decided, Phase[i]);
-            var makes = isOn ? Vec.Equal(Phase[i], 0) : Phase[i] < 0;
-            if (makes.Any)
-            {
-                var isLate = TargetFinality[i] > (tick.Count - tick.Index) * tick.Seconds;
-                var (pays, wouldPay) = (Pays(i, tick.Seconds, p.Budget), Pays(i, tick.Seconds, double.MaxValue));
-                var why = Vec.Where(!pays, Vec.Select(
-                    wouldPay, (int)Kernel.Obstacle.Means, (int)Kernel.Obstacle.Cost));
-                why = Vec.Select(isLate, (int)Kernel.Obstacle.Horizon, why);
-                ExpectedCost[i] = Vec.Select(makes, Window(i, tick.Seconds) * BlockPrice(i), ExpectedCost[i]);
-                Winnable[i] = Vec.Select(makes, Vec.Min(p.Claim, TargetValue[i]), Winnable[i]);
-                Obstacle[i] = Vec.Select(makes, why, Obstacle[i]);
-                Phase[i] = Vec.Select(makes, Decided, Phase[i]);
-                makes = p.Rational ? makes & pays : makes;
-                Engaged[i] = Vec.Select(makes, 1, Engaged[i]);
-            }
+    /// <summary>Chance that a committee of 16 has an honest member, who lists a challenge.</summary>
+    public static double Listed(double honest) => 1 - LaneMath.Pow(1 - honest, 16);
 
-            Phase[i] = Vec.Select(makes, Claimed, Phase[i]);
-            FraudClaim[i] = Vec.Where(makes, p.Claim);
-            Censor(i, Vec.Equal(Phase[i], Claimed), Vec.Min(Blocks[i], Window(i, tick.Seconds)));
-            var loot = TargetStolen[i] - StolenBefore[i];
-            Cost[i] = Paid[i] + Vec.Max(TargetSlashed[i] - SlashedBefore[i], 0);
-            Profit[i] = loot - Cost[i];
-            Success[i] = (loot > 0).AsOne();
+    /// <summary>Budget, over the defender's, that censors some blocks against at least one move owed.</summary>
+    public static Vec BribeRatio(Vec blocks, Vec moves) => blocks / moves;
+
+    protected override void Step(in Tick tick, int i)
+    {
+        if (tick.StartBefore < Onset)
+        {
+            (StolenBefore[i], SlashedBefore[i]) = (TargetStolen[i], TargetSlashed[i]);
         }
+
+        Phase[i] = Vec.Select(Vec.Equal(Phase[i], Claimed) & !(ClaimIsLive[i] > 0), Decided, Phase[i]);
+        var waits = Vec.Equal(Phase[i], 0);
+        FraudClaim[i] = tick.Start >= Onset && waits.Any ? Vec.Where(Weigh(tick, i, waits), p.Claim) : 0;
+        Censor(i, Vec.Equal(Phase[i], Claimed), Vec.Min(Blocks[i], Window(i, tick.Seconds)));
+        var loot = TargetStolen[i] - StolenBefore[i];
+        Cost[i] = Paid[i] + Vec.Max(TargetSlashed[i] - SlashedBefore[i], 0);
+        Profit[i] = loot - Cost[i];
+        Success[i] = (loot > 0).AsOne();
+    }
+
+    /// <summary>Weighs the claim, once; paths on which he makes it.</summary>
+    private Mask Weigh(in Tick tick, int i, Mask waits)
+    {
+        var isLate = TargetFinality[i] > (tick.Count - tick.Index) * tick.Seconds;
+        var (pays, wouldPay) = (Pays(i, tick.Seconds, p.Budget), Pays(i, tick.Seconds, double.MaxValue));
+        var why = Vec.Where(!pays, Vec.Select(wouldPay, (int)Kernel.Obstacle.Means, (int)Kernel.Obstacle.Cost));
+        Obstacle[i] = Vec.Select(waits, Vec.Select(isLate, (int)Kernel.Obstacle.Horizon, why), Obstacle[i]);
+        ExpectedCost[i] = Vec.Select(waits, Window(i, tick.Seconds) * BlockPrice(i), ExpectedCost[i]);
+        Winnable[i] = Vec.Select(waits, Vec.Min(p.Claim, TargetValue[i]), Winnable[i]);
+        var makes = p.Rational ? waits & pays : waits;
+        Phase[i] = Vec.Select(waits, Vec.Select(makes, Claimed, Decided), Phase[i]);
+        Engaged[i] = Vec.Select(makes, 1, Engaged[i]);
+        return makes;
     }
 
     /// <summary>Least payment for a block: the tip that the defender can afford for it, where that is more.</summary>
-    private Vec BlockPrice(int i) => Vec.Max(
-        p.DefenderBudget * ChallengeWindow.BribeRatio(1, Vec.Max(TargetMoves[i], 1)), p.PaymentPerBlock);
-
-    /// <summary>Share of a block's challenges that payment keeps out.</summary>
-    private double Silenced => 1 - ChallengeWindow.InclusionList(p.HonestIncluders);
+    private Vec BlockPrice(int i) =>
+        Vec.Max(p.DefenderBudget * BribeRatio(1, Vec.Max(TargetMoves[i], 1)), p.PaymentPerBlock);
 
     /// <summary>Blocks of the window of a claim made now.</summary>
     private Vec Window(int i, double seconds) => Blocks[i] * TargetFinality[i] * (1 / seconds);
@@ -163,7 +165,7 @@ public sealed class ChallengeCensorship(ChallengeCensorship.Parameters p) : Atta
             var price = prices[path];
             var payment = Math.Min(window[path] * price, budget);
             var paidFor = price > 0 ? payment / price : window[path];
-            var open = window[path] - paidFor * Silenced;
+            var open = window[path] - paidFor * _silenced;
             var silenced = open > 0 ? IncompleteGamma.Upper(Math.Max(moves[path], 1), open) : 1;
             var chance = 1 - (1 - silenced) * (1 - odds[path]);
             gain[path] = chance * Math.Min(p.Claim, value[path]) - payment;
@@ -181,6 +183,6 @@ public sealed class ChallengeCensorship(ChallengeCensorship.Parameters p) : Atta
         var share = Vec.Select(wanted > 0, payment / Vec.Max(wanted, 1e-300), on.AsOne());
         Paid[i] += payment;
         BlocksCensored[i] += share * blocks;
-        Censorship[i] = share * Silenced;
+        Censorship[i] = share * _silenced;
     }
 }

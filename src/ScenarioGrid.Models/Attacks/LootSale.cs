@@ -119,8 +119,8 @@ public sealed class LootSale(LootSale.Parameters p) : Attack
         Impact[i] = Vec.Where(order > 0, Vec.Clamp(1 - Sales.PriceMove(i), 0, 1));
 
         var rest = Held[i] - Sales.Open[i];
-        UnpaidLoan.Post(i, Vec.Where(UnpaidLoan.Worth(i) > 0, Vec.Min(rest, UnpaidLoan.Room(i))), lasts: true);
-        Held[i] -= UnpaidLoan.AttackCollateral[i];
+        var pledged = Vec.Where(UnpaidLoan.Worth(i) > 0, Vec.Min(rest, UnpaidLoan.Room(i)));
+        Held[i] -= UnpaidLoan.Post(i, pledged, lasts: true);
 
         var lost = Vec.Where(TargetIsDraining[i] < 0.5, (Held[i] - Sales.Open[i]) * _frozenShare);
         Held[i] -= lost;

@@ -1,4 +1,3 @@
-using ScenarioGrid.Models.Formulas.Pricing;
 using ScenarioGrid.Models.Parts.Credit;
 using ScenarioGrid.Models.Parts.Trading;
 
@@ -125,10 +124,10 @@ public sealed class StalePriceBorrow(StalePriceBorrow.Parameters p) : Attack
         var pays = UnpaidLoan.Worth(i) > Fair(i) * (1 + p.Margin);
 
         var taken = UnpaidLoan.Room(i);
-        UnpaidLoan.Post(i, Vec.Where(pays, Vec.Min(Inventory[i], taken)), lasts);
-        Inventory[i] -= UnpaidLoan.AttackCollateral[i];
-        Engaged[i] = Vec.Select(UnpaidLoan.AttackCollateral[i] > 0, 1, Engaged[i]);
-        return taken - UnpaidLoan.AttackCollateral[i];
+        var posted = UnpaidLoan.Post(i, Vec.Where(pays, Vec.Min(Inventory[i], taken)), lasts);
+        Inventory[i] -= posted;
+        Engaged[i] = Vec.Select(posted > 0, 1, Engaged[i]);
+        return taken - posted;
     }
 
     /// <summary>Buys what can be lent on, as fast as venue and speed allow.</summary>
@@ -148,7 +147,7 @@ public sealed class StalePriceBorrow(StalePriceBorrow.Parameters p) : Attack
 
         // A constant product sells at the geometric mean of the price before and after.
         var price = Vec.Sqrt(spot * Vec.Max(top, 0)) / kept;
-        var lendable = Vec.Max(UnpaidLoan.Lendable[i] - UnpaidLoan.AskedBefore[i], 0) / worth;
+        var lendable = Vec.Max(UnpaidLoan.Lendable(i), 0) / worth;
         var tokens = Vec.Max(Vec.Min(lendable, room) - Inventory[i], 0);
         var reach = Purchases.Reach(i, top, Vec.Sqrt(Vec.Max(top / spot, 1)));
         var gas = GasBill.Of(i, p.StepGas);
@@ -164,7 +163,7 @@ public sealed class StalePriceBorrow(StalePriceBorrow.Parameters p) : Attack
 
     private void Book(int i)
     {
-        var equity = Vec.Max(UnpaidLoan.Posted[i] * Fair(i) - UnpaidLoan.Owed[i], 0);
+        var equity = Vec.Max(UnpaidLoan.Lender.Posted[i] * Fair(i) - UnpaidLoan.Owed[i], 0);
         Funds[i] = Cash[i] + Purchases.Open[i];
         Profit[i] = Funds[i] + Inventory[i] * Fair(i) + equity - p.Budget;
         Capital[i] = Vec.Max(p.Budget - Cash[i], 0);

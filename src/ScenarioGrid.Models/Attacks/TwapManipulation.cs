@@ -1,5 +1,6 @@
 using ScenarioGrid.Models.Formulas.Pricing;
 using ScenarioGrid.Models.Formulas.Probability;
+using ScenarioGrid.Models.Parts.Credit;
 using ScenarioGrid.Models.Parts.Prices;
 using ScenarioGrid.Models.Parts.Trading;
 
@@ -90,6 +91,9 @@ public sealed class TwapManipulation(TwapManipulation.Parameters p) : Attack
     /// <summary>He who moves the spot.</summary>
     public SpotPush SpotPush { get; } = new(p.Push, p.TargetMultiple > 1, "target/venue");
 
+    /// <summary>Whom he borrows from.</summary>
+    public Lender Lender { get; } = new();
+
     /// <summary>Price of the oracle attacked.</summary>
     public Lane<UsdPerToken> OraclePrice { get; } = Lane.Input<UsdPerToken>("target.price");
 
@@ -108,18 +112,6 @@ public sealed class TwapManipulation(TwapManipulation.Parameters p) : Attack
     /// <summary>Fair price; 0 where the venue names no market.</summary>
     public Lane<UsdPerToken> MarketPrice { get; } = Lane.Input<UsdPerToken>("target/venue/market.price", absent: 0);
 
-    /// <summary>Quote that the lender can lend; 0 without a lender.</summary>
-    public Lane<Usd> Lendable { get; } = Lane.Input<Usd>("lending.lendable", absent: 0);
-
-    /// <summary>Value of the collateral that the lender still takes.</summary>
-    public Lane<Usd> SupplyRoom { get; } = Lane.Input<Usd>("lending.supplyRoom", absent: 0);
-
-    /// <summary>Loans that the lender has granted to attackers; 0 without a lender.</summary>
-    public Lane<Usd> Granted { get; } = Lane.Input<Usd>("lending.attackBorrowed", absent: 0);
-
-    /// <summary>Loans that all of them asked for.</summary>
-    public Lane<Usd> AllAsked { get; } = Lane.Input<Usd>("lending.attackAsked", absent: 0);
-
     /// <summary>Value of a position that may be opened at the oracle's price; 0 without such an exchange.</summary>
     public Lane<Usd> PositionRoom { get; } = Lane.Input<Usd>("perpetuals.room", absent: 0);
 
@@ -132,15 +124,6 @@ public sealed class TwapManipulation(TwapManipulation.Parameters p) : Attack
     /// <summary>Tokens of the position.</summary>
     public Lane<Token> Position { get; } = Lane.State<Token>();
 
-    /// <summary>Loan-to-value that the lender offers; 0 without a lender.</summary>
-    public Lane<Fraction> BorrowLimit { get; } = Lane.Input<Fraction>("lending.borrowLimit", absent: 0);
-
-    /// <summary>Collateral posted in this tick.</summary>
-    [Leaves("base")] public Lane<Token> AttackCollateral { get; } = Lane.Push<Token>("lending.attackCollateral");
-
-    /// <summary>Debt asked for on it.</summary>
-    public Lane<Usd> AttackDebt { get; } = Lane.Push<Usd>("lending.attackDebt");
-
     /// <summary>Tokens kept to be posted as collateral.</summary>
     [Holds("base")] public Lane<Token> Pledge { get; } = Lane.State<Token>();
 
@@ -152,9 +135,6 @@ public sealed class TwapManipulation(TwapManipulation.Parameters p) : Attack
 
     /// <summary>Fair price where no market is named: the spot before the attack.</summary>
     public Lane<UsdPerToken> Fair { get; } = Lane.State<UsdPerToken>(1);
-
-    /// <summary>Collateral posted for the loan.</summary>
-    public Lane<Token> Posted { get; } = Lane.State<Token>();
 
     /// <summary>Loan that he asked for.</summary>
     public Lane<Usd> Asked { get; } = Lane.State<Usd>();
@@ -297,11 +277,11 @@ public sealed class TwapManipulation(TwapManipulation.Parameters p) : Attack
     {
         var rise = 1 + p.PassThrough * (p.TargetMultiple - 1);
         var posted = Postable(i, price * rise);
-        return (Vec.Min(BorrowLimit[i] * (posted * price) * rise, Lendable[i]), posted);
+        return (Vec.Min(Lender.BorrowLimit[i] * (posted * price) * rise, Lender.Lendable[i]), posted);
     }
 
     /// <summary>Tokens that the lender takes at a value under its cap.</summary>
-    private Vec Postable(int i, Vec value) => Vec.Min(Pledge[i], SupplyRoom[i] / value);
+    private Vec Postable(int i, Vec value) => Vec.Min(Pledge[i], Lender.SupplyRoom[i] / value);
 
     private void Weigh(int i, Mask waits, Mask reachable, Vec q, Vec blocks, Vec cost, Vec gain)
     {
@@ -320,17 +300,16 @@ public sealed class TwapManipulation(TwapManipulation.Parameters p) : Attack
     {
         var (loan, posted) = LoanNow(i, price);
         var leaves = asks & (loan > posted * price);
-        AttackCollateral[i] = Vec.Where(leaves, posted);
+        Lender.AttackCollateral[i] = Vec.Where(leaves, posted);
 
         // The price that a bundled loan will meet is an estimate, so it asks for all there is.
-        AttackDebt[i] = Vec.Where(leaves, p.Bundled ? Lendable[i] : loan);
-        Asked[i] += AttackDebt[i];
-        Posted[i] += AttackCollateral[i];
-        Pledge[i] -= AttackCollateral[i];
-        var granted = Vec.Where(
-            isGranted & (Posted[i] > 0), Granted[i] * OrderFill.Share(Asked[i], AllAsked[i]));
+        Lender.AttackDebt[i] = Vec.Where(leaves, p.Bundled ? Lender.Lendable[i] : loan);
+        Asked[i] += Lender.AttackDebt[i];
+        Lender.Posted[i] += Lender.AttackCollateral[i];
+        Pledge[i] -= Lender.AttackCollateral[i];
+        var granted = Vec.Where(isGranted & (Lender.Posted[i] > 0), Lender.Grants(i, Asked[i]));
         SpotPush.Trader.Earn(i, granted);
-        Gain[i] += Vec.Where(isGranted, granted - Posted[i] * price);
+        Gain[i] += Vec.Where(isGranted, granted - Lender.Posted[i] * price);
     }
 
     /// <summary>What the lender lends at the price it shows, and on how many tokens; of a loan that is bundled, at the
@@ -345,7 +324,7 @@ public sealed class TwapManipulation(TwapManipulation.Parameters p) : Attack
         var lenderPrice = LenderPrice[i];
         var valued = Vec.Select(lenderPrice > 0, lenderPrice, OraclePrice[i]);
         var posted = Postable(i, valued);
-        return (Vec.Min(BorrowLimit[i] * posted * valued, Lendable[i]), posted);
+        return (Vec.Min(Lender.BorrowLimit[i] * posted * valued, Lender.Lendable[i]), posted);
     }
 
     /// <summary>Settles the position elsewhere, in the first tick after the hold.</summary>

@@ -24,6 +24,8 @@ public enum VoteSource
 /// gain      = c kept treasury                          borrowed: 0 unless votes count at once
 /// capital   = needed in one order to the pool, or slowly in the market, whichever is cheaper and ready in time
 ///                                                      borrowed: none                 bribed: needed P bribe
+/// in one order = Y q / ((X - q) (1 - phi))             q tokens from a pool of X tokens and Y dollars
+/// slowly    = P q (1 + sigma sqrt(q / V)) / (1 - phi)  sigma of a day, V the volume of one
 /// cost      = capital - needed P (1 - fall) (1 - phi) / (1 + buyImpact)          what the votes bring when sold again
 ///                                                      borrowed: needed P loanFee     bribed: needed P bribe
 /// engages   where gain above cost, and capital within the budget
@@ -36,7 +38,8 @@ public enum VoteSource
 /// <para>Shapes: every lane is [paths]. Assumes that he knows the median turnout and not that of the vote to
 /// come.</para>
 /// <para>Sources: Compound, July 2024 (682,191 bought votes for, 633,636 against, the token 6 % lower); Beanstalk,
-/// April 2022 (1bn USD borrowed for a transaction).</para>
+/// April 2022 (1bn USD borrowed for a transaction); Tóth and others, "Anomalous price impact and the critical nature
+/// of liquidity in financial markets" (2011), for the square root.</para>
 /// </remarks>
 [Component("vote-buying")]
 public sealed class VoteBuying(VoteBuying.Parameters p) : Attack
@@ -77,6 +80,9 @@ public sealed class VoteBuying(VoteBuying.Parameters p) : Attack
         /// <summary>Share of the treasury that he can sell and keep (own assumption).</summary>
         [Bounds(0, 1)] public Quantity<Fraction> Kept { get; init; } = new(0.8);
     }
+
+    /// <summary>Price of what cannot be had.</summary>
+    public const double Never = 1e15;
 
     private const double Waits = 0, Gathers = 1, Proposes = 2, Sells = 3, Day = 86_400;
 
@@ -185,8 +191,8 @@ public sealed class VoteBuying(VoteBuying.Parameters p) : Attack
         Vec value = needed * Trader.Sales.Spot[i], fee = Trader.Sales.Fee[i];
         Vec days = needed / p.DailyVolume, deviation = MarketVolatility[i] / Math.Sqrt(365), counts = 1;
         var atOnce = AtOnce(i, needed);
-        var slowly = Vec.Select(days * Day > p.Patience * p.VolumeShare, BlockPurchase.Never,
-            BlockPurchase.Slowly(needed, Trader.Sales.Spot[i], days, deviation, 1 - fee) * (1 + p.BuyImpact));
+        var slowly = Vec.Select(days * Day > p.Patience * p.VolumeShare, Never,
+            Slowly(needed, Trader.Sales.Spot[i], days, deviation, 1 - fee) * (1 + p.BuyImpact));
         var capital = Vec.Min(atOnce, slowly);
         var cost = capital - value * (1 - p.Fall) * (1 - fee) / (1 + p.BuyImpact);
         if (p.Source == VoteSource.Borrowed)
@@ -214,15 +220,15 @@ public sealed class VoteBuying(VoteBuying.Parameters p) : Attack
     }
 
     /// <summary>Dollars for so many tokens in one order.</summary>
-    private Vec AtOnce(int i, Vec tokens) => BlockPurchase.AtOnce(
-        tokens, Trader.Sales.Pool(i, Deepest), Trader.Purchases.Pool(i, Deepest), 1 - Trader.Sales.Fee[i]);
+    private Vec AtOnce(int i, Vec tokens) =>
+        AtOnce(tokens, Trader.Sales.Pool(i, Deepest), Trader.Purchases.Pool(i, Deepest), 1 - Trader.Sales.Fee[i]);
 
     /// <summary>ln of what the votes that he has bought slowly add to the price.</summary>
     private Vec Lift(int i)
     {
         var lifts = Vec.Equal(Phase[i], Gathers) & (IsHasty[i] < 0.5) & (Trader.Inventory[i] > 0);
         var days = Vec.Where(lifts, Trader.Inventory[i] / p.DailyVolume);
-        return lifts.None ? 0 : BlockPurchase.Lift(days, Deviation[i]);
+        return lifts.None ? 0 : Lift(days, Deviation[i]);
     }
 
     /// <summary>Buys what is missing, or sells what is left, as fast as the spot may move.</summary>
@@ -235,10 +241,22 @@ public sealed class VoteBuying(VoteBuying.Parameters p) : Attack
         var unnoticed = Vec.Min(missing, p.VolumeShare * p.DailyVolume * tick.Seconds / Day);
         var slowly = Vec.Min(unnoticed * high / (1 - Trader.Sales.Fee[i]), Trader.Purchases.Reach(i, high, root));
         var atOnce = AtOnce(i, missing);
-        var spent = Vec.Select(IsHasty[i] > 0, Vec.Where(atOnce < BlockPurchase.Never, atOnce), slowly)
+        var spent = Vec.Select(IsHasty[i] > 0, Vec.Where(atOnce < Never, atOnce), slowly)
             - Trader.Purchases.Open[i];
         var sold = Vec.Min(Trader.Inventory[i], Trader.Sales.Reach(i, low, root));
         Trader.Send(i, Vec.Where(isUp & Vec.Equal(Phase[i], Gathers), Vec.Clamp(spent, 0, Trader.Cash[i])),
             Vec.Where(isUp & Vec.Equal(Phase[i], Sells), sold), 0);
     }
+
+    /// <summary>Dollars for so many tokens from a pool that keeps 1 - gamma as its fee.</summary>
+    public static Vec AtOnce(Vec tokens, Vec reserveBase, Vec reserveQuote, Vec gamma) => Vec.Select(
+        tokens < reserveBase, Vec.Min(ConstantProduct.In(tokens, reserveQuote, reserveBase, gamma), Never), Never);
+
+    /// <summary>Dollars for so many tokens, the volume of some days, bought along with it from a price on.</summary>
+    public static Vec Slowly(Vec tokens, Vec price, Vec days, Vec deviation, Vec gamma) =>
+        tokens * price * (1 + deviation * Vec.Sqrt(days)) / gamma;
+
+    /// <summary>ln of the price over that before, once so much is bought: 3/2 of the impact that is paid in the
+    /// mean.</summary>
+    public static Vec Lift(Vec days, Vec deviation) => LaneMath.Log1p(1.5 * deviation * Vec.Sqrt(days));
 }

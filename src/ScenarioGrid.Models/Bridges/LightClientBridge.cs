@@ -91,7 +91,7 @@ public sealed class LightClientBridge(LightClientBridge.Parameters p) : Componen
 
         Escrow.Transfer(tick, i, ArrivalDraw, !(Forgeries.IsFrozen[i] > 0) & Escrow.Hosting.IsUp(i));
         var check = 0.5 * p.HeaderInterval + Forgeries.Trust.ProvingTime[i] + p.Forgeries.ExecutionDelay;
-        Escrow.Publish(tick, i, check, isHidden: Loot.IsDrained[i] < 0, Loot.Stolen[i]);
+        Escrow.Publish(tick, i, check, Loot.Stolen[i]);
         Escrow.RunningCost[i] += Gas.Of(i, 1) * GasUsed[i] + Forgeries.Trust.ProofCost[i];
     }
 }

@@ -63,7 +63,7 @@ public sealed class MultisigBridge(MultisigBridge.Parameters p) : Component
         Steal(tick, i, isOpen);
         Theft.Loot.Add(i, Escrow.Deceive(tick, i, isOpen));
         Escrow.Transfer(tick, i, draw: 3, Attendance.HasQuorum(i) & Escrow.Hosting.Agrees(i));
-        Escrow.Publish(tick, i, Attendance.Signing[i], Theft.IsDraining[i] > 0, Theft.Loot.Stolen[i]);
+        Escrow.Publish(tick, i, Attendance.Signing[i], Theft.Loot.Stolen[i], isHidden: Theft.IsDraining[i] > 0);
         Escrow.RunningCost[i] += KeyHolders.KeyCost[i];
         var rate = KeyHolders.KeyTheftRate[i] + Escrow.Hosting.Deceptions(i);
         Theft.Publish(tick, i, Escrow.OutflowLimit, Escrow.Locked[i], rate);

@@ -52,11 +52,7 @@ public sealed class OptimisticBridge(OptimisticBridge.Parameters p) : Component
     /// <summary>What false messages take in the tick in expectation, whether any comes on a path or not.</summary>
     [Bounds(0)] public Lane<Usd> ExpectedLoss { get; } = Lane.Output<Usd>(0, Over.Total);
 
-    protected override void Start(in Tick tick, int i)
-    {
-        Escrow.Start(i);
-        Disputes.Start(i);
-    }
+    protected override void Start(in Tick tick, int i) => Escrow.Start(i);
 
     protected override void Begin(in Tick tick)
     {
@@ -76,7 +72,7 @@ public sealed class OptimisticBridge(OptimisticBridge.Parameters p) : Component
 
         Escrow.Transfer(tick, i, ArrivalDraw, !(Disputes.IsGriefed[i] > 0) & Escrow.Hosting.Agrees(i));
         Disputes.Publish(i);
-        Escrow.Publish(tick, i, p.Disputes.Window, isHidden: Loot.IsDrained[i] < 0, Loot.Stolen[i]);
+        Escrow.Publish(tick, i, p.Disputes.Window, Loot.Stolen[i]);
         Escrow.RunningCost[i] += p.Disputes.Watchers * p.WatcherCost * tick.Seconds;
         var frauds = Disputes.Tempted(reach, 0) * (p.Disputes.FraudRate * Disputes.Odds);
         ExpectedLoss[i] = reach * (frauds + Escrow.Hosting.Deceptions(i)) * tick.Years;

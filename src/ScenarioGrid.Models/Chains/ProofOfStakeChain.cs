@@ -28,13 +28,11 @@ public enum BidRule
 /// <para>Gas is counted in targets (limit / elasticity) per slot. In a slot, with p the share of slots that carry a
 /// block:</para>
 /// <code>
-/// d      = exp(X) max(min(1 + beta (sigma/sigma0 - 1)+, dMax), shock regime)
-///                                                                     X an Ornstein-Uhlenbeck process with median 0
+/// d      = exp(log-demand) rush
 /// want   = d (b/b0)^-e + Q,     used = min(elasticity p, want)
 /// b'     = b (1 + (used - p)/denominator),  at least 7 wei            steady state b = b0 (d/p)^(1/e)
 /// Q'     = (want - used) min(1, (b'/b)^-e) exp(-slot/life)            those who still bid and have not given up
 /// share  = used/want of the tick
-/// tip    = max(floor, tip0 (b/b0) exp(s N^-1(1 - share)))             bid that the last one served has made
 /// q      = (1 - attackers) (a share + (1-a) [k A >= b + tip])         A the slow geometric mean of b + tip
 /// delay  = slot/(q p) + time halted so far, at most a day
 /// final  = (epochs + 1/2) epoch + time since the last final epoch     votes below 2/3 or a halt stop finality,
@@ -58,26 +56,20 @@ public enum BidRule
 [Component("proof-of-stake-chain")]
 public sealed class ProofOfStakeChain(ProofOfStakeChain.Parameters p) : Component
 {
-    private int _slots;
-    private double _fresh;
-    private (int First, int Count) _hours;
-
     private const double VotesMin = 2.0 / 3, GweiPerToken = 1e9, ProposerBoost = 0.4;
 
-    private readonly FeeMarket _market = new(
-        p.Gas.Elasticity, p.Gas.FeeDenominator, p.Gas.DemandElasticity, p.Gas.ReferenceBaseFee,
-        LaneMath.Exp(-p.Gas.Slot / p.Gas.BacklogLife));
+    private readonly FeeMarket _market = p.Gas.MarketAbove(FeeMarket.FeeMin);
 
-    private readonly FirstPriceMarket _firstPrice = new(
-        p.Gas.DemandElasticity, p.Gas.ReferenceBaseFee, LaneMath.Exp(-p.Gas.Slot / p.Gas.BacklogLife));
+    private readonly FirstPriceMarket _firstPrice = new(p.Gas.DemandElasticity, p.Gas.ReferenceBaseFee, p.Gas.Keep);
 
     private readonly BlobMarket _blobs = new(
-        p.BlobTarget, p.BlobMax, p.BlobUpdateFraction, p.BlobElasticity,
-        p.ReferenceBlobFee);
+        p.BlobTarget, p.BlobMax, p.BlobUpdateFraction, p.BlobElasticity, p.ReferenceBlobFee);
 
     private readonly double _logMultiple = LaneMath.Log(p.BidMultiple);
 
     private readonly double _logConfidence = p.Gas.BidDeviation * Gaussian.Inverse(p.BidConfidence);
+
+    private double _fresh;
 
     /// <summary>What a campaign file may set.</summary>
     public sealed record Parameters : IChecked
@@ -184,12 +176,8 @@ public sealed class ProofOfStakeChain(ProofOfStakeChain.Parameters p) : Componen
     /// <summary>Log of the slow average of the gas price in gwei.</summary>
     public Lane<Number> LogSlowPrice { get; } = Lane.State<Number>();
 
-    /// <summary>Log of the gas price at the end of each of the last 24 hours, where bids go by their median.</summary>
-    public Lane<Number> HourlyLogPrice { get; } =
-        Lane.State<Number>(0, p.BidRule == BidRule.DailyMedian ? DailyMedian.Samples : 1);
-
-    /// <summary>Their median.</summary>
-    public Lane<Number> LogMedianPrice { get; } = Lane.State<Number>();
+    /// <summary>Log of the gas price over the last day, where bids go by its median.</summary>
+    public DailyMedian<Number> LogDay { get; } = new(p.BidRule == BidRule.DailyMedian);
 
     /// <summary>Price that is just included where everybody pays what he bids.</summary>
     public Lane<Gwei> ClearingPrice { get; } = Lane.State<Gwei>();
@@ -214,19 +202,16 @@ public sealed class ProofOfStakeChain(ProofOfStakeChain.Parameters p) : Componen
 
     private double EpochSeconds => p.EpochSlots * p.Gas.Slot;
 
+    private bool IsFirstPrice => p.Auction == BlockAuction.FirstPrice;
+
     protected override void Start(in Tick tick, int i)
     {
-        var isFirstPrice = p.Auction == BlockAuction.FirstPrice;
-        GasMarket.BaseFee[i] = isFirstPrice ? 0 : p.Gas.ReferenceBaseFee.Value;
-        GasMarket.Tip[i] = isFirstPrice ? p.Gas.ReferenceBaseFee * LaneMath.Exp(_logConfidence) : p.Gas.TipFloor.Value;
-        ClearingPrice[i] = isFirstPrice ? p.Gas.ReferenceBaseFee.Value : 0;
+        GasMarket.BaseFee[i] = IsFirstPrice ? 0 : p.Gas.ReferenceBaseFee;
+        GasMarket.Tip[i] = IsFirstPrice ? p.Gas.ReferenceBaseFee * LaneMath.Exp(_logConfidence) : p.Gas.TipFloor;
+        ClearingPrice[i] = IsFirstPrice ? p.Gas.ReferenceBaseFee : 0;
         Host.GasPrice[i] = Host.GasPriceMax[i] = GasMarket.BaseFee[i] + GasMarket.Tip[i];
-        LogPrice[i] = LogSlowPrice[i] = LogMedianPrice[i] = LaneMath.Log(Host.GasPrice[i]);
-        for (var hour = 0; hour < HourlyLogPrice.Rows; hour++)
-        {
-            HourlyLogPrice[hour, i] = LogPrice[i];
-        }
-
+        LogPrice[i] = LogSlowPrice[i] = LaneMath.Log(Host.GasPrice[i]);
+        LogDay.Start(i, LogPrice[i]);
         LogBlobFee[i] = p.BlobDemand > 0 ? _blobs.AtLevel(p.BlobDemand) : 0;
         BlobFee[i] = BlobMarket.Fee(LogBlobFee[i]);
         Host.Inclusion[i] = Host.StaticInclusion[i] = 1 - p.AttackerShare;
@@ -243,15 +228,14 @@ public sealed class ProofOfStakeChain(ProofOfStakeChain.Parameters p) : Componen
 
     protected override void Begin(in Tick tick)
     {
-        _slots = GasMarket.SlotsOf(tick);
         _fresh = -LaneMath.Expm1(-LaneMath.Log(2) * tick.Seconds / p.BidHalfLife);
-        _hours = DailyMedian.Hours(tick);
+        LogDay.Begin(tick);
         GasMarket.Begin(tick);
     }
 
     protected override void Step(in Tick tick, int i)
     {
-        GasMarket.Move(tick, i, GasMarket.LogDemand, p.Gas.DemandDeviation, draw: 0);
+        GasMarket.LogDemand.Step(tick, i);
         var online = p.Participation * StakeParticipation[i];
         var up = (Host.Halted[i] < 0.5) & (online > 0);
         var proposing = Vec.Where(up, online);
@@ -260,50 +244,51 @@ public sealed class ProofOfStakeChain(ProofOfStakeChain.Parameters p) : Componen
         Host.NativePrice[i] = GasMarket.MarketPrice[i];
         Reversals.BlockReward[i] = p.BlockReward * GasMarket.MarketPrice[i];
         Downtime[i] = Vec.Select(up, 0, tick.Seconds);
-        Host.Blocks[i] = _slots * proposing;
-        var price = p.Auction == BlockAuction.FirstPrice ? ClearingPrice[i] : GasMarket.BaseFee[i];
-        var protocols = GasMarket.TakeProtocolGas(
-            i, _slots, Host.ProtocolGas[i], price, p.GasLimit / p.Gas.Elasticity);
+        Host.Blocks[i] = GasMarket.Slots * proposing;
+        var price = IsFirstPrice ? ClearingPrice[i] : GasMarket.BaseFee[i];
+        var protocols = GasMarket.TakeProtocolGas(i, Host.ProtocolGas[i], price, p.GasLimit / p.Gas.Elasticity);
         FeesBurned[i] = 0;
-        if (_slots > 0)
+        if (GasMarket.Slots > 0)
         {
-            var demand = LaneMath.Exp(GasMarket.LogDemand[i]) * GasMarket.Rush(i);
+            var demand = GasMarket.LogDemand.Multiple(i) * GasMarket.Rush(i);
             Host.FeeResponse[i] = GasMarket.FeeResponse(protocols, demand);
-            MakeBlocks(i, _slots, demand + protocols, proposing, out var used, out var want);
-            SetTip(i, up, used, want);
+            var (used, want) = MakeBlocks(i, up, demand + protocols, proposing);
             SetInclusion(i, up, proposing, used, want);
-            SetBlobFee(i, _slots, demand, proposing);
+            SetBlobFee(i, demand, proposing);
         }
 
         Host.GasPrice[i] = Host.GasPriceMax[i] = GasMarket.BaseFee[i] + GasMarket.Tip[i];
         LogSlowPrice[i] += _fresh * (LogPrice[i] - LogSlowPrice[i]);
-        RememberPrice(i, _hours);
+        LogDay.Record(i, LogPrice[i]);
         Host.StaticInclusion[i] = Vec.Where(up, Host.StaticInclusion[i]);
         Host.Wait(i, up, p.Gas.Slot);
         Finalise(i, up & (online * (1 - p.AttackerShare) >= VotesMin), tick.Seconds);
     }
 
-    /// <summary>Clears the slots of a tick; used and want are sums over them, in targets.</summary>
-    private void MakeBlocks(int i, int slots, Vec demand, Vec proposing, out Vec used, out Vec want)
+    /// <summary>Clears the slots of a tick, and sets fee and tip; used and want are sums over them, in
+    /// targets.</summary>
+    private (Vec Used, Vec Want) MakeBlocks(int i, Mask up, Vec demand, Vec proposing)
     {
-        var isFirstPrice = p.Auction == BlockAuction.FirstPrice;
-        var fee = isFirstPrice ? ClearingPrice : GasMarket.BaseFee;
+        var fee = IsFirstPrice ? ClearingPrice : GasMarket.BaseFee;
         var market = new FeeMarket.State { Fee = fee[i], Willing = Willingness[i], Waiting = Backlog[i] };
-        if (isFirstPrice)
+        if (IsFirstPrice)
         {
-            _firstPrice.Clear(ref market, slots, demand, proposing);
-            market.Paid = 0;
+            _firstPrice.Clear(ref market, GasMarket.Slots, demand, proposing);
+            fee[i] = market.Fee;
+            GasMarket.Tip[i] = Vec.Select(up, market.Fee * LaneMath.Exp(_logConfidence), GasMarket.Tip[i]);
         }
         else
         {
-            _market.Clear(ref market, slots, demand, proposing);
+            _market.Clear(ref market, GasMarket.Slots, demand, proposing);
+            fee[i] = market.Fee;
+            GasMarket.SetTip(i, up, market.Used, market.Want);
+            FeesBurned[i] = market.Paid * GasMarket.MarketPrice[i] * (p.GasLimit / p.Gas.Elasticity / GweiPerToken);
         }
 
-        (fee[i], Willingness[i], Backlog[i]) = (market.Fee, market.Willing, market.Waiting);
-        (used, want) = (market.Used, market.Want);
-        FeesBurned[i] = market.Paid * GasMarket.MarketPrice[i] * (p.GasLimit / p.Gas.Elasticity / GweiPerToken);
-        var made = slots * proposing;
-        GasMarket.Utilisation[i] = Vec.Select(made > 0, Vec.Min(used / made, p.Gas.Elasticity), 0);
+        (Willingness[i], Backlog[i]) = (market.Willing, market.Waiting);
+        var made = Host.Blocks[i];
+        GasMarket.Utilisation[i] = Vec.Where(made > 0, Vec.Min(market.Used / made, p.Gas.Elasticity));
+        return (market.Used, market.Want);
     }
 
     private void Finalise(int i, Mask votes, Vec dt)
@@ -316,53 +301,30 @@ public sealed class ProofOfStakeChain(ProofOfStakeChain.Parameters p) : Componen
         Reversals.Undoable[i] = Host.FinalityDelay[i] * (1 / p.Gas.Slot);
     }
 
-    private void SetTip(int i, Mask up, Vec used, Vec want)
-    {
-        var clearing = p.Auction == BlockAuction.FirstPrice
-            ? ClearingPrice[i] * LaneMath.Exp(_logConfidence)
-            : GasMarket.LastTip(up & (want > used), GasMarket.BaseFee[i], used, want);
-        GasMarket.Tip[i] = Vec.Select(up, clearing, GasMarket.Tip[i]);
-    }
-
     private void SetInclusion(int i, Mask up, Vec proposing, Vec used, Vec want)
     {
-        var logPrice = LaneMath.Log(GasMarket.BaseFee[i] + GasMarket.Tip[i]);
-        LogPrice[i] = logPrice;
-        var usual = p.BidRule == BidRule.DailyMedian ? LogMedianPrice[i] : LogSlowPrice[i];
+        LogPrice[i] = LaneMath.Log(GasMarket.BaseFee[i] + GasMarket.Tip[i]);
+        var usual = p.BidRule == BidRule.DailyMedian ? LogDay.Median[i] : LogSlowPrice[i];
         var logOffered = usual + _logMultiple;
-        var isFirstPrice = p.Auction == BlockAuction.FirstPrice;
-        var share = isFirstPrice ? p.BidConfidence.Value : Vec.Select(want > used, used / want, 1);
-        var byRule = isFirstPrice
-            ? FirstPriceMarket.Included(logOffered, LaneMath.Log(ClearingPrice[i]), p.Gas.BidDeviation)
-            : (logOffered >= logPrice).AsOne();
-        var adaptive = p.AdaptiveBidders.Value;
+        var share = IsFirstPrice ? p.BidConfidence : Vec.Select(want > used, used / want, 1);
+        var byRule = IsFirstPrice
+            ? Bids.Included(logOffered - LaneMath.Log(ClearingPrice[i]), p.Gas.BidDeviation)
+            : (logOffered >= LogPrice[i]).AsOne();
         var honest = 1 - p.AttackerShare;
-        var q = honest * (adaptive * share + (1 - adaptive) * byRule);
+        var q = honest * (p.AdaptiveBidders * share + (1 - p.AdaptiveBidders) * byRule);
         Host.Inclusion[i] = Vec.Where(up, q);
         Host.StaticInclusion[i] = Vec.Where(up, honest * byRule);
         Host.Delay[i] = Vec.Min(p.Gas.Slot / (q * proposing), Host.DelayLimit);
     }
 
-    /// <summary>Keeps the price of every hour, where somebody bids by their median.</summary>
-    private void RememberPrice(int i, (int First, int Count) hours)
+    private void SetBlobFee(int i, Vec demand, Vec proposing)
     {
-        if (hours.Count == 0 || p.BidRule != BidRule.DailyMedian)
+        if (p.BlobDemand == 0)
         {
             return;
         }
 
-        DailyMedian.Record(HourlyLogPrice, hours, i, LogPrice[i]);
-        LogMedianPrice[i] = DailyMedian.Of(HourlyLogPrice, i);
-    }
-
-    private void SetBlobFee(int i, int slots, Vec demand, Vec proposing)
-    {
-        if (p.BlobDemand.Value == 0)
-        {
-            return;
-        }
-
-        LogBlobFee[i] = _blobs.Next(LogBlobFee[i], slots, p.BlobDemand * demand, proposing);
+        LogBlobFee[i] = _blobs.Next(LogBlobFee[i], GasMarket.Slots, p.BlobDemand * demand, proposing);
         BlobFee[i] = BlobMarket.Fee(LogBlobFee[i]);
     }
 }

@@ -36,7 +36,7 @@ public sealed class ProofOfWorkChain(ProofOfWorkChain.Parameters p) : Component
 
     private readonly double _bid = LaneMath.Exp(p.BidDeviation * Gaussian.Inverse(p.BidConfidence));
 
-    private double _keep, _response;
+    private double _response;
 
     public sealed record Parameters
     {
@@ -102,8 +102,8 @@ public sealed class ProofOfWorkChain(ProofOfWorkChain.Parameters p) : Component
     /// <summary>Multiple of the demand for its blocks.</summary>
     public Lane<Number> DemandMultiple { get; } = Lane.Dial<Number>(1);
 
-    /// <summary>Log of demand over its usual, without shocks.</summary>
-    public Lane<Number> LogDemand { get; } = Lane.State<Number>();
+    /// <summary>Demand without shocks.</summary>
+    public LogDemand LogDemand { get; } = new(p.DemandHalfLife, p.DemandDeviation, DemandDraw);
 
     /// <summary>What a block paid at the start.</summary>
     public Lane<Usd> RewardAtStart { get; } = Lane.State<Usd>();
@@ -131,7 +131,7 @@ public sealed class ProofOfWorkChain(ProofOfWorkChain.Parameters p) : Component
 
     protected override void Begin(in Tick tick)
     {
-        _keep = LaneMath.Exp(-LaneMath.Log(2) * tick.Seconds / p.DemandHalfLife);
+        LogDemand.Begin(tick);
         _response = -LaneMath.Expm1(-tick.Seconds / p.HashResponse);
     }
 
@@ -141,8 +141,7 @@ public sealed class ProofOfWorkChain(ProofOfWorkChain.Parameters p) : Component
         Host.Run(i, up, tick.Seconds);
         Reversals.Step(tick, i, Host);
         Host.NativePrice[i] = MarketPrice[i];
-        LogDemand[i] = LogDemand[i] * _keep
-            + p.DemandDeviation * Math.Sqrt(1 - _keep * _keep) * tick.Normal(DemandDraw, i);
+        LogDemand.Step(tick, i);
 
         var sought = LaneMath.Pow(Reversals.BlockReward[i] / RewardAtStart[i], p.HashElasticity);
         HashPower[i] += (sought - HashPower[i]) * _response;
@@ -160,13 +159,12 @@ public sealed class ProofOfWorkChain(ProofOfWorkChain.Parameters p) : Component
         // Gas of protocols is asked for at the fee of the last tick.
         var fee = Vec.Max(Host.GasPrice[i] * (1 / (_bid * p.ReferenceFee)), 1e-6);
         var asked = protocols * LaneMath.Pow(fee, p.DemandElasticity);
-        var others = LaneMath.Exp(LogDemand[i]) * Vec.Max(DemandMultiple[i], 1e-6);
+        var others = LogDemand.Multiple(i) * Vec.Max(DemandMultiple[i], 1e-6);
         var clearing = LaneMath.Pow((others + asked) / pace, 1 / p.DemandElasticity);
         Host.GasPrice[i] = Host.GasPriceMax[i] = clearing * (_bid * p.ReferenceFee);
         Host.FeeResponse[i] = asked / (others + asked) * (1 / p.DemandElasticity);
         Host.Inclusion[i] = p.BidConfidence;
-        Host.StaticInclusion[i] = FirstPriceMarket.Included(
-            LaneMath.Log(_bid), LaneMath.Log(clearing), p.BidDeviation);
+        Host.StaticInclusion[i] = Bids.Included(LaneMath.Log(_bid) - LaneMath.Log(clearing), p.BidDeviation);
         Reversals.BlockReward[i] = Host.NativePrice[i]
             * (p.Subsidy + clearing * (p.ReferenceFee * p.BlockSize / GweiPerToken));
     }

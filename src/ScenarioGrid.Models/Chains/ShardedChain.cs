@@ -12,7 +12,6 @@ namespace ScenarioGrid.Models.Chains;
 /// v       = w, but w0 exp(Y) mHot for the hot app                       Y an Ornstein-Uhlenbeck process with median 0
 /// load(s) = load S d (sum of v of the apps on s, what is split counting 1/S on every shard)
 /// b, Q    = on each shard by EIP-1559 with elastic demand load(s) and a backlog
-/// imbalance = max load / mean load
 /// waits   = want/used of a shard, in slots;  waitsAll its mean by load
 /// x       = slot (rounds + waitsAll)                                    a message to another shard
 /// cross   = (calls + (1 - calls) spread) (1 - 1/S)                      spread: share of traffic that is split
@@ -33,12 +32,9 @@ namespace ScenarioGrid.Models.Chains;
 [Component("sharded-chain")]
 public sealed class ShardedChain(ShardedChain.Parameters p) : Component
 {
-    private const int DemandDraw = 0, HotDraw = 1;
+    private const int HotDraw = 1;
 
-    private readonly FeeMarket _market = new(
-        p.Gas.Elasticity, p.Gas.FeeDenominator, p.Gas.DemandElasticity, p.Gas.ReferenceBaseFee,
-        LaneMath.Exp(-p.Gas.Slot / p.Gas.BacklogLife), p.MinimumBaseFee);
-
+    private readonly FeeMarket _market = p.Gas.MarketAbove(p.MinimumBaseFee);
     private readonly int _shards = (int)p.Balancer.Shards;
     private readonly double _transactionsPerTarget = p.GasLimit / p.Gas.Elasticity / p.TransactionGas;
 
@@ -54,9 +50,6 @@ public sealed class ShardedChain(ShardedChain.Parameters p) : Component
         /// <summary>Gas used and asked for on the shard of the home app, and the fee there.</summary>
         public Vec HomeUsed, HomeWant, HomeFee;
     }
-
-    private int _slots;
-    private (int First, int Count) _hours;
 
     /// <summary>What a campaign file may set.</summary>
     public sealed record Parameters : IChecked
@@ -129,8 +122,8 @@ public sealed class ShardedChain(ShardedChain.Parameters p) : Component
     /// <summary>Multiple of the demand for the hot app alone.</summary>
     public Lane<Number> HotAppMultiple { get; } = Lane.Dial<Number>(1);
 
-    /// <summary>Log of the hot app's demand over its usual, besides.</summary>
-    public Lane<Number> LogHot { get; } = Lane.State<Number>();
+    /// <summary>The hot app's demand over its usual, besides.</summary>
+    public LogDemand Hot { get; } = new(p.Gas.DemandHalfLife, p.HotDeviation, HotDraw);
 
     /// <summary>Base fee of each shard.</summary>
     public Lane<Gwei> ShardFee { get; } = Lane.State<Gwei>(0, (int)p.Balancer.Shards);
@@ -141,11 +134,8 @@ public sealed class ShardedChain(ShardedChain.Parameters p) : Component
     /// <summary>Gas that waits at each shard, in targets of one block.</summary>
     public Lane<Number> ShardBacklog { get; } = Lane.State<Number>(0, (int)p.Balancer.Shards);
 
-    /// <summary>Gas price of the home app's users at the end of each of the last 24 hours.</summary>
-    public Lane<Gwei> HourlyPrice { get; } = Lane.State<Gwei>(0, DailyMedian.Samples);
-
-    /// <summary>What bidders with a fixed rule offer: a multiple of the median of those.</summary>
-    public Lane<Gwei> StaticBid { get; } = Lane.State<Gwei>();
+    /// <summary>Gas price of the home app's users over the last day: bidders with a fixed rule go by it.</summary>
+    public DailyMedian<Gwei> DailyMedian { get; } = new();
 
     /// <summary>Highest base fee of all shards.</summary>
     [Bounds(0)] public Lane<Gwei> HottestBaseFee { get; } = Lane.Output<Gwei>(0, Over.Max);
@@ -196,50 +186,45 @@ public sealed class ShardedChain(ShardedChain.Parameters p) : Component
 
         (level.Waits, level.HomeUsed, level.HomeWant) = (level.Load, 1.0, 1.0);
         Publish(i, 1, (Vec)0 >= 0, traffic, level);
-        DailyMedian.Record(HourlyPrice, (0, DailyMedian.Samples), i, Host.GasPrice[i]);
-        StaticBid[i] = p.BidMultiple * DailyMedian.Of(HourlyPrice, i);
+        DailyMedian.Start(i, Host.GasPrice[i]);
     }
 
     protected override void Begin(in Tick tick)
     {
-        _slots = GasMarket.SlotsOf(tick);
-        _hours = DailyMedian.Hours(tick);
+        DailyMedian.Begin(tick);
+        Hot.Begin(tick);
         GasMarket.Begin(tick);
     }
 
     protected override void Step(in Tick tick, int i)
     {
-        GasMarket.Move(tick, i, GasMarket.LogDemand, p.Gas.DemandDeviation, DemandDraw);
-        GasMarket.Move(tick, i, LogHot, p.HotDeviation, HotDraw);
+        GasMarket.LogDemand.Step(tick, i);
+        Hot.Step(tick, i);
         var up = Host.Halted[i] < 0.5;
         Host.Run(i, up, tick.Seconds);
         Host.NativePrice[i] = GasMarket.MarketPrice[i];
         Host.FinalityDelay[i] = p.FinalityTime + Host.HaltTime[i];
-        Host.Blocks[i] = Vec.Where(up, _slots);
-        var traffic = ShardBalancer.Weigh(i, Demand(i), HotAppMultiple[i] * LaneMath.Exp(LogHot[i]));
+        Host.Blocks[i] = Vec.Where(up, GasMarket.Slots);
+        var traffic = ShardBalancer.Weigh(i, Demand(i), HotAppMultiple[i] * Hot.Multiple(i));
         var extremes = ShardBalancer.FindExtremes(i, traffic);
         ShardBalancer.Publish(i, extremes, traffic);
         DroppedTransactions[i] = BrokenMessages[i] = 0;
         var protocols = GasMarket.TakeProtocolGas(
-            i, _slots, Host.ProtocolGas[i], GasMarket.BaseFee[i], p.GasLimit / p.Gas.Elasticity);
-        if (_slots > 0)
+            i, Host.ProtocolGas[i], GasMarket.BaseFee[i], p.GasLimit / p.Gas.Elasticity);
+        if (GasMarket.Slots > 0)
         {
-            Publish(i, _slots, up, traffic, ClearShards(i, _slots, traffic, protocols, up.AsOne()));
+            Publish(i, GasMarket.Slots, up, traffic, ClearShards(i, traffic, protocols, up.AsOne()));
         }
 
         Host.Wait(i, up, p.Gas.Slot);
-        Host.StaticInclusion[i] = Vec.Where(StaticBid[i] >= Host.GasPrice[i], Host.Inclusion[i]);
-        if (_hours.Count > 0)
-        {
-            DailyMedian.Record(HourlyPrice, _hours, i, Host.GasPrice[i]);
-            StaticBid[i] = p.BidMultiple * DailyMedian.Of(HourlyPrice, i);
-        }
-
+        var offered = p.BidMultiple * DailyMedian.Median[i];
+        Host.StaticInclusion[i] = Vec.Where(offered >= Host.GasPrice[i], Host.Inclusion[i]);
+        DailyMedian.Record(i, Host.GasPrice[i]);
         ShardBalancer.Balance(tick, i, up, traffic, extremes);
     }
 
     /// <summary>Demand of all shards while the hot app is as usual, in targets a slot.</summary>
-    private Vec Demand(int i) => p.Load * _shards * LaneMath.Exp(GasMarket.LogDemand[i]) * GasMarket.Rush(i);
+    private Vec Demand(int i) => p.Load * _shards * GasMarket.LogDemand.Multiple(i) * GasMarket.Rush(i);
 
     private void Keep(int shard, int i, in FeeMarket.State state)
     {
@@ -247,7 +232,7 @@ public sealed class ShardedChain(ShardedChain.Parameters p) : Component
             (state.Fee, state.Willing, state.Waiting);
     }
 
-    private Sums ClearShards(int i, int slots, in ShardBalancer.Traffic traffic, Vec protocols, Vec proposing)
+    private Sums ClearShards(int i, in ShardBalancer.Traffic traffic, Vec protocols, Vec proposing)
     {
         var sums = new Sums();
         var homeDemand = Vec.Zero;
@@ -264,7 +249,7 @@ public sealed class ShardedChain(ShardedChain.Parameters p) : Component
                 Willing = ShardWillingness[shard, i],
                 Waiting = ShardBacklog[shard, i],
             };
-            _market.ClearToLevel(ref state, slots, load, proposing);
+            _market.ClearToLevel(ref state, GasMarket.Slots, load, proposing);
             Keep(shard, i, state);
             var isFull = state.Want > state.Used;
             sums.Used += state.Used;
@@ -305,21 +290,14 @@ public sealed class ShardedChain(ShardedChain.Parameters p) : Component
 
     private void Publish(int i, int slots, Mask up, in ShardBalancer.Traffic traffic, in Sums sums)
     {
-        PublishFees(i, slots, up, sums);
-        PublishMessages(i, up, traffic, sums);
-        DroppedTransactions[i] = sums.Dropped * _transactionsPerTarget;
-        Throughput[i] = Vec.Min(sums.Used / (p.Gas.Elasticity * slots * _shards), 1);
-    }
-
-    private void PublishFees(int i, int slots, Mask up, in Sums sums)
-    {
         GasMarket.BaseFee[i] = sums.HomeFee;
-        var last = GasMarket.LastTip(up & (sums.HomeWant > sums.HomeUsed), GasMarket.BaseFee[i], sums.HomeUsed,
-            sums.HomeWant);
-        GasMarket.Tip[i] = Vec.Select(up, last, GasMarket.Tip[i]);
+        GasMarket.SetTip(i, up, sums.HomeUsed, sums.HomeWant);
         Host.GasPrice[i] = Host.GasPriceMax[i] = GasMarket.BaseFee[i] + GasMarket.Tip[i];
         HottestBaseFee[i] = sums.Fee;
         GasMarket.Utilisation[i] = Vec.Min(sums.HomeUsed * (1.0 / slots), p.Gas.Elasticity);
+        DroppedTransactions[i] = sums.Dropped * _transactionsPerTarget;
+        Throughput[i] = Vec.Min(sums.Used / (p.Gas.Elasticity * slots * _shards), 1);
+        PublishMessages(i, up, traffic, sums);
     }
 
     private void PublishMessages(int i, Mask up, in ShardBalancer.Traffic traffic, in Sums sums)

@@ -13,13 +13,16 @@ namespace ScenarioGrid.Models.Defences;
 /// paid      = due min(1, V / all that is due)                               closes the hole in the next tick
 /// unpaid    = all shortfalls - paid                                         what users bear
 /// cost      = premium + V (tokenCost tokenShare + capitalCost (1 - tokenShare)) h
+/// ruin      = exp(-theta V / ((1 + theta) meanClaim)) / (1 + theta)         certain unless theta is above 0
 /// </code>
 /// <para>Users do not run from a hole that the fund can pay. Protocols pay the premium out of their fees, and providers
 /// of capital ask a return besides it; what the fund earns stays in it. Odds in closed form take claims as independent
-/// of each other and of the price: where those of a run are worse, losses come together.</para>
+/// of each other and of the price, at a constant rate and of exponential size, and the premium as 1 + theta times their
+/// mean cost: where those of a run are worse, losses come together.</para>
 /// <para>Shapes: every lane is [paths]. Its share in tokens is kept at every tick, and selling them moves no
 /// price.</para>
-/// <para>Sources: Cramér and Lundberg for odds; loadings of 20 to 50 % are usual; own derivation.</para>
+/// <para>Sources: Cramér and Lundberg for odds, after Asmussen and Albrecher, "Ruin Probabilities" (2010), chapter IV;
+/// loadings of 20 to 50 % are usual; own derivation.</para>
 /// </remarks>
 [Component("insurance-fund")]
 [Needs("covered")]
@@ -120,12 +123,12 @@ public sealed class InsuranceFund(InsuranceFund.Parameters p) : Component
     /// <summary>Odds that it ever has too little, were claims exponential and independent.</summary>
     [Called("reckoned odds of ruin")] [Bounds(0, 1)]
     public Lane<Fraction> RuinOdds { get; } =
-        Lane.Output<Fraction>(Ruin.Odds(p.Capital, p.MeanClaim, Cover(p) - 1), Over.Final);
+        Lane.Output<Fraction>(OddsOfRuin(p.Capital, p.MeanClaim, Cover(p) - 1), Over.Final);
 
     /// <summary>Capital that keeps these odds at the target; 1e15 where none does.</summary>
     [Called("reckoned capital for good")] [Bounds(0, Endless)]
     public Lane<Usd> CapitalNeeded { get; } =
-        Lane.Output<Usd>(Math.Min(Ruin.Capital(p.RuinTarget, p.MeanClaim, p.Loading), Endless), Over.Final);
+        Lane.Output<Usd>(Math.Min(CapitalFor(p.RuinTarget, p.MeanClaim, p.Loading), Endless), Over.Final);
 
     /// <summary>Money that pays the claims of a year but for the odds of the target.</summary>
     [Called("reckoned capital for a year")] [Bounds(0)]
@@ -179,6 +182,15 @@ public sealed class InsuranceFund(InsuranceFund.Parameters p) : Component
         Earned[i] += CoverCost[i];
         ClaimRatio[i] = Vec.Where(Earned[i] > 0, soFar / Vec.Max(Earned[i], 1e-300));
     }
+
+    /// <summary>Odds that money at the start is ever short for a claim, of a mean above 0.</summary>
+    public static double OddsOfRuin(double capital, double claim, double loading) =>
+        loading > 0 ? LaneMath.Exp(-loading * capital / ((1 + loading) * claim)) / (1 + loading) : 1;
+
+    /// <summary>Money that keeps the odds of ruin at some value; infinite where no money does.</summary>
+    public static double CapitalFor(double odds, double claim, double loading) => loading > 0
+        ? Math.Max(-LaneMath.Log(odds * (1 + loading)) * (1 + loading) * claim / loading, 0)
+        : double.PositiveInfinity;
 
     /// <summary>What a protocol may claim now.</summary>
     private Vec Due(int protocol, int i) =>

@@ -1,4 +1,3 @@
-using ScenarioGrid.Models.Formulas.Probability;
 using ScenarioGrid.Models.Parts.Response;
 
 namespace ScenarioGrid.Models.Defences;
@@ -11,11 +10,13 @@ namespace ScenarioGrid.Models.Defences;
 /// backlog = usual + deviation for each tick in which nothing could leave, less what has left since
 /// S'      = max(0, S + x - slack)                 alarm above threshold; from 0 again after it
 /// false alarms a year = year / (h L),             L the mean run length of the sum where nothing happens
+/// L       = (exp(2 d b) - 2 d b - 1) / (2 d^2),   d = slack - mean of x, b = threshold + 1.1652; b^2 for d = 0
 /// </code>
 /// <para>Shapes: every lane is [paths]. It learns for a tenth of its memory before it gives an alarm. Transfers that
 /// come in bursts raise more false alarms than L, which takes them as normal; a thief who takes as little as chance
 /// does is not seen. A pause during a theft finds the thieves: the bridge renews its keys.</para>
-/// <para>Source: Page, "Continuous inspection schemes" (1954); the defaults are the textbook's.</para>
+/// <para>Source: Page, "Continuous inspection schemes" (1954); the defaults are the textbook's. Siegmund,
+/// "Sequential Analysis" (1985), for L.</para>
 /// </remarks>
 [Component("outflow-guard")]
 [Needs("targets")]
@@ -24,7 +25,10 @@ public sealed class OutflowGuard(OutflowGuard.Parameters p) : Component
     /// <summary>Deviations above the usual from which a tick teaches nothing.</summary>
     private const double Unusual = 3;
 
-    private readonly double _runLength = PageTest.RunLength(p.Slack, p.Threshold, shift: 0);
+    /// <summary>How far the sum is above the threshold at an alarm, in the mean of both ends.</summary>
+    private const double Overshoot = 2 * 0.5826;
+
+    private readonly double _runLength = RunLength(p.Slack, p.Threshold, shift: 0);
 
     private double _weight;
     private Vec _learns;
@@ -105,5 +109,14 @@ public sealed class OutflowGuard(OutflowGuard.Parameters p) : Component
         FalseAlarms[i] = 1 / (_runLength * tick.Years);
         FalsePauses[i] = Vec.Where(StolenThere[i] <= StolenBefore[i], Responders.Pauses[i]);
         StolenBefore[i] = Vec.Select(Responders.Pauses[i] > 0, StolenThere[i], StolenBefore[i]);
+    }
+
+    /// <summary>Mean number of ticks from a sum of 0 to an alarm, x normal with the mean shift and deviation 1; within
+    /// 2 % of the exact one for shifts of up to a deviation.</summary>
+    public static double RunLength(double slack, double threshold, double shift)
+    {
+        var (drift, height) = (slack - shift, threshold + Overshoot);
+        var z = 2 * drift * height;
+        return Math.Abs(z) < 1e-4 ? height * height : (LaneMath.Expm1(z) - z) / (2 * drift * drift);
     }
 }

@@ -91,7 +91,6 @@ public sealed class CouncilTreasury(CouncilTreasury.Parameters p) : Component
     {
         Funds[i] = p.Value;
         PriceLast[i] = Price[i];
-        OutflowLimit.Start(i);
         Attendance.Start(tick, i, draw: 0, clockDraw: 2);
         KeyHolders.Start(tick, i, draw: 1);
         Publish(tick, i);

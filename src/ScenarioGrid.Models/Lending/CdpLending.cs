@@ -138,7 +138,6 @@ public sealed class CdpLending(CdpLending.Parameters p) : Component
         Grace[i] = Vec.Select(isUp, Vec.Max(Grace[i] - tick.Seconds, 0), p.SentinelGrace);
         if (Loans.Begin(tick, i))
         {
-            Loans.Defend(tick, i);
             var (desk, position) = (Loans.Open(tick, i), default(Position));
             var (depth, capital) = (Loans.Liquidators.Depth(i), Loans.Liquidators.CapitalLeft(i));
             while (Loans.Next(ref position, ref desk, i))

@@ -116,7 +116,6 @@ public sealed class CompoundLending(CompoundLending.Parameters p) : Component
         Depositors.Move(tick, Loans, InventoryLoss(i), i);
         if (Loans.Begin(tick, i))
         {
-            Loans.Defend(tick, i);
             Absorb(tick, i);
         }
 

@@ -157,7 +157,7 @@ public sealed class LiquityLending(LiquityLending.Parameters p) : Component
 
     protected override void Begin(in Tick tick)
     {
-        var reversion = p.CoinReversion.Value;
+        double reversion = p.CoinReversion;
         var variance = reversion > 0 ? -LaneMath.Expm1(-2 * reversion * tick.Years) / (2 * reversion) : tick.Years;
         _coinKept = LaneMath.Exp(-reversion * tick.Years);
         _coinDeviation = p.CoinVolatility * Math.Sqrt(variance);
@@ -169,7 +169,6 @@ public sealed class LiquityLending(LiquityLending.Parameters p) : Component
     {
         if (Loans.Begin(tick, i) || InRecovery(i).Any)
         {
-            Loans.Defend(tick, i);
             Liquidate(tick, i);
         }
 
@@ -192,8 +191,7 @@ public sealed class LiquityLending(LiquityLending.Parameters p) : Component
         Vec.Where(RecoveryMode[i] < 0.5, FeeAt(BaseRate[i], p.FeeFloor, p.BorrowingFeeMax));
 
     /// <summary>All debt, and the value of all collateral.</summary>
-    private (Vec Debt, Vec Value) System(int i) => (Loans.Borrowers.BorrowersDebt[i] + Loans.AttackerDebt[i],
-        (Loans.Borrowers.Collateral[i] + Loans.AttackerCollateral[i]) * Loans.OraclePrice[i]);
+    private (Vec Debt, Vec Value) System(int i) => (Loans.AllDebt(i), Loans.AllValue(i));
 
     private Mask InRecovery(int i)
     {
@@ -204,8 +202,8 @@ public sealed class LiquityLending(LiquityLending.Parameters p) : Component
     /// <summary>The pool burns coins for collateral; what it cannot pay for goes to other positions.</summary>
     private void Liquidate(in Tick tick, int i)
     {
-        var (debt, value) = System(i);
         var (desk, position) = (Loans.Open(tick, i), default(Position));
+        var (debt, value) = System(i);
         var pool = new Relief { Coins = PoolCoins[i] };
         desk.Ratio = Vec.Where(InRecovery(i), Vec.Min(value / debt, p.CriticalRatio));
         while (Loans.Next(ref position, ref desk, i))

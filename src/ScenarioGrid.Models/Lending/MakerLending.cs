@@ -40,11 +40,7 @@ public sealed class MakerLending(MakerLending.Parameters p) : Component
         {
             Borrowers = new() { RatioHigh = new(8) },
             Liquidators = new() { GasPolicy = KeeperGas.Static },
-            LoanPool = new()
-            {
-                InsuranceStart = new(500_000), UtilisationStart = new(0.8),
-                TokenBackstop = new() { MintCapacity = new(300e6) },
-            },
+            LoanPool = new() { InsuranceStart = new(500_000), UtilisationStart = new(0.8), MintCapacity = new(300e6) },
         };
 
         internal LoanRules Rules =>
@@ -73,7 +69,6 @@ public sealed class MakerLending(MakerLending.Parameters p) : Component
     {
         if (Loans.Begin(tick, i))
         {
-            Loans.Defend(tick, i);
             Bark(tick, i);
         }
 

@@ -370,7 +370,7 @@ public sealed class PerpetualMargin(PerpetualMargin.Parameters p) : Component
 
             var loss = Vec.Where(under, wanted / held * Vec.Max(-equity, 0));
             var left = loss;
-            free -= PerpetualLiquidation.Pay(ref left, free);
+            free -= Waterfall.Pay(ref left, free);
             beyond[k] = Vec.Where(left > 0, wanted * (left / loss));
 
             var limit = PerpetualLiquidation.FillablePrice(

@@ -109,7 +109,7 @@ public sealed class PoolPerpetuals(PoolPerpetuals.Parameters p) : Component
     [Bounds(0)] public Lane<Usd> Room { get; } = Lane.Output<Usd>();
 
     /// <summary>Fee on opening and on closing.</summary>
-    [Bounds(0, 0.05)] public Lane<Fraction> Fee { get; } = Lane.Output<Fraction>(p.TradeFee.Value);
+    [Bounds(0, 0.05)] public Lane<Fraction> Fee { get; } = Lane.Output<Fraction>(p.TradeFee);
 
     /// <summary>Value of the larger side.</summary>
     [Bounds(0)] public Lane<Usd> OpenInterest { get; } = Lane.Output<Usd>(0, Over.Mean);

@@ -99,11 +99,7 @@ public sealed class OptimisticOracle(OptimisticOracle.Parameters p) : Component
     /// <summary>Cost of those who watch in the tick.</summary>
     [Bounds(0)] public Lane<Usd> WatchingCost { get; } = Lane.Output<Usd>(0, Over.Total);
 
-    protected override void Start(in Tick tick, int i)
-    {
-        Disputes.Start(i);
-        OracleAnswer.Price[i] = Asserted[i] = MarketPrice[i];
-    }
+    protected override void Start(in Tick tick, int i) => OracleAnswer.Price[i] = Asserted[i] = MarketPrice[i];
 
     protected override void Begin(in Tick tick) => Disputes.Begin(tick);
 

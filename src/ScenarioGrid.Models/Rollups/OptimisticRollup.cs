@@ -43,9 +43,6 @@ public sealed class OptimisticRollup(OptimisticRollup.Parameters p) : Component
         [Bounds(1, 604_800)] public Quantity<Second> PostInterval { get; init; } = new(3600);
     }
 
-    /// <summary>What it offers those who live on it.</summary>
-    public Host Host { get; } = new(Over.Mean);
-
     /// <summary>Who makes its blocks.</summary>
     public Sequencer Sequencer { get; } = new(p.Sequencer);
 
@@ -58,19 +55,10 @@ public sealed class OptimisticRollup(OptimisticRollup.Parameters p) : Component
     /// <summary>Validity proofs that claims need besides, and who may change the contracts.</summary>
     public Trust Trust { get; } = new();
 
-    /// <summary>1 while the parent chain makes blocks.</summary>
-    public Lane<Fraction> ChainIsUp { get; } = Lane.Input<Fraction>("chain.isUp");
-
-    /// <summary>Time until a block of the parent chain is final.</summary>
-    public Lane<Second> ChainFinality { get; } = Lane.Input<Second>("chain.finalityDelay");
-
     protected override void Start(in Tick tick, int i)
     {
-        Exits.Start(i);
-        Sequencer.Start(i);
-        Disputes.Start(i);
         Trust.Start(i);
-        Host.FinalityDelay[i] = p.Disputes.Window;
+        Sequencer.Host.FinalityDelay[i] = p.Disputes.Window;
     }
 
     protected override void Begin(in Tick tick)
@@ -82,36 +70,31 @@ public sealed class OptimisticRollup(OptimisticRollup.Parameters p) : Component
 
     protected override void Step(in Tick tick, int i)
     {
-        var chainUp = ChainIsUp[i] >= 0.5;
-        var running = Vec.Where(chainUp, tick.Seconds);
-        Exits.Turn(i, running);
+        Exits.Open(i);
         var draws = tick.Words(0, i);
-        var up = Sequencer.Run(i, draws.Uniform0, chainUp & (Host.Halted[i] < 0.5), running);
-        Host.Run(i, up, tick.Seconds);
-        Sequencer.Serve(tick, i, up, chainUp, Host);
+        var chainUp = Sequencer.Step(tick, i, draws.Uniform0);
         var captured = Trust.Step(tick, i, Sequencer.Executed(i, tick.Seconds));
 
         var total = Exits.Total(i);
         Disputes.Open(tick, i, draws.Uniform1, total, Trust.Forgery[i]);
         Exits.Lose(i, captured, total);
-        Disputes.Grief(i, tick.Words(1, i).Uniform1, tick.Seconds * ChainIsUp[i]);
+        Disputes.Grief(i, tick.Words(1, i).Uniform1, tick.Seconds * Sequencer.ChainIsUp[i]);
         Exits.Lose(i, Passes(tick, i, Disputes.Play(tick, i, chainUp)), Disputes.Claim[i]);
 
-        var postable = (Host.IsUp[i] > 0) | (Sequencer.DownFor[i] >= Sequencer.ForcedWait(i));
+        var forced = Sequencer.ForcedWait(i);
         var interval = Vec.Max(p.PostInterval, Trust.ProvingTime[i]);
         var held = (Disputes.IsDisputed[i] > 0) | (Disputes.IsGriefed[i] > 0);
-        Exits.Step(tick, i, chainUp, postable, interval, held);
-        Publish(tick, i, interval);
+        Exits.Step(tick, i, chainUp, forced <= 0, interval, held);
+        Publish(tick, i, interval, forced);
     }
 
-    private void Publish(in Tick tick, int i, Vec interval)
+    private void Publish(in Tick tick, int i, Vec interval, Vec forced)
     {
         Disputes.Publish(i);
         var nextRoot = Vec.Max(interval - Exits.RootAge[i], 0);
-        var forced = Vec.Where(!(Host.IsUp[i] > 0), Sequencer.ForcedWait(i) - Sequencer.DownFor[i]);
-        Host.FinalityDelay[i] =
-            Vec.Max(nextRoot, forced) + ChainFinality[i] + p.Disputes.Window + Exits.Paused[i];
-        Exits.Publish(tick, i, Host.FinalityDelay[i] + p.Airgap);
+        Sequencer.Host.FinalityDelay[i] =
+            Vec.Max(nextRoot, forced) + Sequencer.ChainFinality[i] + p.Disputes.Window + Exits.Paused[i];
+        Exits.Publish(tick, i, Sequencer.Host.FinalityDelay[i] + p.Airgap);
         var value = Exits.Total(i);
         Trust.Publish(tick, i, value, p.Disputes.FraudRate, Disputes.Tempted(value, Trust.Forgery[i]),
             Unfrozen(i) * (Disputes.Odds * p.Disputes.ClaimShare));

@@ -36,9 +36,6 @@ public sealed class ValidityRollup(ValidityRollup.Parameters p) : Component
         public ForgeryParameters Forgeries { get; init; } = new();
     }
 
-    /// <summary>What it offers those who live on it.</summary>
-    public Host Host { get; } = new(Over.Mean);
-
     /// <summary>Who makes its blocks.</summary>
     public Sequencer Sequencer { get; } = new(p.Sequencer);
 
@@ -48,22 +45,15 @@ public sealed class ValidityRollup(ValidityRollup.Parameters p) : Component
     /// <summary>False blocks, and who can freeze them.</summary>
     public Forgeries Forgeries { get; } = new(p.Forgeries);
 
-    /// <summary>1 while the parent chain makes blocks.</summary>
-    public Lane<Fraction> ChainIsUp { get; } = Lane.Input<Fraction>("chain.isUp");
-
-    /// <summary>Time until a block of the parent chain is final.</summary>
-    public Lane<Second> ChainFinality { get; } = Lane.Input<Second>("chain.finalityDelay");
-
     /// <summary>Longest time until a transaction in a block was final.</summary>
     [Called("longest time to settle")]
     [Bounds(0)] public Lane<Second> SettlementMax { get; } = Lane.Output<Second>(0, Over.Max);
 
     protected override void Start(in Tick tick, int i)
     {
-        Exits.Start(i);
-        Sequencer.Start(i);
         Forgeries.Start(i);
-        Host.FinalityDelay[i] = SettlementMax[i] = Forgeries.Trust.ProvingTime[i] + ChainFinality[i];
+        Sequencer.Host.FinalityDelay[i] = SettlementMax[i] =
+            Forgeries.Trust.ProvingTime[i] + Sequencer.ChainFinality[i];
     }
 
     protected override void Begin(in Tick tick)
@@ -75,25 +65,21 @@ public sealed class ValidityRollup(ValidityRollup.Parameters p) : Component
 
     protected override void Step(in Tick tick, int i)
     {
-        var chainUp = ChainIsUp[i] >= 0.5;
-        var running = Vec.Where(chainUp, tick.Seconds);
-        Exits.Turn(i, running);
+        Exits.Open(i);
         var draws = tick.Words(TickDraw, i);
-        var up = Sequencer.Run(i, draws.Uniform0, chainUp & (Host.Halted[i] < 0.5), running);
-        Host.Run(i, up, tick.Seconds);
-        Sequencer.Serve(tick, i, up, chainUp, Host);
+        var chainUp = Sequencer.Step(tick, i, draws.Uniform0);
 
         var captured = Forgeries.Trust.Step(tick, i, Sequencer.Executed(i, tick.Seconds));
-        var total = Exits.Total(i);
+        Vec total = Exits.Total(i), running = Vec.Where(chainUp, tick.Seconds);
         Exits.Lose(i, Forgeries.Step(tick, i, draws.Uniform1, running, total), p.Forgeries.ClaimShare * total);
         Exits.Lose(i, captured, Exits.Total(i));
 
-        var postable = (Host.IsUp[i] > 0) | (Sequencer.DownFor[i] >= Sequencer.ForcedWait(i));
+        var forced = Sequencer.ForcedWait(i);
         var interval = Vec.Max(Forgeries.Trust.ProvingTime[i], 1);
-        Exits.Step(tick, i, chainUp, postable, interval, Forgeries.IsFrozen[i] > 0);
+        Exits.Step(tick, i, chainUp, forced <= 0, interval, Forgeries.IsFrozen[i] > 0);
         var stopped = Vec.Where(!chainUp | (Forgeries.IsFrozen[i] > 0), Exits.Paused[i]);
-        Host.FinalityDelay[i] = SettlementMax[i] = interval + ChainFinality[i] + stopped;
-        var forced = Vec.Where(!up, Vec.Max(Sequencer.ForcedWait(i) - Sequencer.DownFor[i], 0));
-        Exits.Publish(tick, i, forced + interval + ChainFinality[i] + p.Forgeries.ExecutionDelay + Exits.Paused[i]);
+        var finality = Sequencer.ChainFinality[i];
+        Sequencer.Host.FinalityDelay[i] = SettlementMax[i] = interval + finality + stopped;
+        Exits.Publish(tick, i, forced + interval + finality + p.Forgeries.ExecutionDelay + Exits.Paused[i]);
     }
 }

@@ -79,10 +79,8 @@ public sealed class OnChainPricer(OnChainPricer.Parameters p) : Component
     [Bounds(0)] public Lane<Fraction> CostShare { get; } = Lane.Output<Fraction>();
 
     /// <summary>Margin of a maker who must split his book over several accounts, over that of one.</summary>
-    [Bounds(1, 100)] public Lane<Number> SplitCost { get; } = Lane.Output<Number>(1, Over.Final);
-
-    protected override void Start(in Tick tick, int i) =>
-        SplitCost[i] = Math.Sqrt(Math.Max(p.MakerPositions / Math.Max(p.Positions, 1), 1));
+    [Bounds(1, 100)] public Lane<Number> SplitCost { get; } =
+        Lane.Output<Number>(Math.Sqrt(Math.Max(p.MakerPositions / Math.Max(p.Positions, 1), 1)), Over.Final);
 
     protected override void Begin(in Tick tick) => _error = OnChainBlack76.WorstError(p.Library) * _accountValue;
 

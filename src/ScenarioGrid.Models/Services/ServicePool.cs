@@ -216,17 +216,13 @@ public sealed class ServicePool : Component
     [Bounds(0)] [MeanOver(nameof(CriticalTries))]
     public Lane<Fraction> StaleLoss { get; } = Lane.Output<Fraction>(0, Over.Mean);
 
-    public override void Start(in Tick tick)
+    protected override void Start(in Tick tick, int i)
     {
-        var busy = Math.Min(_p.Traffic.BaseLoad / (_p.Fleet.Servers * _p.Serving.ServiceRate), 1);
-        ServerFleet.Start(busy);
-        Utilisation.Span.Fill(busy);
-        Arrivals.Span.Fill(_p.Traffic.BaseLoad);
-        var service = 1 / _p.Serving.ServiceRate + _p.Dispatch.LocalTrip;
-        foreach (var lane in (Lane[])[P50, P99, CriticalP99, CriticalP99Max, CriticalDelay, Delay])
-        {
-            lane.Span.Fill(Math.Min(service, DelayMost));
-        }
+        Utilisation[i] = Math.Min(_p.Traffic.BaseLoad / (_p.Fleet.Servers * _p.Serving.ServiceRate), 1);
+        ServerFleet.Start(i, Utilisation[i]);
+        Arrivals[i] = _p.Traffic.BaseLoad;
+        P50[i] = P99[i] = CriticalP99[i] = CriticalP99Max[i] = CriticalDelay[i] = Delay[i] =
+            Math.Min(1 / _p.Serving.ServiceRate + _p.Dispatch.LocalTrip, DelayMost);
     }
 
     protected override void Begin(in Tick tick)
@@ -238,7 +234,7 @@ public sealed class ServicePool : Component
             Detail.Auto => services <= 128,
             _ => false,
         };
-        var delay = _p.Dispatch.ReportDelay.Value;
+        double delay = _p.Dispatch.ReportDelay;
         var reports = delay > 0 && _p.Dispatch.Policy is Dispatch.PowerOfD or Dispatch.LeastOutstanding
             ? tick.Seconds / Math.Max(delay, tick.Seconds / StepsMost) : 1;
         var limits = _p.Retry.Retries > 0 ? StepsPerTimeout * tick.Seconds / _p.Retry.Timeout : 1;

@@ -1,4 +1,3 @@
-using ScenarioGrid.Models.Formulas.Pricing;
 using ScenarioGrid.Models.Parts.Claims;
 
 namespace ScenarioGrid.Models.Staking;
@@ -9,6 +8,8 @@ namespace ScenarioGrid.Models.Staking;
 /// <para>Per path and tick of h seconds; S staked tokens, P their price, s the slashed share, U the unbonding
 /// time:</para>
 /// <code>
+/// yield       = issuance / sqrt(S) + fees / S
+/// penalty(x)  = min(1, 3 s x)                                             of each who is slashed with a share x of all
 /// asked yield = requiredYield + discountRate U + faultRate faultShare penalty(faultShare)   - reward of restaking
 /// S           at the start where the yield is what is asked
 /// fall        = 1 - P / (mean of the last 30 days),                        at least 0
@@ -20,20 +21,28 @@ namespace ScenarioGrid.Models.Staking;
 /// at stake    = securedValue + that of rollups and restaked services
 /// attacks     = attackRate / (1 + (cost / at stake)^4)                     a year; the first takes all
 /// votes       = online / (online + offline left)                           offline stake leaks away below 2/3
+/// left of it  = exp(-t^2 / 2^25)                                          after t epochs without finality
 /// </code>
 /// <para>Stake is counted in tokens, what hangs on it in dollars, so that a falling token thins the one and not the
 /// other. Shapes: every lane is [paths]. Assumes that a third of the stake can be had, bought or bribed.</para>
-/// <para>Sources: <see cref="StakeRules"/>; Budish, Lewis-Pye and Roughgarden, "The economic limits of permissionless
-/// consensus" (2024), for slashing that must come before withdrawal. Holders: own derivation.</para>
+/// <para>Sources: Ethereum consensus specification (base reward factor 64, proportional slashing multiplier 3,
+/// inactivity penalty quotient 2^24), in continuous forms; Budish, Lewis-Pye and Roughgarden, "The economic limits of
+/// permissionless consensus" (2024), for slashing that must come before withdrawal. Holders: own derivation.</para>
 /// </remarks>
 [Component("validator-stake")]
 public sealed class ValidatorStake(ValidatorStake.Parameters p) : Component
 {
+    /// <summary>Seconds of an epoch of Ethereum.</summary>
+    public const double EpochSeconds = 384;
+
     private const int FaultDraw = 0;
 
     private const double MeanTime = 30 * 86_400, ShutOut = 0.34;
 
-    private readonly double _faultLoss = p.FaultShare * StakeRules.Penalty(p.FaultShare, p.SlashedShare)[0];
+    /// <summary>Votes that make blocks final, and stake that can make two histories final.</summary>
+    private const double VotesMin = 2.0 / 3, CorruptingShare = 1.0 / 3;
+
+    private readonly double _faultLoss = p.FaultShare * Penalty(p.FaultShare, p.SlashedShare)[0];
 
     private readonly double _caught = -LaneMath.Expm1(-p.UnbondingTime / p.EvidenceTime);
 
@@ -189,7 +198,7 @@ public sealed class ValidatorStake(ValidatorStake.Parameters p) : Component
     protected override void Start(in Tick tick, int i)
     {
         var asked = Vec.Max(Asked - ServiceReward[i], 1e-4);
-        Staked[i] = StakeAtStart[i] = StakeRules.StakeAt(asked, p.Issuance, p.Fees);
+        Staked[i] = StakeAtStart[i] = StakeAt(asked, p.Issuance, p.Fees);
         MeanPrice[i] = MarketPrice[i];
         Publish(i, 0);
     }
@@ -236,16 +245,16 @@ public sealed class ValidatorStake(ValidatorStake.Parameters p) : Component
     private void Vote(in Tick tick, int i)
     {
         var offline = Vec.Clamp(Vec.Max(Offline[i], IsCorrupted[i] * ShutOut), 0, 1);
-        StallTime[i] = Vec.Where(1 - offline < StakeRules.VotesMin, StallTime[i] + tick.Seconds);
-        Participation[i] = (1 - offline) / (1 - offline + offline * StakeRules.Idle(StallTime[i]));
+        StallTime[i] = Vec.Where(1 - offline < VotesMin, StallTime[i] + tick.Seconds);
+        Participation[i] = (1 - offline) / (1 - offline + offline * Idle(StallTime[i]));
     }
 
     private void Publish(int i, double years)
     {
-        Yield[i] = StakeRules.Yield(Staked[i], p.Issuance, p.Fees);
+        Yield[i] = YieldOf(Staked[i], p.Issuance, p.Fees);
         ExitDelay[i] = p.UnbondingTime + Leaving[i] / Staked[i] * (Tick.YearSeconds / p.ExitLimit);
         Discount[i] = -LaneMath.Expm1(ExitDelay[i] * (-p.DiscountRate / Tick.YearSeconds));
-        var perDollar = Staked[i] * StakeRules.CostOfCorruption(StakeRules.CorruptingShare, _caught, p.SlashedShare);
+        var perDollar = Staked[i] * CostOfCorruption(CorruptingShare, _caught, p.SlashedShare);
         Cost[i] = perDollar * MarketPrice[i];
         var hangs = p.SecuredValue + RollupValue[i] + ServiceValue[i];
         AtStake[i] = Vec.Where(IsCorrupted[i] <= 0, hangs);
@@ -253,5 +262,29 @@ public sealed class ValidatorStake(ValidatorStake.Parameters p) : Component
         IsUncovered[i] = (Cost[i] < hangs).AsOne();
         CorruptionRate[i] = p.AttackRate * Temptation.Share(Cost[i], hangs);
         ExpectedTheft.Count(i, hangs, CorruptionRate[i], years);
+    }
+
+    /// <summary>Yield per year of so much stake.</summary>
+    public static Vec YieldOf(Vec stake, double issuance, double fees) => issuance / Vec.Sqrt(stake) + fees / stake;
+
+    /// <summary>The stake that has a yield.</summary>
+    public static Vec StakeAt(Vec yield, double issuance, double fees)
+    {
+        var root = (issuance + Vec.Sqrt(issuance * issuance + 4 * fees * yield)) / (2 * yield);
+        return root * root;
+    }
+
+    /// <summary>Share of his stake that each loses who is slashed together with a share of all.</summary>
+    public static Vec Penalty(Vec share, double slashedShare) => Vec.Min(3 * slashedShare * share, 1);
+
+    /// <summary>What a share of the stake loses if it attacks.</summary>
+    public static Vec CostOfCorruption(Vec share, Vec value, double slashedShare) =>
+        share * value * Penalty(share, slashedShare);
+
+    /// <summary>What is left of idle stake after a time without finality.</summary>
+    public static Vec Idle(Vec seconds)
+    {
+        var epochs = seconds * (1 / EpochSeconds);
+        return LaneMath.Exp(epochs * epochs * (-1.0 / (1 << 25)));
     }
 }

@@ -17,7 +17,7 @@ public class ChallengeCensorshipTests
     public void Paid_censorship_wins_from_the_defenders_budget_times_blocks_by_moves(double share, double wins)
     {
         // CW-6: the attack succeeds iff A >= D T / k.
-        var budget = share * DefenderBudget * ChallengeWindow.BribeRatio(Window, Moves)[0];
+        var budget = share * DefenderBudget * ChallengeCensorship.BribeRatio(Window, Moves)[0];
         var run = new Duel(new() { Budget = new(budget), Claim = new(3e8) }, 10).Play();
         Assert.Equal(wins, run.Attack.Success.Span[0]);
         Assert.Equal(wins * 3e8, run.Rollup.Exits.Stolen.Span[0]);
@@ -113,7 +113,7 @@ public class ChallengeCensorshipTests
             _rollup = new Harness(Rollup, 8, blocks * Slot).Set(Rollup.Disputes.ParentInclusion,
                 1).Set(Rollup.Disputes.ParentBlocks,
                 blocks);
-            _rollup.Set(Rollup.ChainIsUp, 1).Set(Rollup.Exits.ExitMultiple, 1).Start();
+            _rollup.Set(Rollup.Sequencer.ChainIsUp, 1).Set(Rollup.Exits.ExitMultiple, 1).Start();
             _attack = new Harness(Attack, 8, blocks * Slot).Set(Attack.Blocks, blocks).Set(Attack.TargetMoves, Moves);
         }
 
@@ -131,7 +131,7 @@ public class ChallengeCensorshipTests
                 Rollup.Disputes.Slashed.Span.CopyTo(Attack.TargetSlashed.Span);
                 Rollup.Exits.Tvl.Span.CopyTo(Attack.TargetValue.Span);
                 Rollup.Disputes.FraudOdds.Span.CopyTo(Attack.TargetOdds.Span);
-                Rollup.Host.FinalityDelay.Span.CopyTo(Attack.TargetFinality.Span);
+                Rollup.Sequencer.Host.FinalityDelay.Span.CopyTo(Attack.TargetFinality.Span);
                 _attack.Step();
                 Attack.Censorship.Span.CopyTo(Rollup.Disputes.Censorship.Span);
                 Attack.FraudClaim.Span.CopyTo(Rollup.Disputes.FraudClaim.Span);

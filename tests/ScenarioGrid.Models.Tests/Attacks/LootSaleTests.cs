@@ -60,7 +60,7 @@ public class LootSaleTests
         }
 
         // The lender takes collateral for 1M USD, and has 300,000 to lend.
-        Assert.Equal(1e6 / Price, Value(scene.Thief.UnpaidLoan.Posted), 1e-9);
+        Assert.Equal(1e6 / Price, Value(scene.Thief.UnpaidLoan.Lender.Posted), 1e-9);
         Assert.Equal(300e3, Value(scene.Thief.UnpaidLoan.Owed), 1e-6);
         Assert.True(Value(scene.Thief.Profit) >= 300e3);
     }
@@ -161,7 +161,8 @@ public class LootSaleTests
             }
 
             _lender = lender;
-            _harness.Set(Thief.UnpaidLoan.OraclePrice, Price).Set(Thief.UnpaidLoan.BorrowLimit, lender.Limit).Start();
+            _harness.Set(Thief.UnpaidLoan.OraclePrice, Price)
+                .Set(Thief.UnpaidLoan.Lender.BorrowLimit, lender.Limit).Start();
         }
 
         public LootSale Thief { get; }
@@ -176,8 +177,9 @@ public class LootSaleTests
             var loan = Thief.UnpaidLoan;
             var granted = Math.Min(_asked, _lender.Cash - _lent);
             _lent += granted;
-            _harness.Set(loan.SupplyRoom, Math.Max(_lender.Room - Value(loan.Posted) * Price, 0))
-                .Set(loan.Lendable, _lender.Cash - _lent).Set(loan.Granted, granted).Set(loan.AllAsked, _asked);
+            _harness.Set(loan.Lender.SupplyRoom, Math.Max(_lender.Room - Value(loan.Lender.Posted) * Price, 0))
+                .Set(loan.Lender.Lendable, _lender.Cash - _lent).Set(loan.Lender.Granted, granted)
+                .Set(loan.Lender.AllAsked, _asked);
             _asked = Value(loan.AskedBefore);
             _harness.Set(Thief.TargetStolen, _stolen).Set(Thief.TargetIsDraining, isDraining ? 1 : 0)
                 .Set(Thief.MarketPrice, price).Set(Thief.Sales.Spot, price)

@@ -35,7 +35,7 @@ public class StalePriceBorrowTests
         var tokens = 11.2e6 / (LoanToValue * Frozen);
         Assert.Equal(0, scene.Cash, 1e-6 * 11.2e6);
         Assert.Equal(11.2e6, Value(scene.Attack.Borrowed), 1e-6 * 11.2e6);
-        Assert.InRange(Value(scene.Attack.UnpaidLoan.Posted), tokens, 1.03 * tokens);
+        Assert.InRange(Value(scene.Attack.UnpaidLoan.Lender.Posted), tokens, 1.03 * tokens);
         Assert.InRange(Value(scene.Attack.Cost), tokens * Market / (1 - Fee), 1.06 * tokens * Market);
         var profit = 11.2e6 - Value(scene.Attack.Cost);
         Assert.Equal(profit, Value(scene.Attack.Profit), 1.1 * Value(scene.Attack.Inventory) * Market);
@@ -58,7 +58,7 @@ public class StalePriceBorrowTests
         var scene = new Scene(Fast, Frozen, cash: 11.2e6, supplyCap: 2e6);
         scene.Step(200);
         Assert.Equal(LoanToValue * 2e6, Value(scene.Attack.Borrowed), 1e-6 * 2e6);
-        Assert.Equal(2e6 / Frozen, Value(scene.Attack.UnpaidLoan.Posted), 1e-6 * 2e6 / Frozen);
+        Assert.Equal(2e6 / Frozen, Value(scene.Attack.UnpaidLoan.Lender.Posted), 1e-6 * 2e6 / Frozen);
     }
 
     [Theory]
@@ -101,7 +101,7 @@ public class StalePriceBorrowTests
             var change = Value(attack.Cash) + Value(attack.Purchases.Open) - usd;
             Assert.Equal(Value(attack.Received) - Value(attack.Paid), change, 1e-9 * 1e6);
             change = Value(attack.Inventory) - coins;
-            Assert.Equal(Value(attack.Bought) - Value(attack.UnpaidLoan.AttackCollateral), change, 1e-9 * 1e8);
+            Assert.Equal(Value(attack.Bought) - Value(attack.UnpaidLoan.Lender.AttackCollateral), change, 1e-9 * 1e8);
         }
 
         Assert.True(Value(attack.Borrowed) > 0);
@@ -116,7 +116,7 @@ public class StalePriceBorrowTests
         scene.Step(10);
         Assert.True(Value(scene.Attack.Purchases.Order) > 0);
         scene.Step(1);
-        Assert.Equal(0, Value(scene.Attack.Purchases.Order) + Value(scene.Attack.UnpaidLoan.AttackDebt));
+        Assert.Equal(0, Value(scene.Attack.Purchases.Order) + Value(scene.Attack.UnpaidLoan.Lender.AttackDebt));
     }
 
     [Fact]
@@ -152,12 +152,12 @@ public class StalePriceBorrowTests
             _harness = new Harness(Attack);
             foreach (var (lane, value) in new (Lane, double)[]
             {
-                (Attack.UnpaidLoan.OraclePrice, oracle), (Attack.UnpaidLoan.BorrowLimit, LoanToValue),
+                (Attack.UnpaidLoan.OraclePrice, oracle), (Attack.UnpaidLoan.Lender.BorrowLimit, LoanToValue),
                     (Attack.Purchases.Reserve, Quote),
                 (Attack.Purchases.Fee, Fee), (Attack.Purchases.Spot, Market), (Attack.MarketPrice, Market),
                     (Attack.Purchases.IsUp, 1),
                 (Attack.Purchases.Latency, 1), (Attack.GasBill.GasPrice, 20), (Attack.GasBill.NativePrice, 2000),
-                (Attack.Purchases.Curve, hasLadder ? 1 : 0), (Attack.UnpaidLoan.SupplyRoom, supplyCap),
+                (Attack.Purchases.Curve, hasLadder ? 1 : 0), (Attack.UnpaidLoan.Lender.SupplyRoom, supplyCap),
             })
             {
                 _harness.Set(lane, value);
@@ -188,15 +188,16 @@ public class StalePriceBorrowTests
             {
                 _harness.Set(Attack.Purchases.Fill, 1)
                     .Set(Attack.Purchases.AveragePrice, _ordered > 0 ? _ordered / Bought(_ordered) : Market)
-                    .Set(Attack.UnpaidLoan.Lendable, Cash).Step();
+                    .Set(Attack.UnpaidLoan.Lender.Lendable, Cash).Step();
                 var granted = Math.Max(Math.Min(Math.Min(_asked, _posted * _oracle * LoanToValue - _owed), Cash), 0);
                 Cash -= granted;
                 _owed += granted;
-                _harness.Set(Attack.UnpaidLoan.Granted, granted * Attackers).Set(Attack.UnpaidLoan.AllAsked, _asked
+                _harness.Set(Attack.UnpaidLoan.Lender.Granted, granted * Attackers)
+                    .Set(Attack.UnpaidLoan.Lender.AllAsked, _asked
                     * Attackers)
-                    .Set(Attack.UnpaidLoan.SupplyRoom, _supplyCap - _posted * _oracle);
-                _posted += Value(Attack.UnpaidLoan.AttackCollateral);
-                (_asked, _ordered) = (Value(Attack.UnpaidLoan.AttackDebt), Value(Attack.Purchases.Order));
+                    .Set(Attack.UnpaidLoan.Lender.SupplyRoom, _supplyCap - _posted * _oracle);
+                _posted += Value(Attack.UnpaidLoan.Lender.AttackCollateral);
+                (_asked, _ordered) = (Value(Attack.UnpaidLoan.Lender.AttackDebt), Value(Attack.Purchases.Order));
             }
         }
 

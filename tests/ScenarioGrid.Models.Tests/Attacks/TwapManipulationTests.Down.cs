@@ -33,7 +33,7 @@ public partial class TwapManipulationTests
         Assert.Equal(100 * 0.05 * Price, Value(scene.Attack.Winnable), 1e-9 * Price);
         scene.Step(10);
         Assert.Equal(100 * 0.05 * Price, Value(scene.Attack.Gain), 1e-6 * Price);
-        Assert.Equal(0, Value(scene.Attack.AttackDebt));
+        Assert.Equal(0, Value(scene.Attack.Lender.AttackDebt));
     }
 
     [Theory]

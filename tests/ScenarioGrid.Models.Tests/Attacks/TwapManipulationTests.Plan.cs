@@ -104,7 +104,7 @@ public partial class TwapManipulationTests
             Reckless with { TargetMultiple = new(1.5), Collateral = new(4e6) }, TwapOracle.Average.Geometric);
         scene.Lend(1e8, 0.8, lenderPrice: 1.3 * Price);
         scene.Step(11);
-        Assert.Equal(0.8 * 2000 * 1.3 * Price, Value(scene.Attack.AttackDebt), 1);
+        Assert.Equal(0.8 * 2000 * 1.3 * Price, Value(scene.Attack.Lender.AttackDebt), 1);
     }
 
     [Fact]
@@ -115,9 +115,9 @@ public partial class TwapManipulationTests
             TwapOracle.Average.Geometric);
         scene.Lend(1e8, 0.8);
         scene.Step(10);
-        Assert.Equal((2000, 1e8), (Value(scene.Attack.AttackCollateral), Value(scene.Attack.AttackDebt)));
+        Assert.Equal((2000, 1e8), (Value(scene.Attack.Lender.AttackCollateral), Value(scene.Attack.Lender.AttackDebt)));
         scene.Step(1);
-        Assert.Equal((0, 0), (Value(scene.Attack.AttackCollateral), Value(scene.Attack.AttackDebt)));
+        Assert.Equal((0, 0), (Value(scene.Attack.Lender.AttackCollateral), Value(scene.Attack.Lender.AttackDebt)));
         scene.Grant(4.5e6);
         scene.Step(1);
         Assert.InRange(Value(scene.Attack.SpotPush.Trader.Received), 4.5e6, 4.6e6);

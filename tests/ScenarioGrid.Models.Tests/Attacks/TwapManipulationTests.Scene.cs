@@ -59,11 +59,11 @@ public partial class TwapManipulationTests
         public TwapManipulation Attack { get; }
 
         public void Lend(double cash, double limit, double lenderPrice = 0) => _attack
-            .Set(Attack.Lendable, cash).Set(Attack.SupplyRoom, 1e15)
-            .Set(Attack.BorrowLimit, limit).Set(Attack.LenderPrice, lenderPrice);
+            .Set(Attack.Lender.Lendable, cash).Set(Attack.Lender.SupplyRoom, 1e15)
+            .Set(Attack.Lender.BorrowLimit, limit).Set(Attack.LenderPrice, lenderPrice);
 
         public void Grant(double loan, double askedByOthers = 0) => _attack
-            .Set(Attack.Granted, loan).Set(Attack.AllAsked, Value(Attack.Asked) + askedByOthers);
+            .Set(Attack.Lender.Granted, loan).Set(Attack.Lender.AllAsked, Value(Attack.Asked) + askedByOthers);
 
         public void SetBudget(double cash) => _attack.Set(Attack.SpotPush.Trader.Cash, cash);
 

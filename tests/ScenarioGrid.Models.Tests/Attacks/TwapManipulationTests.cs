@@ -81,7 +81,7 @@ public partial class TwapManipulationTests
             var usdIn = Value(attack.SpotPush.Trader.Received);
             var change = Value(attack.SpotPush.Trader.Cash) + Value(attack.SpotPush.Trader.Purchases.Open) - usd;
             Assert.Equal(usdIn - Value(attack.SpotPush.Trader.Paid), change, 1e-12 * 1e9);
-            var coinsOut = Value(attack.SpotPush.Trader.Sold) + Value(attack.AttackCollateral);
+            var coinsOut = Value(attack.SpotPush.Trader.Sold) + Value(attack.Lender.AttackCollateral);
             change = Value(attack.Pledge) + Value(attack.SpotPush.Trader.Inventory)
                 + Value(attack.SpotPush.Trader.Sales.Open) - coins;
             Assert.Equal(Value(attack.SpotPush.Trader.Bought) - coinsOut, change, 1e-9);
@@ -95,17 +95,17 @@ public partial class TwapManipulationTests
             Reckless with { TargetMultiple = new(1.5), Collateral = new(4e6) }, TwapOracle.Average.Geometric);
         scene.Lend(1e8, 0.8);
         scene.Step(11);
-        Assert.Equal(2000, Value(scene.Attack.AttackCollateral), 1e-9);
-        Assert.Equal(0.8 * 2000 * 1.5 * Price, Value(scene.Attack.AttackDebt), 1);
+        Assert.Equal(2000, Value(scene.Attack.Lender.AttackCollateral), 1e-9);
+        Assert.Equal(0.8 * 2000 * 1.5 * Price, Value(scene.Attack.Lender.AttackDebt), 1);
         scene.Step(1);
-        Assert.Equal(0, Value(scene.Attack.AttackDebt) + Value(scene.Attack.AttackCollateral));
+        Assert.Equal(0, Value(scene.Attack.Lender.AttackDebt) + Value(scene.Attack.Lender.AttackCollateral));
         scene.Grant(0.8 * 1.5 * 4e6);
         scene.Step(1);
         Assert.Equal(0.8 * 1.5 * 4e6 - 4e6, Value(scene.Attack.Gain), 1);
         var modest = new Scene(Reckless, TwapOracle.Average.Geometric);
         modest.Lend(1e8, 0.8);
         modest.Step(11);
-        Assert.Equal(0, Value(modest.Attack.AttackDebt));
+        Assert.Equal(0, Value(modest.Attack.Lender.AttackDebt));
     }
 
     [Fact]
@@ -115,7 +115,7 @@ public partial class TwapManipulationTests
             Reckless with { TargetMultiple = new(1.5), Collateral = new(4e6) }, TwapOracle.Average.Geometric);
         scene.Lend(4.1e6, 0.8);
         scene.Step(11);
-        Assert.Equal(4.1e6, Value(scene.Attack.AttackDebt));
+        Assert.Equal(4.1e6, Value(scene.Attack.Lender.AttackDebt));
     }
 
     [Fact]

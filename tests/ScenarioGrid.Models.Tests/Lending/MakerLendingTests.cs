@@ -36,7 +36,7 @@ public class MakerLendingTests
     public void Static_bids_reproduce_the_share_of_a_calm_day_and_of_the_crisis()
     {
         // 7.31 bidders when all can bid: 1 % free lots at the usual gas, 36 % at six times as much.
-        double Share(double gas) => SoleBidder.Share(7.31 * Bids.Included(3, gas, 1));
+        double Share(double gas) => SoleBidder.Share(7.31 * Bids.Included(Math.Log(3 / gas), 1)[0]);
         Assert.InRange(Share(1), 0.008, 0.013);
         Assert.InRange(Share(6), 0.33, 0.39);
     }

@@ -1,5 +1,5 @@
 using ScenarioGrid.Models.Kernel;
-using ScenarioGrid.Models.Parts.Claims;
+using ScenarioGrid.Models.Tests.Parts.Claims;
 
 namespace ScenarioGrid.Models.Tests.References;
 
@@ -54,7 +54,7 @@ public class WindowFormsTests
     {
         // CW-8: p = .001 per block of 12 s, .05 false claims a year, 5 % a year; value 1.
         var hazard = -LaneMath.Log1p(-0.001);
-        var cost = ChallengeWindow.DelayCost(1, 0.05, 12);
+        var cost = DisputesOddsTests.DelayCost(1, 0.05, 12);
         var window = WindowForms.Cheapest(0.05, hazard, cost);
         Near(7870.54069223, window);
         Near(1.68760285557e-4, WindowForms.Cost(0.05, hazard, cost, window));

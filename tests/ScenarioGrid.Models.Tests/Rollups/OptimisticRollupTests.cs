@@ -74,7 +74,7 @@ public class OptimisticRollupTests
                 var random = new Random(seed);
                 run.Harness.Step(50, _ =>
                 {
-                    run.Harness.Set(run.Rollup.ChainIsUp, random.Next(5) > 0 ? 1 : 0);
+                    run.Harness.Set(run.Rollup.Sequencer.ChainIsUp, random.Next(5) > 0 ? 1 : 0);
                     run.Harness.Set(run.Rollup.Disputes.FraudClaim, random.Next(5) > 0 ? 0 : 1e8);
                     run.Harness.Set(run.Rollup.Exits.ExitMultiple, random.Next(3));
                     run.Harness.Set(run.Rollup.Trust.Captures, random.Next(40) > 0 ? 0 : 1);
@@ -137,14 +137,14 @@ public class OptimisticRollupTests
             Sequencer = Bare.Sequencer with { SequencerUptime = new(36_000), SequencerRepair = new(5400) },
         };
         var run = new Run(p, 7200, 1, 8192).Ticks(15 * 7200);
-        AssertShare(DisputeGame.Availability(36_000, 5400), run.Rollup.Host.IsUp.Mean(), 8192);
+        AssertShare(DisputeGame.Availability(36_000, 5400), run.Rollup.Sequencer.Host.IsUp.Mean(), 8192);
     }
 
     [Fact]
     public void Exits_are_forced_through_when_the_sequencer_stays_down()
     {
         var run = new Run(Bare with { Disputes = Bare.Disputes with { Window = new(3600) } }, 600, 1, 8);
-        run.Harness.Set(run.Rollup.Host.Halted, 1);
+        run.Harness.Set(run.Rollup.Sequencer.Host.Halted, 1);
         run.Ticks(85_200);
         Assert.True(run.Rollup.Exits.Requested.Span[0] > 0);
         run.Ticks(3600 * 6);
@@ -274,7 +274,8 @@ public class OptimisticRollupTests
             Harness = new Harness(Rollup, paths, seconds, seed: seed);
             Harness.Set(Rollup.Disputes.ParentInclusion, inclusion).Set(Rollup.Disputes.ParentBlocks, blocks > 0
                 ? blocks : seconds / Slot);
-            Harness.Set(Rollup.ChainIsUp, 1).Set(Rollup.ChainFinality, 960).Set(Rollup.Exits.ExitMultiple, 1).Start();
+            Harness.Set(Rollup.Sequencer.ChainIsUp, 1).Set(Rollup.Sequencer.ChainFinality, 960)
+                .Set(Rollup.Exits.ExitMultiple, 1).Start();
             _seconds = seconds;
             Baseline = p.Disputes.Window + p.Airgap;
             FlowPerSecond = p.Exits.Tvl * p.Exits.ExitRate / Tick.YearSeconds;

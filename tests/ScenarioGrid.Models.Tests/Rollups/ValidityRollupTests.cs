@@ -88,8 +88,8 @@ public class ValidityRollupTests
     public void Blocks_are_settled_once_proven_and_final_below()
     {
         var (rollup, harness) = Run(Still);
-        harness.Set(rollup.Forgeries.Trust.ProvingTime, 1200).Set(rollup.ChainFinality, 960).Step(5);
-        Assert.Equal(2160, rollup.Host.FinalityDelay.Span[0]);
+        harness.Set(rollup.Forgeries.Trust.ProvingTime, 1200).Set(rollup.Sequencer.ChainFinality, 960).Step(5);
+        Assert.Equal(2160, rollup.Sequencer.Host.FinalityDelay.Span[0]);
         Assert.Equal(2160 + 21 * Hour, rollup.Exits.WithdrawalDelay.Span[0]);
     }
 
@@ -112,7 +112,8 @@ public class ValidityRollupTests
     private static (ValidityRollup Rollup, Harness Harness) Run(ValidityRollup.Parameters p, int paths = 8)
     {
         var rollup = new ValidityRollup(p);
-        var harness = new Harness(rollup, paths, Hour).Set(rollup.ChainIsUp, 1).Set(rollup.ChainFinality, 960)
+        var harness = new Harness(rollup, paths, Hour).Set(rollup.Sequencer.ChainIsUp, 1)
+            .Set(rollup.Sequencer.ChainFinality, 960)
             .Set(rollup.Forgeries.Trust.ForgeryCost, 1e20).Set(rollup.Forgeries.Trust.ProvingTime, 600)
             .Set(rollup.Forgeries.Trust.Reaction, 5 * Hour).Set(rollup.Forgeries.Trust.Overlooked,
             0).Set(rollup.Exits.ExitMultiple, 1);

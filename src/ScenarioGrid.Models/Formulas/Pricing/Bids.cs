@@ -4,18 +4,14 @@ namespace ScenarioGrid.Models.Formulas.Pricing;
 /// <remarks>
 /// <para>Bids for block space are lognormal around the price of a standard bid, as before EIP-1559. The number of
 /// bidders in a sealed auction is Poisson.</para>
-/// <para>Source: own derivation; the share of Maker auctions won by bids of nothing on 12 March 2020 was 36 %
-/// (whiterabbit, "Black Thursday for MakerDAO").</para>
+/// <para>Source: own derivation, of inclusion the specification's model of March 2020; the share of Maker auctions won
+/// by bids of nothing on 12 March 2020 was 36 % (whiterabbit, "Black Thursday for MakerDAO").</para>
 /// </remarks>
 public static class Bids
 {
-    /// <summary>Probability that a bid for block space is high enough: Phi(ln(bid / price) / spread).</summary>
-    public static Vec Included(Vec bid, Vec price, double spread) =>
-        Gaussian.Cdf(LaneMath.Log(bid / price) * (1 / spread));
-
-    /// <inheritdoc cref="Included(Vec, Vec, double)"/>
-    public static double Included(double bid, double price, double spread) =>
-        Included(new Vec(bid), new Vec(price), spread)[0];
+    /// <summary>Probability that a bid for block space is high enough: Phi(ln(bid / price) / spread). Blocks differ:
+    /// the log of the last bid included has the deviation spread, above 0.</summary>
+    public static Vec Included(Vec logOverPrice, double spread) => Gaussian.Cdf(logOverPrice * (1 / spread));
 
     /// <summary>Fall of the share of bids that get in, in percent, when the price rises by one percent.</summary>
     /// <param name="share">The share now.</param>

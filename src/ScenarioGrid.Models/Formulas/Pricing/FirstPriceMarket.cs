@@ -7,10 +7,9 @@ namespace ScenarioGrid.Models.Formulas.Pricing;
 /// <code>
 /// d (g/b0)^-e + Q (g/g0)^-e = p           the first block clears what waits since the price g0
 /// d (g/b0)^-e = p                         all others: g = b0 (d/p)^(1/e)
-/// included(bid) = N((ln bid - ln g) / s)  blocks differ: log bids of the last one included have deviation s
 /// Q' = (d (g/b0)^-e + Q) keep             in a halt, slot by slot; else nobody waits: who is outbid leaves
 /// </code>
-/// <para>Source: clearing own derivation; the share of bids included is the specification's model of March 2020.</para>
+/// <para>Source: own derivation. Which bids are included: <see cref="Bids"/>.</para>
 /// </remarks>
 /// <param name="demandElasticity">The exponent e.</param>
 /// <param name="reference">The price b0 in gwei.</param>
@@ -45,13 +44,6 @@ public sealed class FirstPriceMarket(double demandElasticity, double reference, 
         state.Fee = Vec.Select(isMade, slots > 1 ? level : first, state.Fee);
         state.Waiting = Vec.Where(!isMade, halted);
     }
-
-    /// <summary>Probability that a block includes a bid.</summary>
-    /// <param name="logBid">Log of the bid.</param>
-    /// <param name="logPrice">Log of the price that is just included.</param>
-    /// <param name="deviation">The deviation s, above 0.</param>
-    public static Vec Included(Vec logBid, Vec logPrice, double deviation) =>
-        Gaussian.Cdf((logBid - logPrice) * (1 / deviation));
 
     /// <summary>The price at which so many times too much demand just fits, not below the least fee.</summary>
     private Vec Price(Vec from, Vec ratio) =>

@@ -54,17 +54,6 @@ public static class PerpetualLiquidation
         return Vec.Select(surplus >= 0, Vec.Min(surplus, feeMax * Vec.Abs(fill)), surplus);
     }
 
-    /// <summary>Lets the next in line bear a loss, as far as it can.</summary>
-    /// <param name="loss">Loss that is left, at least 0; it shrinks by what is paid.</param>
-    /// <param name="available">What the next in line can pay, at least 0.</param>
-    /// <returns>What it pays.</returns>
-    public static Vec Pay(ref Vec loss, Vec available)
-    {
-        var paid = Vec.Min(loss, available);
-        loss -= paid;
-        return paid;
-    }
-
     /// <summary>Rank for deleveraging, the highest first; 0, the last, for who is not in profit.</summary>
     /// <param name="gain">Mark over entry price; of a short position entry over mark.</param>
     /// <param name="leverage">Value of the position over that of the account, positive.</param>

@@ -80,13 +80,13 @@ public sealed class Exits(ExitParameters p, double hold) : Part
 
     /// <summary>Value locked and not leaving.</summary>
     [Holds("usd")] [Bounds(0)] [Called("value locked")]
-    public Lane<Usd> Tvl { get; } = Lane.Output<Usd>(0, Over.Final);
+    public Lane<Usd> Tvl { get; } = Lane.Output<Usd>(p.Tvl, Over.Final);
 
     /// <summary>Time until an exit asked for now is paid, the slowest of those in flight.</summary>
-    [Bounds(0)] public Lane<Second> WithdrawalDelay { get; } = Lane.Output<Second>(0, Over.Mean);
+    [Bounds(0)] public Lane<Second> WithdrawalDelay { get; } = Lane.Output<Second>(hold, Over.Mean);
 
     /// <summary>The longest of those times over the path.</summary>
-    [Bounds(0)] public Lane<Second> WithdrawalDelayMax { get; } = Lane.Output<Second>(0, Over.Max);
+    [Bounds(0)] public Lane<Second> WithdrawalDelayMax { get; } = Lane.Output<Second>(hold, Over.Max);
 
     /// <summary>Value of all exits that wait: asked for, on hold, or matured.</summary>
     [Bounds(0)] public Lane<Usd> ExitQueue { get; } = Lane.Output<Usd>(0, Over.Max);
@@ -112,13 +112,6 @@ public sealed class Exits(ExitParameters p, double hold) : Part
     /// <summary>Everything in the rollup.</summary>
     public Vec Total(int i) => Tvl[i] + ExitQueue[i];
 
-    /// <summary>Locks the value.</summary>
-    public void Start(int i)
-    {
-        Tvl[i] = p.Tvl;
-        WithdrawalDelay[i] = WithdrawalDelayMax[i] = hold;
-    }
-
     /// <summary>Works out what is the same on every path.</summary>
     /// <param name="tick">The tick.</param>
     /// <param name="fraud">Chance per year that an exit on its way is lost to fraud.</param>
@@ -131,14 +124,8 @@ public sealed class Exits(ExitParameters p, double hold) : Part
         _feePerSecond = (p.CapitalCost + fraud) / Tick.YearSeconds;
     }
 
-    /// <summary>Begins a tick.</summary>
-    /// <param name="i">Vector of paths.</param>
-    /// <param name="running">Seconds in which the parent chain was up.</param>
-    public void Turn(int i, Vec running)
-    {
-        Entered[i] = Left[i] = 0;
-        RootAge[i] += running;
-    }
+    /// <summary>Opens the books of a tick.</summary>
+    public void Open(int i) => Entered[i] = Left[i] = 0;
 
     /// <summary>Lets value in, and exits on their way.</summary>
     /// <param name="tick">The tick.</param>
@@ -156,6 +143,7 @@ public sealed class Exits(ExitParameters p, double hold) : Part
         ExitQueue[i] += wants;
         FastExitFee[i] = wants * p.FastExitShare * (WithdrawalDelay[i] * _feePerSecond + p.FastExitMargin);
 
+        RootAge[i] += Vec.Where(chainUp, tick.Seconds);
         var posts = chainUp & postable & (RootAge[i] >= interval);
         Waiting[0, i] += Vec.Where(posts, Requested[i]);
         Requested[i] = Vec.Where(!posts, Requested[i]);

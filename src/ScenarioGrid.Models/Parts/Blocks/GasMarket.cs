@@ -1,3 +1,5 @@
+using ScenarioGrid.Models.Formulas.Pricing;
+
 namespace ScenarioGrid.Models.Parts.Blocks;
 
 /// <summary>Parameters of <see cref="GasMarket"/>.</summary>
@@ -49,6 +51,13 @@ public sealed record GasMarketParameters : PartParameters, IChecked
     /// <summary>Standard deviation of the log of the bids in the book.</summary>
     [Bounds(0.01, 5)] public Quantity<Number> BidDeviation { get; init; } = new(1);
 
+    /// <summary>Share of the backlog that has not given up after a slot.</summary>
+    internal double Keep => LaneMath.Exp(-Slot / BacklogLife);
+
+    /// <summary>The rule of the base fee, which falls no lower than a least one.</summary>
+    internal FeeMarket MarketAbove(double feeMin) =>
+        new(Elasticity, FeeDenominator, DemandElasticity, ReferenceBaseFee, Keep, feeMin);
+
     /// <inheritdoc/>
     public IEnumerable<(string Parameter, string Message)> Check()
     {
@@ -65,10 +74,9 @@ public sealed record GasMarketParameters : PartParameters, IChecked
 /// <summary>Who bids for the blocks of a chain, and what he pays.</summary>
 /// <remarks>
 /// <code>
-/// log-demand' = log-demand 2^(-h/halfLife) + noise       an Ornstein-Uhlenbeck process with median 0
 /// rush        = max(min(1 + beta (sigma/sigma0 - 1)+, most), shock regime)     shock regime below 1 multiplies
 /// protocols   = gas pushed / (target slots) (b/b0)^e     joins the demand: at the fee b it asks for just that gas
-/// tip         = max(floor, median exp(s N^-1(1 - used/want)))      bid that the last one served has made
+/// tip         = max(floor, median (b/b0) exp(s N^-1(1 - used/want)))      bid that the last one served has made
 /// </code>
 /// <para>Bids are lognormal with deviation s. Source: own derivation.</para>
 /// </remarks>
@@ -77,7 +85,8 @@ public sealed class GasMarket(GasMarketParameters p) : Part
     /// <summary>Of all bids, at least this share is served in the book, so that a tip is finite.</summary>
     private const double ShareMin = 1e-4;
 
-    private double _keep, _root;
+    /// <summary>Demand in calm times.</summary>
+    public LogDemand LogDemand { get; } = new(p.DemandHalfLife, p.DemandDeviation, draw: 0);
 
     /// <summary>Price of the token that pays for gas.</summary>
     public Lane<UsdPerToken> MarketPrice { get; } = Lane.Input<UsdPerToken>("market.price", absent: 2000);
@@ -94,9 +103,6 @@ public sealed class GasMarket(GasMarketParameters p) : Part
     /// <summary>Gas of protocols for which no slot has ended yet.</summary>
     public Lane<Gas> ProtocolGasWaiting { get; } = Lane.State<Gas>();
 
-    /// <summary>Log of demand over its usual, without volatility and shocks.</summary>
-    public Lane<Number> LogDemand { get; } = Lane.State<Number>();
-
     /// <summary>Base fee after the last block; of a sharded chain on the shard of its home app.</summary>
     [Bounds(0)] public Lane<Gwei> BaseFee { get; } = Lane.Output<Gwei>();
 
@@ -106,52 +112,14 @@ public sealed class GasMarket(GasMarketParameters p) : Part
     /// <summary>Gas used over the target of the blocks of this tick.</summary>
     [Bounds(0, 20)] public Lane<Fraction> Utilisation { get; } = Lane.Output<Fraction>(1);
 
-    /// <summary>Multiple of demand by volatility.</summary>
-    /// <param name="volatility">Realised volatility, at least 0.</param>
-    /// <param name="calm">Volatility up to which demand is ordinary, above 0.</param>
-    /// <param name="coupling">Rise per unit of volatility above calm, in units of calm.</param>
-    /// <param name="most">Largest multiple, at least 1.</param>
-    public static Vec ByVolatility(Vec volatility, double calm, double coupling, double most)
-    {
-        var excess = Vec.Max(volatility * (1 / calm) - 1, 0);
-        return Vec.Min(1 + coupling * excess, most);
-    }
+    /// <summary>Slots that end in the tick.</summary>
+    public int Slots { get; private set; }
 
-    /// <summary>Tip that is just served in full blocks.</summary>
-    /// <param name="median">Median tip of the bids.</param>
-    /// <param name="used">Gas served, above 0.</param>
-    /// <param name="want">Gas asked for, at least <paramref name="used"/>.</param>
-    /// <param name="deviation">Standard deviation of the log of the bids.</param>
-    /// <param name="floor">Tip of a bid when blocks are not full.</param>
-    public static Vec LastTip(Vec median, Vec used, Vec want, double deviation, double floor)
-    {
-        var share = Vec.Max(used / want, ShareMin);
-        var last = median * LaneMath.Exp(deviation * Gaussian.Inverse(1 - share));
-        return Vec.Max(floor, last);
-    }
-
-    /// <summary>Slots that end in a tick.</summary>
-    public int SlotsOf(in Tick tick) => (int)(SlotsUntil(tick.Start + tick.Seconds) - SlotsUntil(tick.Start));
-
-    /// <summary>Works out how much of a demand stays as it is.</summary>
+    /// <summary>Tells the time.</summary>
     public void Begin(in Tick tick)
     {
-        _keep = LaneMath.Exp(-LaneMath.Log(2) * tick.Seconds / p.DemandHalfLife);
-        _root = Math.Sqrt(1 - _keep * _keep);
-    }
-
-    /// <summary>Moves the log of some demand over its usual by a tick.</summary>
-    /// <param name="tick">The tick.</param>
-    /// <param name="i">Vector of paths.</param>
-    /// <param name="log">The log.</param>
-    /// <param name="deviation">Its long-run standard deviation.</param>
-    /// <param name="draw">Number of its draw.</param>
-    public void Move(in Tick tick, int i, Lane<Number> log, double deviation, int draw)
-    {
-        if (deviation * _root != 0)
-        {
-            log[i] = log[i] * _keep + deviation * _root * tick.Normal(draw, i);
-        }
+        Slots = (int)(SlotsUntil(tick.Start + tick.Seconds) - SlotsUntil(tick.Start));
+        LogDemand.Begin(tick);
     }
 
     /// <summary>Multiple of the usual demand: volatility, regime and shocks tell of one rush, so that the largest
@@ -159,43 +127,41 @@ public sealed class GasMarket(GasMarketParameters p) : Part
     public Vec Rush(int i)
     {
         var told = DemandMultiple[i] * MarketDemand[i];
-        var byVolatility = ByVolatility(MarketVolatility[i], p.CalmVolatility,
-            p.VolatilityCoupling, p.VolatilityDemandMax);
+        var excess = Vec.Max(MarketVolatility[i] * (1 / p.CalmVolatility) - 1, 0);
+        var byVolatility = Vec.Min(1 + p.VolatilityCoupling * excess, p.VolatilityDemandMax);
         return Vec.Max(byVolatility, told) * Vec.Min(told, 1);
     }
 
-    /// <summary>Takes the gas that protocols push, which waits for the end of a slot.</summary>
-    /// <param name="i">Vector of paths.</param>
-    /// <param name="slots">Slots that end in the tick.</param>
-    /// <param name="pushed">Gas that they push.</param>
-    /// <param name="fee">Price of gas before the tick.</param>
-    /// <param name="target">Gas target of a block.</param>
+    /// <summary>Takes the gas that protocols push, which waits for the end of a slot, at the fee before the tick and
+    /// the gas target of a block.</summary>
     /// <returns>What it adds to the demand at the reference fee, in targets a slot.</returns>
-    public Vec TakeProtocolGas(int i, int slots, Vec pushed, Vec fee, double target)
+    public Vec TakeProtocolGas(int i, Vec pushed, Vec fee, double target)
     {
         var gas = ProtocolGasWaiting[i] + pushed;
-        ProtocolGasWaiting[i] = slots > 0 ? 0 : gas;
-        return slots == 0 || (gas > 0).None
+        ProtocolGasWaiting[i] = Slots > 0 ? 0 : gas;
+        return Slots == 0 || (gas > 0).None
             ? 0
-            : gas * (1 / (target * slots)) * LaneMath.Pow(fee / p.ReferenceBaseFee, p.DemandElasticity);
+            : gas * (1 / (target * Slots)) * LaneMath.Pow(fee / p.ReferenceBaseFee, p.DemandElasticity);
     }
 
     /// <summary>How much the gas of protocols moves the price.</summary>
     public Vec FeeResponse(Vec protocols, Vec others) =>
         Vec.Where(protocols > 0, protocols / (protocols + others) * (1 / p.DemandElasticity));
 
-    /// <summary>Tip that is included last; the least one where blocks are not full.</summary>
-    public Vec LastTip(Mask isFull, Vec fee, Vec used, Vec want)
+    /// <summary>Sets the tip that is included last, where blocks are made, from the gas used and asked for; the least
+    /// one where they are not full.</summary>
+    public void SetTip(int i, Mask up, Vec used, Vec want)
     {
-        Vec floor = p.TipFloor;
-        if (isFull.None)
+        var isFull = up & (want > used);
+        Vec tip = p.TipFloor;
+        if (isFull.Any)
         {
-            return floor;
+            var median = BaseFee[i] * (p.TipMedian / p.ReferenceBaseFee);
+            var last = median * LaneMath.Exp(p.BidDeviation * Gaussian.Inverse(1 - Vec.Max(used / want, ShareMin)));
+            tip = Vec.Select(isFull, Vec.Max(tip, last), tip);
         }
 
-        var median = fee * (p.TipMedian / p.ReferenceBaseFee);
-        return Vec.Select(isFull,
-            LastTip(median, used, want, p.BidDeviation, p.TipFloor), floor);
+        Tip[i] = Vec.Select(up, tip, Tip[i]);
     }
 
     /// <summary>Slots that end until a time.</summary>

@@ -1,4 +1,5 @@
 using ScenarioGrid.Models.Parts.Services;
+using ScenarioGrid.Models.Parts.Trading;
 
 namespace ScenarioGrid.Models.Parts.Blocks;
 
@@ -106,11 +107,17 @@ public sealed class Sequencer(SequencerParameters p) : Part
     /// <summary>Where it runs.</summary>
     public Hosting Hosting { get; } = new();
 
-    /// <summary>Gas price on the parent chain.</summary>
-    public Lane<Gwei> ParentGasPrice { get; } = Lane.Input<Gwei>("chain.gasPrice", absent: 0);
+    /// <summary>What it offers those who live on the rollup.</summary>
+    public Host Host { get; } = new(Over.Mean);
 
-    /// <summary>Price of its token.</summary>
-    public Lane<UsdPerToken> ParentNativePrice { get; } = Lane.Input<UsdPerToken>("chain.nativePrice", absent: 0);
+    /// <summary>What gas costs on the parent chain.</summary>
+    public GasBill Parent { get; } = new();
+
+    /// <summary>1 while the parent chain makes blocks.</summary>
+    public Lane<Fraction> ChainIsUp { get; } = Lane.Input<Fraction>("chain.isUp");
+
+    /// <summary>Time until a block of the parent chain is final.</summary>
+    public Lane<Second> ChainFinality { get; } = Lane.Input<Second>("chain.finalityDelay");
 
     /// <summary>Fee of blob gas on the data layer, mostly the parent chain itself.</summary>
     public Lane<Gwei> BlobFee { get; } = Lane.Input<Gwei>("dataLayer.blobFee", absent: 1e-9);
@@ -125,7 +132,7 @@ public sealed class Sequencer(SequencerParameters p) : Part
     public Lane<Second> DownFor { get; } = Lane.State<Second>();
 
     /// <summary>Time in the delay buffer.</summary>
-    public Lane<Second> Buffer { get; } = Lane.State<Second>();
+    public Lane<Second> Buffer { get; } = Lane.State<Second>(p.BufferMost);
 
     /// <summary>Bytes executed and not posted.</summary>
     public Lane<Count> Bytes { get; } = Lane.State<Count>();
@@ -154,9 +161,6 @@ public sealed class Sequencer(SequencerParameters p) : Part
     /// <summary>Cost of the last batch for each of its transactions.</summary>
     [Bounds(0)] [MeanOver(nameof(Posted))] public Lane<Usd> TransactionCost { get; } = Lane.Output<Usd>(0, Over.Mean);
 
-    /// <summary>Fills the delay buffer.</summary>
-    public void Start(int i) => Buffer[i] = p.BufferMost;
-
     /// <summary>Works out what is the same on every path.</summary>
     public void Begin(in Tick tick)
     {
@@ -166,33 +170,35 @@ public sealed class Sequencer(SequencerParameters p) : Part
         _staysInLine = LaneMath.Exp(-tick.Seconds / p.Patience);
     }
 
-    /// <summary>Fails or comes back; paths on which it takes transactions.</summary>
-    /// <param name="i">Vector of paths.</param>
-    /// <param name="u">A uniform.</param>
-    /// <param name="isOpen">Where nothing else keeps it from working.</param>
-    /// <param name="running">Seconds of the tick in which the parent chain was up.</param>
-    public Mask Run(int i, Vec u, Mask isOpen, Vec running)
+    /// <summary>Fails or comes back, by a uniform, and serves where nothing else keeps it from working.</summary>
+    /// <returns>Paths on which the parent chain makes blocks.</returns>
+    public Mask Step(in Tick tick, int i, Vec uniform)
     {
-        var works = u < Vec.Select(Works[i] > 0, _staysUp, _comesUp);
+        var works = uniform < Vec.Select(Works[i] > 0, _staysUp, _comesUp);
         Works[i] = works.AsOne();
         Hosting.Pay(i);
-        var up = works & isOpen & Hosting.IsUp(i);
+        var chainUp = ChainIsUp[i] >= 0.5;
+        var up = works & chainUp & (Host.Halted[i] < 0.5) & Hosting.IsUp(i);
+        var running = Vec.Where(chainUp, tick.Seconds);
         DownFor[i] = Vec.Where(!up, DownFor[i] + running);
         Buffer[i] = NextBuffer(Buffer[i], running, DownFor[i], p.BufferThreshold, p.BufferMost, p.BufferReplenish);
-        return up;
+        Host.Run(i, up, tick.Seconds);
+        Serve(tick, i, up, chainUp);
+        return chainUp;
     }
 
-    /// <summary>How long it must be down before others can go on without it.</summary>
-    public Vec ForcedWait(int i) => Vec.Min(Buffer[i], p.ForcedDelay);
+    /// <summary>Time until others can go on without it; 0 once they can, and while it works.</summary>
+    public Vec ForcedWait(int i) =>
+        Vec.Where(Host.IsUp[i] <= 0, Vec.Max(Vec.Min(Buffer[i], p.ForcedDelay) - DownFor[i], 0));
 
     /// <summary>Gas executed in the tick.</summary>
     public Vec Executed(int i, double seconds) => Utilisation[i] * (p.CapacityPerSecond * seconds);
 
     /// <summary>Executes what is asked for, posts batches, and offers its blocks.</summary>
-    public void Serve(in Tick tick, int i, Mask up, Mask isPosting, Host host)
+    private void Serve(in Tick tick, int i, Mask up, Mask isPosting)
     {
         var capacity = p.CapacityPerSecond * tick.Seconds;
-        Asked[i] = p.DemandPerSecond * tick.Seconds * DemandMultiple[i] + host.ProtocolGas[i];
+        Asked[i] = p.DemandPerSecond * tick.Seconds * DemandMultiple[i] + Host.ProtocolGas[i];
         var asked = Queue[i] + Asked[i];
         var done = Vec.Where(up, Vec.Min(asked, capacity));
         var waits = Vec.Max(asked - done, 0);
@@ -202,13 +208,13 @@ public sealed class Sequencer(SequencerParameters p) : Part
         Bytes[i] += done * (p.TransactionBytes / p.TransactionGas);
         Post(i, isPosting, tick.Seconds);
 
-        host.Blocks[i] = Vec.Where(up, tick.Seconds / p.BlockTime);
-        host.GasPrice[i] = host.GasPriceMax[i] =
-            p.GasFloor + p.TransactionBytes / p.TransactionGas * PriceOfByte(i);
-        host.NativePrice[i] = ParentNativePrice[i];
-        host.Delay[i] = Vec.Min(p.BlockTime + Queue[i] * (1 / p.CapacityPerSecond), Host.DelayLimit);
-        host.Inclusion[i] = host.StaticInclusion[i] = Vec.Where(up, p.BlockTime / host.Delay[i]);
-        host.Wait(i, up, p.BlockTime);
+        Host.Blocks[i] = Vec.Where(up, tick.Seconds / p.BlockTime);
+        Host.GasPrice[i] = Host.GasPriceMax[i] =
+            p.GasFloor + p.TransactionBytes / p.TransactionGas * ByPlace(GasPerByte * Parent.GasPrice[i], BlobFee[i]);
+        Host.NativePrice[i] = Parent.NativePrice[i];
+        Host.Delay[i] = Vec.Min(p.BlockTime + Queue[i] * (1 / p.CapacityPerSecond), Host.DelayLimit);
+        Host.Inclusion[i] = Host.StaticInclusion[i] = Vec.Where(up, p.BlockTime / Host.Delay[i]);
+        Host.Wait(i, up, p.BlockTime);
     }
 
     /// <summary>The buffer after some time, as the contract computes it but for the rounding to whole blocks.</summary>
@@ -225,32 +231,23 @@ public sealed class Sequencer(SequencerParameters p) : Part
         return Vec.Min(Vec.Max(filled - unexpected, threshold), most);
     }
 
-    private Vec PriceOfByte(int i)
+    /// <summary>What data costs where it is put.</summary>
+    private Vec ByPlace(Vec calldata, Vec blobs) => p.Data switch
     {
-        Vec calldata = GasPerByte * ParentGasPrice[i], blob = BlobFee[i];
-        return p.Data switch
-        {
-            DataPlace.Calldata => calldata,
-            DataPlace.Blobs => blob,
-            _ => Vec.Min(calldata, blob),
-        };
-    }
+        DataPlace.Calldata => calldata,
+        DataPlace.Blobs => blobs,
+        _ => Vec.Min(calldata, blobs),
+    };
 
     private void Post(int i, Mask isPosting, double seconds)
     {
-        Vec waiting = Bytes[i], price = ParentGasPrice[i];
+        Vec waiting = Bytes[i], price = Parent.GasPrice[i];
         UnpostedAge[i] = Vec.Where(waiting > 0, UnpostedAge[i] + seconds);
         var posts = (UnpostedAge[i] >= p.BatchInterval * (1 - 1e-12)) & isPosting & (waiting > 0);
         var calldata = GasPerByte * waiting * price;
         var blobs = -Vec.Floor(-waiting * (1 / BlobBytes)) * BlobBytes * BlobFee[i];
-        var data = p.Data switch
-        {
-            DataPlace.Calldata => calldata,
-            DataPlace.Blobs => blobs,
-            _ => Vec.Min(calldata, blobs),
-        };
         var batches = Math.Max(1, Math.Floor(seconds / p.BatchInterval));
-        var paid = (batches * p.BatchGas * price + data) * ParentNativePrice[i] * TokenPerGwei;
+        var paid = (batches * p.BatchGas * price + ByPlace(calldata, blobs)) * Parent.NativePrice[i] * TokenPerGwei;
         BatchCost[i] = Vec.Where(posts, paid);
         TransactionCost[i] = Vec.Select(posts, paid / waiting * p.TransactionBytes, TransactionCost[i]);
         Posted[i] = Vec.Where(posts, waiting * (1 / p.TransactionBytes));

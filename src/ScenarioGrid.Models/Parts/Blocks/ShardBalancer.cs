@@ -170,7 +170,7 @@ public sealed class ShardBalancer(ShardBalancerParameters p) : Part
         for (var app = 0; app < _shares.Length; app++)
         {
             var drawn = Vec.Min(Vec.Floor(tick.PathUniform(app, i) * _shards), _shards - 1);
-            Placement[app, i] = app == 0 ? 0 : app == (int)p.HomeApp ? p.HomeShard.Value : drawn;
+            Placement[app, i] = app == 0 ? 0 : app == (int)p.HomeApp ? p.HomeShard : drawn;
             IsSplit[Math.Min(app, IsSplit.Rows - 1), i] = 0;
             AddShare(i, Placement[app, i], app == 0 ? 0 : _shares[app]);
         }
@@ -262,7 +262,7 @@ public sealed class ShardBalancer(ShardBalancerParameters p) : Part
         Migrations[i] = chosen.AsOne();
         MigrationCost[i] = Vec.Where(chosen, share * (p.CostPerApp * _shares.Length));
         MovingTime[i] = Vec.Select(chosen, p.MigrationDelay, MovingTime[i]);
-        if (p.MigrationDelay.Value == 0 && chosen.Any)
+        if (p.MigrationDelay == 0 && chosen.Any)
         {
             Arrive(i, chosen);
         }

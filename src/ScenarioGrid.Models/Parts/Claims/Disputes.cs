@@ -88,7 +88,8 @@ public sealed record DisputesParameters : PartParameters, IChecked
 /// <para>W = window, k = moves, V = value claimed:</para>
 /// <code>
 /// fraud       hazard fraudRate / (1 + (c / (p V))^rationality): c = (1 - p) bond + r bond W,
-///             p = 1 - watched (1 - exp(-n a W / detectionTime)) (1 - bug)
+///             p = 1 - watched (1 - exp(-n a W / detectionTime)) (1 - bug),
+///             watched = (1 - commonCause) (1 - (1 - a)^n) of n watchers, each online a share a of the time
 /// dispute     block by block while a false claim is live: the honest clock W runs on the honest turn only; once a
 ///             watcher has seen the claim, its move is in a block with probability inclusion (1 - censorship)
 ///             [x censoredInclusion in the censored regime, which starts with a, ends with b per block]; after each
@@ -112,9 +113,15 @@ public sealed class Disputes(DisputesParameters p, double capitalCost) : Part
 
     private const int FirstBlockDraw = 100;
 
-    private readonly double _fraudOdds = FraudOddsOf(p);
     private readonly double _griefTime = Math.Min(p.Window, p.Moves * p.StallTime);
-    private double _fraudChance, _griefChance, _cheatCost, _censoredShare;
+
+    private readonly double _cheatCost =
+        (1 - OddsOf(p)) * p.Bond + p.Bond * capitalCost * p.Window / Tick.YearSeconds;
+
+    private readonly double _censoredShare = p.CensorshipOnset <= 0 ? 0
+        : p.WaitsForCensorship ? 1 : p.CensorshipOnset / (p.CensorshipOnset + p.CensorshipEnd);
+
+    private double _fraudChance, _griefChance;
 
     /// <summary>Probability per block that a challenge bidding the standard tip is included.</summary>
     public Lane<Fraction> ParentInclusion { get; } = Lane.Input<Fraction>("chain.inclusion");
@@ -166,7 +173,7 @@ public sealed class Disputes(DisputesParameters p, double capitalCost) : Part
 
     /// <summary>Probability that a false claim of now passes although nobody censors: watchers asleep, late, or a game
     /// that errs.</summary>
-    [Bounds(0, 1)] public Lane<Fraction> FraudOdds { get; } = Lane.Output<Fraction>();
+    [Bounds(0, 1)] public Lane<Fraction> FraudOdds { get; } = Lane.Output<Fraction>(OddsOf(p));
 
     /// <summary>Moves that refute a claim, for those who would keep them out of the blocks.</summary>
     public Lane<Count> MovesOwed { get; } = Lane.Output<Count>(p.Moves);
@@ -193,25 +200,18 @@ public sealed class Disputes(DisputesParameters p, double capitalCost) : Part
     [Leaves("usd")] public Lane<Usd> BondsOut { get; } = Lane.State<Usd>();
 
     /// <summary>Probability that a false claim wins, as the one who makes it reckons.</summary>
-    public double Odds => _fraudOdds;
-
-    /// <summary>Tells the odds of a false claim.</summary>
-    public void Start(int i) => FraudOdds[i] = _fraudOdds;
+    public double Odds => FraudOdds.Initial;
 
     /// <summary>Works out what is the same on every path.</summary>
     public void Begin(in Tick tick)
     {
         _fraudChance = -LaneMath.Expm1(-p.FraudRate * tick.Years);
         _griefChance = -LaneMath.Expm1(-p.GriefRate * tick.Years);
-        _cheatCost = (1 - _fraudOdds) * p.Bond + ChallengeWindow.DelayCost(p.Bond, capitalCost, p.Window);
-        var onset = p.CensorshipOnset.Value;
-        var share = onset > 0 ? onset / (onset + p.CensorshipEnd) : 0;
-        _censoredShare = p.WaitsForCensorship && onset > 0 ? 1 : share;
     }
 
     /// <summary>Share of those who could make a false claim that do.</summary>
     public Vec Tempted(Vec total, Vec forgery) =>
-        Temptation.Share(_cheatCost + forgery, _fraudOdds * p.ClaimShare * total, p.Rationality);
+        Temptation.Share(_cheatCost + forgery, Odds * p.ClaimShare * total, p.Rationality);
 
     /// <summary>Somebody makes a false claim, or an attacker pushes one.</summary>
     /// <param name="tick">The tick.</param>
@@ -229,7 +229,7 @@ public sealed class Disputes(DisputesParameters p, double capitalCost) : Part
         if (natural.Any)
         {
             natural &= Temptation.Yields(
-                tick.Uniform(2, i), _cheatCost + forgery, _fraudOdds * p.ClaimShare * total, p.Rationality);
+                tick.Uniform(2, i), _cheatCost + forgery, Odds * p.ClaimShare * total, p.Rationality);
         }
 
         var starts = attacked | natural;
@@ -356,11 +356,11 @@ public sealed class Disputes(DisputesParameters p, double capitalCost) : Part
         OpenDisputes[i] = IsDisputed[i] + IsGriefed[i];
     }
 
-    private static double FraudOddsOf(DisputesParameters p)
+    private static double OddsOf(DisputesParameters p)
     {
-        var watched = ChallengeWindow.Watched((int)p.Watchers, p.Availability, p.CommonCause);
+        var watched = (1 - p.CommonCause) * (1 - LaneMath.Pow(1 - p.Availability, p.Watchers));
         var unseen = p.DetectionTime > 0
-            ? ChallengeWindow.Unnoticed(p.Watchers * p.Availability, 1 / p.DetectionTime, p.Window) : 0;
-        return ChallengeWindow.FraudProbability(watched, unseen, p.Bug);
+            ? LaneMath.Exp(-(p.Watchers * p.Availability) * (1 / p.DetectionTime) * p.Window) : 0;
+        return 1 - watched * (1 - unseen) * (1 - p.Bug);
     }
 }

@@ -156,7 +156,7 @@ public sealed class Accounts(int cohorts) : Part
         }
 
         // All winners lose the same share of their unrealised profits.
-        var paid = PerpetualLiquidation.Pay(ref loss, profits);
+        var paid = Waterfall.Pay(ref loss, profits);
         var haircut = Vec.Where(profits > 0, paid / profits);
         for (var row = 0; row < 2 * cohorts; row++)
         {

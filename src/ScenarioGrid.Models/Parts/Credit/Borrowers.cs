@@ -156,7 +156,7 @@ public sealed class Borrowers(Borrowers.Parameters p, LoanRules rules) : Part
         double[] weights = [.. Enumerable.Range(0, (int)p.Cohorts)
             .Select(row => LaneMath.Exp(-p.RatioDecay * (LaneMath.Exp(step * row) - 1)))];
         var total = weights.Aggregate((sum, weight) => sum + weight);
-        var debt = p.Whales > 0 ? p.Debt * (1 - p.WhaleShare) : p.Debt.Value;
+        var debt = p.Whales > 0 ? p.Debt * (1 - p.WhaleShare) : p.Debt;
         return
         [
             .. weights.Select((weight, row) => (lowest * LaneMath.Exp(step * row), debt * weight / total)),

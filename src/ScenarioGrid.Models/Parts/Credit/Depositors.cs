@@ -70,7 +70,7 @@ public sealed class Depositors(Depositors.Parameters p) : Part
         var pool = loans.LoanPool;
         Vec deposits = pool.Deposits[i], from = p.LockInUtilisation, rateStart = pool.SupplyRateStart;
         var open = loans.Missing(loans.Price(i), i) + held;
-        var insured = (pool.Insurance[i] + pool.TokenBackstop.Backstop[i] + pool.Cover.CoverLeft[i]) / loans.Worth(i);
+        var insured = (pool.Insurance[i] + pool.Backstop[i] + pool.Cover.CoverLeft[i]) / loans.Worth(i);
         var lost = Vec.Max(pool.Uncovered[i] - pool.Cover.CoverPaid[i] / loans.Worth(i), 0)
             + Vec.Max(open - insured, 0);
         var loss = Vec.Where(lost > 0, Vec.Min(lost / deposits, 1));

@@ -181,6 +181,6 @@ public sealed class Liquidators(Liquidators.Parameters p) : Part
         var gas = Keepers.GasBill.GasPrice[i];
         return p.GasPolicy != KeeperGas.Static || (gas > 0).None
             ? 1
-            : Vec.Select(gas > 0, Bids.Included(p.StaticBid * GasMean[i], gas, p.BidSpread), 1);
+            : Vec.Select(gas > 0, Bids.Included(LaneMath.Log(p.StaticBid * GasMean[i] / gas), p.BidSpread), 1);
     }
 }

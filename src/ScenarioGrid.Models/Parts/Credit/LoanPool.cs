@@ -5,6 +5,7 @@ namespace ScenarioGrid.Models.Parts.Credit;
 /// <code>
 /// interest    U = D / (cash + D), kinked rate r(U), index growth n r + n(n-1)/2 r^2 + n(n-1)(n-2)/6 r^3
 /// waterfall   reserve, insurance fund, safety stake and minted tokens, then depositors or holders
+/// tokens      a dollar of them at the start brings min(move^beta, 1) (1 - impact)
 /// </code>
 /// <para>All is counted in units of the token that is lent; worth is the dollars that one is reckoned at, and move the
 /// price of the collateral over that of the start.</para>
@@ -22,12 +23,24 @@ public sealed class LoanPool(LoanPool.Parameters p, LoanRules rules, double debt
         /// <summary>Debt over debt and cash at the start (assumption).</summary>
         [Bounds(0.05, 1)] public Quantity<Fraction> UtilisationStart { get; init; } = new(0.7);
 
-        public TokenBackstop.Parameters TokenBackstop { get; init; } = new();
+        /// <summary>Value of the stake that stands behind the insurance fund at the start: a safety module (assumption:
+        /// none).</summary>
+        [Bounds(0, 1e12)] public Quantity<Usd> SafetyStake { get; init; } = new(0);
+
+        /// <summary>Share of that stake that may be taken (Aave: 20 to 30 %, unverified).</summary>
+        [Bounds(0, 1)] public Quantity<Fraction> SafetyShare { get; init; } = new(0.3);
+
+        /// <summary>Value of governance tokens that can be minted, at the first price (assumption: none).</summary>
+        [Bounds(0, 1e12)] public Quantity<Usd> MintCapacity { get; init; } = new(0);
+
+        /// <summary>Share lost when stake or minted tokens are sold (assumption).</summary>
+        [Bounds(0, 0.9)] public Quantity<Fraction> MintImpact { get; init; } = new(0.1);
+
+        /// <summary>Fall of the log-price of these tokens per fall of that of the collateral (assumption).</summary>
+        [Bounds(0, 5)] public Quantity<Number> TokenBeta { get; init; } = new(1.5);
     }
 
     public Waterfall Waterfall { get; } = new();
-
-    public TokenBackstop TokenBackstop { get; } = new(p.TokenBackstop);
 
     /// <summary>What depositors are short of, and who pays it.</summary>
     public Cover Cover { get; } = new();
@@ -43,6 +56,12 @@ public sealed class LoanPool(LoanPool.Parameters p, LoanRules rules, double debt
 
     /// <summary>Realised bad debt that neither reserve nor fund met.</summary>
     public Lane<Usd> Uncovered { get; } = Lane.State<Usd>();
+
+    /// <summary>Stake that can still be taken, at its price of the start.</summary>
+    public Lane<Usd> Stake { get; } = Lane.State<Usd>(p.SafetyStake * p.SafetyShare);
+
+    /// <summary>Tokens that can still be minted, at their price of the start.</summary>
+    public Lane<Usd> MintLeft { get; } = Lane.State<Usd>(p.MintCapacity);
 
     /// <summary>Dollars repaid this tick.</summary>
     [Enters("usd")] public Lane<Usd> UsdIn { get; } = Lane.State<Usd>();
@@ -71,6 +90,9 @@ public sealed class LoanPool(LoanPool.Parameters p, LoanRules rules, double debt
     /// <summary>Reserve and insurance fund.</summary>
     [Bounds(0)] public Lane<Usd> Insurance { get; } = Lane.Output<Usd>(0, Over.Final);
 
+    /// <summary>What stake and minted tokens would raise now.</summary>
+    [Reserve] [Bounds(0)] public Lane<Usd> Backstop { get; } = Lane.Output<Usd>(0, Over.Min);
+
     /// <summary>Losses met by minting governance tokens so far.</summary>
     [Bounds(0)] public Lane<Usd> Minted { get; } = Lane.Output<Usd>(0, Over.Final);
 
@@ -82,6 +104,9 @@ public sealed class LoanPool(LoanPool.Parameters p, LoanRules rules, double debt
     [Called("share of time covered")]
     [Bounds(0, 1)] public Lane<Fraction> IsCovered { get; } = Lane.Output<Fraction>(1, Over.Mean);
 
+    /// <summary>True where there is stake to sell, or tokens to mint.</summary>
+    public bool HasTokens { get; } = p.SafetyStake * p.SafetyShare + p.MintCapacity > 0;
+
     /// <summary>Deposits at the start.</summary>
     public double DepositsStart { get; } = debtStart / p.UtilisationStart;
 
@@ -90,7 +115,6 @@ public sealed class LoanPool(LoanPool.Parameters p, LoanRules rules, double debt
 
     public void Start(int i)
     {
-        TokenBackstop.Start(i);
         Cash[i] = debtStart * (1 / p.UtilisationStart - 1);
         Deposits[i] = rules.Mints ? debtStart : Cash[i] + debtStart;
         Waterfall.Fund[i] = Insurance[i] = p.InsuranceStart;
@@ -140,9 +164,9 @@ public sealed class LoanPool(LoanPool.Parameters p, LoanRules rules, double debt
     public void Bear(Vec loss, Vec worth, Vec move, int i)
     {
         Cash[i] += Waterfall.Bear(ref loss, ref Reserve[i], worth, i);
-        if (TokenBackstop.Exists && (loss > 0).Any)
+        if (HasTokens && (loss > 0).Any)
         {
-            var (byStake, byMint) = TokenBackstop.Sell(loss, TokenBackstop.Price(move) / worth, i);
+            var (byStake, byMint) = SellTokens(loss, TokenPrice(move) / worth, i);
             Waterfall.InsuranceDraw[i] += byStake * worth;
             Minted[i] += byMint * worth;
             TakeBack(byStake + byMint, i);
@@ -150,6 +174,19 @@ public sealed class LoanPool(LoanPool.Parameters p, LoanRules rules, double debt
         }
 
         Uncovered[i] += loss;
+    }
+
+    /// <summary>What a dollar of tokens of the start brings when the collateral has moved by a multiple.</summary>
+    public Vec TokenPrice(Vec move) => Vec.Min(LaneMath.Pow(move, p.TokenBeta), 1) * (1 - p.MintImpact);
+
+    /// <summary>Sells stake, and then minted tokens, at a price, until a need is met.</summary>
+    public (Vec ByStake, Vec ByMint) SellTokens(Vec needed, Vec price, int i)
+    {
+        var byStake = Vec.Min(Stake[i] * price, needed);
+        var byMint = Vec.Min(MintLeft[i] * price, needed - byStake);
+        Stake[i] = Vec.Max(Stake[i] - byStake / price, 0);
+        MintLeft[i] = Vec.Max(MintLeft[i] - byMint / price, 0);
+        return (byStake, byMint);
     }
 
     /// <summary>Tells how much is lent.</summary>
@@ -167,10 +204,9 @@ public sealed class LoanPool(LoanPool.Parameters p, LoanRules rules, double debt
         Cover.Shortfall[i] = Uncovered[i] * worth;
         IsCovered[i] = (Uncovered[i] <= 0).AsOne();
         Haircut[i] = Vec.Where((Uncovered[i] > 0) & (Deposits[i] > 0), Uncovered[i] / Deposits[i]);
-        if (TokenBackstop.Exists)
+        if (HasTokens)
         {
-            TokenBackstop.Backstop[i] = (TokenBackstop.Stake[i] + TokenBackstop.MintLeft[i])
-                * TokenBackstop.Price(move);
+            Backstop[i] = (Stake[i] + MintLeft[i]) * TokenPrice(move);
         }
     }
 

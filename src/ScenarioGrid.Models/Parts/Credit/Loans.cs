@@ -157,6 +157,12 @@ public sealed class Loans(Loans.Parameters p, LoanRules rules) : Part
     /// <summary>Dollars that collateral is worth to who has to sell it.</summary>
     public Vec SaleValue(int i) => Valuation.At(Liquidators.Sales, OraclePrice[i], i);
 
+    /// <summary>Debt of borrowers and attackers.</summary>
+    public Vec AllDebt(int i) => Borrowers.BorrowersDebt[i] + AttackerDebt[i];
+
+    /// <summary>Their collateral at the oracle price.</summary>
+    public Vec AllValue(int i) => (Borrowers.Collateral[i] + AttackerCollateral[i]) * OraclePrice[i];
+
     /// <summary>Paths on which anybody can borrow, defend or liquidate.</summary>
     public Mask IsOpen(int i) => (OracleIsFresh[i] > 0.5) & Liquidators.Keepers.IsOpen(i);
 
@@ -211,8 +217,7 @@ public sealed class Loans(Loans.Parameters p, LoanRules rules) : Part
     }
 
     /// <summary>What can be lent now.</summary>
-    private Vec Lendable(int i) =>
-        Caps.Lend(LoanPool.Cash[i], Borrowers.BorrowersDebt[i] + AttackerDebt[i], Worth(i), i);
+    private Vec Lendable(int i) => Caps.Lend(LoanPool.Cash[i], AllDebt(i), Worth(i), i);
 
     /// <summary>Takes an attacker's collateral and lends what it supports at the oracle price.</summary>
     private void LendToAttacker(Vec price, int i)
@@ -230,13 +235,8 @@ public sealed class Loans(Loans.Parameters p, LoanRules rules) : Part
     }
 
     /// <summary>Borrowers act before they are liquidated.</summary>
-    public void Defend(in Tick tick, int i)
+    private void Defend(in Tick tick, int i)
     {
-        if (p.Borrowers.Policy == BorrowerPolicy.Passive)
-        {
-            return;
-        }
-
         var keepers = Liquidators.Keepers;
         var moves = new Borrowers.Moves
         {
@@ -258,16 +258,24 @@ public sealed class Loans(Loans.Parameters p, LoanRules rules) : Part
         Borrowers.Sort(i);
     }
 
-    /// <summary>What keepers can do in this tick.</summary>
-    public Desk Open(in Tick tick, int i) => new()
+    /// <summary>Borrowers act first; then what keepers can do in this tick.</summary>
+    public Desk Open(in Tick tick, int i)
     {
-        CanAct = IsOpen(i) & (Liquidators.Sales.IsUp[i] > 0.5)
-            & (tick.Uniform(KeeperDraw, i) < Liquidators.Chance(tick, i)),
-        Price = Price(i),
-        Fair = Price(i) * LaneMath.Exp(-Valuation.OracleError[i]),
-        GasCost = Liquidators.GasCost(i),
-        Slots = Liquidators.Keepers.Blocks[i] * p.Liquidators.LiquidationsPerBlock,
-    };
+        if (p.Borrowers.Policy != BorrowerPolicy.Passive)
+        {
+            Defend(tick, i);
+        }
+
+        return new()
+        {
+            CanAct = IsOpen(i) & (Liquidators.Sales.IsUp[i] > 0.5)
+                & (tick.Uniform(KeeperDraw, i) < Liquidators.Chance(tick, i)),
+            Price = Price(i),
+            Fair = Price(i) * LaneMath.Exp(-Valuation.OracleError[i]),
+            GasCost = Liquidators.GasCost(i),
+            Slots = Liquidators.Keepers.Blocks[i] * p.Liquidators.LiquidationsPerBlock,
+        };
+    }
 
     /// <summary>Books what was done to some positions, and goes on to the next that are liquidatable: first an
     /// attacker's loan, then cohorts, the weakest first.</summary>
@@ -326,12 +334,8 @@ public sealed class Loans(Loans.Parameters p, LoanRules rules) : Part
         Lose(desk.BadDebt, i);
     }
 
-    /// <summary>Keepers buy collateral from the protocol, or from who has redeemed it, and sell it.</summary>
-    /// <param name="taken">Tokens that leave the protocol.</param>
-    /// <param name="sold">Tokens for the market.</param>
-    /// <param name="paid">What the protocol gets.</param>
-    /// <param name="cost">What keepers have spent.</param>
-    /// <param name="i">Which vector of paths.</param>
+    /// <summary>Keepers buy collateral from the protocol, or from who has redeemed it: tokens are taken from it and
+    /// some of them sold; it is paid a part of what they cost keepers.</summary>
     public void Resell(Vec taken, Vec sold, Vec paid, Vec cost, int i)
     {
         LoanPool.TakeBack(paid, i);
@@ -352,17 +356,15 @@ public sealed class Loans(Loans.Parameters p, LoanRules rules) : Part
         LoanPool.Bear(loss, Worth(i), OraclePrice[i] / PriceStart[i], i);
     }
 
-    /// <summary>A tick ends: the market publishes how it stands.</summary>
-    /// <param name="tick">The tick.</param>
-    /// <param name="held">Loss on what the protocol holds besides positions, which counts at the end.</param>
-    /// <param name="i">Which vector of paths.</param>
+    /// <summary>A tick ends: the market publishes how it stands. Held is the loss on what the protocol holds besides
+    /// positions, which counts at the end.</summary>
     public void End(in Tick tick, Vec held, int i)
     {
         Liquidators.Close(tick, i);
         CascadeDepth[i] = Vec.Where(Liquidated[i] > 0, CascadeDepth[i] + 1);
-        Vec debt = Borrowers.BorrowersDebt[i] + AttackerDebt[i], worth = Worth(i);
+        Vec debt = AllDebt(i), worth = Worth(i);
         Debt[i] = debt * worth;
-        CollateralValue[i] = (Borrowers.Collateral[i] + AttackerCollateral[i]) * OraclePrice[i];
+        CollateralValue[i] = AllValue(i);
         var needed = CollateralValue[i] * rules.Threshold;
         IdleCollateral[i] = Vec.Where(needed > Debt[i], 1 - Debt[i] / needed);
         var loan = BorrowLimit[i] = CapitalEfficiency[i] = Vec.Where(IsOpen(i), rules.LoanToValue / (1 + LoanFee[i]));

@@ -1,5 +1,3 @@
-using ScenarioGrid.Models.Formulas.Pricing;
-
 namespace ScenarioGrid.Models.Parts.Credit;
 
 /// <summary>A loan on collateral by somebody who never comes back for it.</summary>
@@ -8,36 +6,14 @@ namespace ScenarioGrid.Models.Parts.Credit;
 /// posted  = tokens, as far as the lender has room under its cap
 /// asked   = min(borrowLimit oracle posted - owed, what it can lend);  granted one tick later, read after two
 /// </code>
-/// <para>Those who do this to one lender share what it grants in proportion to what they ask for.</para>
 /// </remarks>
 public sealed class UnpaidLoan : Part
 {
+    /// <summary>Whom he borrows from.</summary>
+    public Lender Lender { get; } = new();
+
     /// <summary>Price of the lender's oracle.</summary>
     public Lane<UsdPerToken> OraclePrice { get; } = Lane.Input<UsdPerToken>("lending/oracle.price", absent: 0);
-
-    /// <summary>Loan-to-value that the lender offers; 0 while it lends nothing.</summary>
-    public Lane<Fraction> BorrowLimit { get; } = Lane.Input<Fraction>("lending.borrowLimit", absent: 0);
-
-    /// <summary>Quote that the lender can lend.</summary>
-    public Lane<Usd> Lendable { get; } = Lane.Input<Usd>("lending.lendable", absent: 0);
-
-    /// <summary>Value of the collateral that it still takes.</summary>
-    public Lane<Usd> SupplyRoom { get; } = Lane.Input<Usd>("lending.supplyRoom", absent: 0);
-
-    /// <summary>Loans that the lender has granted to attackers.</summary>
-    public Lane<Usd> Granted { get; } = Lane.Input<Usd>("lending.attackBorrowed", absent: 0);
-
-    /// <summary>Loans that all of them asked for.</summary>
-    public Lane<Usd> AllAsked { get; } = Lane.Input<Usd>("lending.attackAsked", absent: 0);
-
-    /// <summary>Collateral posted in this tick.</summary>
-    [Leaves("base")] public Lane<Token> AttackCollateral { get; } = Lane.Push<Token>("lending.attackCollateral");
-
-    /// <summary>Debt asked for on it.</summary>
-    public Lane<Usd> AttackDebt { get; } = Lane.Push<Usd>("lending.attackDebt");
-
-    /// <summary>Collateral posted so far.</summary>
-    public Lane<Token> Posted { get; } = Lane.State<Token>();
 
     /// <summary>Loans granted so far.</summary>
     public Lane<Usd> Owed { get; } = Lane.State<Usd>();
@@ -49,31 +25,32 @@ public sealed class UnpaidLoan : Part
     public Lane<Usd> AskedEarlier { get; } = Lane.State<Usd>();
 
     /// <summary>What the lender lends on a token.</summary>
-    public Vec Worth(int i) => BorrowLimit[i] * OraclePrice[i];
+    public Vec Worth(int i) => Lender.BorrowLimit[i] * OraclePrice[i];
 
     /// <summary>Takes what the lender has granted.</summary>
     public Vec Receive(int i)
     {
-        var received = Vec.Min(Granted[i] * OrderFill.Share(AskedEarlier[i], AllAsked[i]), AskedEarlier[i]);
+        var received = Vec.Min(Lender.Grants(i, AskedEarlier[i]), AskedEarlier[i]);
         Owed[i] += received;
         return received;
     }
 
     /// <summary>Tokens that the lender still takes: it has not told yet of what was posted in the last tick.</summary>
-    public Vec Room(int i) => Vec.Max(SupplyRoom[i] / OraclePrice[i] - AttackCollateral[i], 0);
+    public Vec Room(int i) => Vec.Max(Lender.SupplyRoom[i] / OraclePrice[i] - Lender.AttackCollateral[i], 0);
 
-    /// <summary>Posts tokens, and asks for all that they support.</summary>
-    /// <param name="i">Vector of paths.</param>
-    /// <param name="tokens">Tokens that the lender takes.</param>
-    /// <param name="lasts">False once he does no more.</param>
-    public void Post(int i, Vec tokens, bool lasts)
+    /// <summary>What it can still lend: nor has it told of what was asked for then.</summary>
+    public Vec Lendable(int i) => Lender.Lendable[i] - AskedBefore[i];
+
+    /// <summary>Posts tokens that the lender takes, and asks for all that they support, as long as he goes
+    /// on.</summary>
+    /// <returns>Tokens posted.</returns>
+    public Vec Post(int i, Vec tokens, bool lasts)
     {
-        AttackCollateral[i] = lasts ? tokens : 0;
-        Posted[i] += AttackCollateral[i];
-        var room = Worth(i) * Posted[i] - Owed[i] - AskedBefore[i];
-        var asked = Vec.Max(Vec.Min(room, Lendable[i] - AskedBefore[i]), 0);
-        AttackDebt[i] = lasts ? asked : 0;
+        Lender.AttackCollateral[i] = lasts ? tokens : 0;
+        Lender.Posted[i] += Lender.AttackCollateral[i];
         AskedEarlier[i] = AskedBefore[i];
-        AskedBefore[i] = AttackDebt[i];
+        var room = Worth(i) * Lender.Posted[i] - Owed[i] - AskedEarlier[i];
+        Lender.AttackDebt[i] = AskedBefore[i] = lasts ? Vec.Max(Vec.Min(room, Lendable(i)), 0) : 0;
+        return Lender.AttackCollateral[i];
     }
 }

@@ -1,5 +1,3 @@
-using ScenarioGrid.Models.Formulas.Pricing;
-
 namespace ScenarioGrid.Models.Parts.Credit;
 
 /// <summary>Who bears what a position owes beyond its margin or collateral: first the reserve that a market has earned,
@@ -24,11 +22,20 @@ public sealed class Waterfall : Part
     /// <returns>What the fund has paid.</returns>
     public Vec Bear(ref Vec loss, ref Vec reserve, Vec worth, int i)
     {
-        var byReserve = PerpetualLiquidation.Pay(ref loss, Vec.Max(reserve, 0));
-        var byFund = PerpetualLiquidation.Pay(ref loss, Fund[i]);
+        var byReserve = Pay(ref loss, Vec.Max(reserve, 0));
+        var byFund = Pay(ref loss, Fund[i]);
         reserve -= byReserve;
         Fund[i] -= byFund;
         InsuranceDraw[i] += (byReserve + byFund) * worth;
         return byFund;
+    }
+
+    /// <summary>Lets the next in line bear a loss with what he has, both at least 0; the loss shrinks by it.</summary>
+    /// <returns>What he pays.</returns>
+    public static Vec Pay(ref Vec loss, Vec available)
+    {
+        var paid = Vec.Min(loss, available);
+        loss -= paid;
+        return paid;
     }
 }

@@ -180,7 +180,6 @@ public sealed class Escrow(EscrowParameters p) : Part
     {
         Locked[i] = Minted[i] = p.Tvl;
         PriceLast[i] = Price[i];
-        OutflowLimit.Start(i);
     }
 
     /// <summary>Tells the time.</summary>
@@ -274,7 +273,7 @@ public sealed class Escrow(EscrowParameters p) : Part
     /// <param name="check">Time that it takes to vouch for a transfer.</param>
     /// <param name="isHidden">Where a theft runs that the public does not know of.</param>
     /// <param name="stolen">Value stolen so far.</param>
-    public void Publish(in Tick tick, int i, Vec check, Mask isHidden, Vec stolen)
+    public void Publish(in Tick tick, int i, Vec check, Vec stolen, Mask isHidden = default)
     {
         var minted = Vec.Max(Minted[i], 1e-300);
         Backing[i] = Vec.Select(Minted[i] > 0, Vec.Min(Locked[i] / minted, 1), 1);

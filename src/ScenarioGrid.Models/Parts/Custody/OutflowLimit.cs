@@ -52,7 +52,7 @@ public sealed class OutflowLimit(OutflowLimitParameters p) : Part
     private double _refill;
 
     /// <summary>Value in the token bucket.</summary>
-    public Lane<Usd> Tokens { get; } = Lane.State<Usd>();
+    public Lane<Usd> Tokens { get; } = Lane.State<Usd>(p.BucketCapacity);
 
     /// <summary>What counts against the limit of the day.</summary>
     public DayWindow Counted { get; } = new();
@@ -61,9 +61,6 @@ public sealed class OutflowLimit(OutflowLimitParameters p) : Part
     public bool HasGovernor { get; } = p.Limit is Limiter.Governor or Limiter.Both;
 
     private bool HasBucket { get; } = p.Limit is Limiter.TokenBucket or Limiter.Both;
-
-    /// <summary>Fills the bucket.</summary>
-    public void Start(int i) => Tokens[i] = p.BucketCapacity;
 
     /// <summary>Tells the time.</summary>
     public void Begin(in Tick tick)

@@ -213,7 +213,7 @@ public sealed class OptionAccounts(OptionAccountParameters p, OptionTraders trad
             all += each;
         }
 
-        var paid = PerpetualLiquidation.Pay(ref loss, all);
+        var paid = Waterfall.Pay(ref loss, all);
         var share = Vec.Where(paid > 0, paid / all);
         for (var a = 0; a < money.Length; a++)
         {

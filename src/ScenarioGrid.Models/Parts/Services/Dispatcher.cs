@@ -249,7 +249,7 @@ public sealed class Dispatcher(DispatcherParameters p, ServerFleet fleet) : Part
         }
 
         // Shares of the homes fall in a straight line; x is where their sum reaches u.
-        var skew = p.KeySkew.Value;
+        double skew = p.KeySkew;
         var home = Vec.Floor(2 * u / (1 + skew + Vec.Sqrt((1 + skew) * (1 + skew) - 4 * skew * u))
             * fleet.Speeds.Length);
         weights = Vec.Max(weights, 0.1);

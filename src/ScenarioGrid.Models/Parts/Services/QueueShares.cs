@@ -139,7 +139,7 @@ public sealed class QueueShares(
         var servers = Math.Max(fleet.Speeds.Length * fleet.Size, 1);
         var isByReport = d.Policy is Dispatch.PowerOfD or Dispatch.LeastOutstanding;
         var isByDelay = d.Policy is Dispatch.JoinShortestQueue or Dispatch.CentralQueue;
-        var choices = d.Policy == Dispatch.PowerOfD ? d.Choices.Value : isByReport || isByDelay ? ChoicesMost : 1;
+        double choices = d.Policy == Dispatch.PowerOfD ? d.Choices : isByReport || isByDelay ? ChoicesMost : 1;
 
         // Speeds that differ make the slow servers wait for what the policy cannot see.
         var spread = d.Policy is Dispatch.Weighted or Dispatch.JoinShortestQueue ? 0 : fleet.Spread;
@@ -266,7 +266,7 @@ public sealed class QueueShares(
         var more = last * Shares[Levels, i] / Vec.Max(Shares[Levels - 1, i], 1e-9);
         ahead += more;
         pairs += more * (2.0 * Levels + more);
-        var variability = p.ServiceVariability.Value;
+        double variability = p.ServiceVariability;
         var (service, stretch) = (1 / _rate, (1 + variability) / 2);
         var wait = ahead * service * stretch;
         flow.Times = flow.CriticalTimes = TimesOf(wait, pairs * (service * service * stretch * stretch));

@@ -322,7 +322,7 @@ public sealed class RequestQueues(
     private Vec Wait(
         int i, Vec target, Vec ahead, Mask isUrgent, Mask inLine, Vec count, Vec busy, out Vec variance)
     {
-        var variability = p.ServiceVariability.Value;
+        double variability = p.ServiceVariability;
         var speed = Vec.Select(inLine, 1, Vec.Max(fleet.Speeds[0] + _speedStep * target, 0.1));
         var service = 1 / (_rate * speed);
         var residual = Vec.Where(ahead > 0, (variability - 1) / 2);

@@ -62,7 +62,7 @@ public sealed class RetryQueue(RetryParameters p) : Part
     /// <summary>Fresh requests earn tries again; a reserve of ten seconds can be saved up.</summary>
     public void Earn(int i, Vec fresh, Vec rate)
     {
-        var share = p.RetryBudget.Value;
+        double share = p.RetryBudget;
         Budget[i] = Vec.Min(Budget[i] + share * fresh, Vec.Max(share * rate * 10, 1) + share * fresh);
     }
 

@@ -135,16 +135,15 @@ public sealed class ServerFleet(ServerFleetParameters p) : Part
     public Lane<Fraction> Busy { get; } = Lane.State<Fraction>();
 
     /// <summary>Servers in use.</summary>
-    [Bounds(0, 4096)] public Lane<Count> ServersInUse { get; } = Lane.Output<Count>(0, Over.Mean);
+    [Bounds(0, 4096)] public Lane<Count> ServersInUse { get; } = Lane.Output<Count>(p.Servers, Over.Mean);
 
     /// <summary>Price of the servers so far.</summary>
     [Bounds(0)] public Lane<Usd> ServerCost { get; } = Lane.Output<Usd>(0, Over.Final);
 
-    public void Start(double busy)
+    public void Start(int i, Vec busy)
     {
-        Busy.Span.Fill(busy);
-        Scaling.Span.Fill(Math.Max(Math.Round(p.Servers / Size), 1));
-        ServersInUse.Span.Fill(p.Servers);
+        Busy[i] = busy;
+        Scaling[0, i] = Math.Max(Math.Round(p.Servers / Size), 1);
     }
 
     public void Begin(in Tick tick)

@@ -105,7 +105,7 @@ public sealed class SpotPush(SpotPushParameters p, bool isUp, string slot) : Par
     public void Start(int i, Vec price)
     {
         InventoryStart[i] = isUp ? 0 : p.Budget / price;
-        Trader.Start(i, isUp ? p.Budget.Value : 0, InventoryStart[i]);
+        Trader.Start(i, isUp ? p.Budget : 0, InventoryStart[i]);
     }
 
     /// <summary>The venue as it stands.</summary>

@@ -70,14 +70,5 @@ public class FirstPriceMarketTests
                 Assert.True(low.Used[0] <= slots * (1 + 1e-12));
             });
 
-    /// <summary>Normal distribution: 84.13 % one deviation above, 2.28 % two below.</summary>
-    [Fact]
-    public void A_bid_is_included_by_how_far_it_is_above_the_price()
-    {
-        Assert.Equal(0.5, FirstPriceMarket.Included(3, 3, 0.7)[0], 1e-15);
-        Assert.Equal(0.8413447460685429, FirstPriceMarket.Included(3.7, 3, 0.7)[0], 1e-12);
-        Assert.Equal(0.0227501319481792, FirstPriceMarket.Included(1.6, 3, 0.7)[0], 1e-12);
-    }
-
     private static FeeMarket.State Calm() => new() { Fee = 20 };
 }

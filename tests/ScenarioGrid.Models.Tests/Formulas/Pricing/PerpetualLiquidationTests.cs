@@ -1,5 +1,6 @@
 using ScenarioGrid.Models.Formulas.Pricing;
 using ScenarioGrid.Models.Kernel;
+using ScenarioGrid.Models.Parts.Credit;
 using ScenarioGrid.Models.Tests.References;
 
 namespace ScenarioGrid.Models.Tests.Formulas.Pricing;
@@ -56,10 +57,10 @@ public class PerpetualLiquidationTests
     public void A_loss_goes_down_the_line_until_it_is_paid()
     {
         Vec loss = 1.6e6, fund = 1e6, vault = 0.25e6, profits = 5e6;
-        fund -= PerpetualLiquidation.Pay(ref loss, fund);
-        vault -= PerpetualLiquidation.Pay(ref loss, vault);
-        var deleveraged = PerpetualLiquidation.Pay(ref loss, 0.2e6);
-        var shared = PerpetualLiquidation.Pay(ref loss, profits);
+        fund -= Waterfall.Pay(ref loss, fund);
+        vault -= Waterfall.Pay(ref loss, vault);
+        var deleveraged = Waterfall.Pay(ref loss, 0.2e6);
+        var shared = Waterfall.Pay(ref loss, profits);
         Check("MA12", fund, vault, deleveraged, shared / profits, loss);
     }
 

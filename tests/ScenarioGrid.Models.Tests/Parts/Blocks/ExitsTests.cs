@@ -48,13 +48,11 @@ public class ExitsTests
 
         public Lane<Fraction> IsHeld { get; } = Lane.Dial<Fraction>(0);
 
-        protected override void Start(in Tick tick, int i) => Exits.Start(i);
-
         protected override void Begin(in Tick tick) => Exits.Begin(tick, 0);
 
         protected override void Step(in Tick tick, int i)
         {
-            Exits.Turn(i, tick.Seconds);
+            Exits.Open(i);
             Exits.Lose(i, Exits.Tvl[i] > 0, loss * Exits.Total(i) * (1 / 200.0));
             Exits.Step(tick, i, Exits.Tvl[i] >= 0, Exits.Tvl[i] >= 0, Hour, IsHeld[i] > 0);
             Exits.Publish(tick, i, hold);

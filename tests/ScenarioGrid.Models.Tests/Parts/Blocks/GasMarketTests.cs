@@ -98,24 +98,24 @@ public class GasMarketTests
     [InlineData(1.86, 1.3)]
     [InlineData(100, 3.9)]
     public void Demand_rises_with_volatility_above_calm_up_to_its_limit(double volatility, double expected) =>
-        Assert.Equal(expected, GasMarket.ByVolatility(volatility, 0.93, 0.3, 3.9)[0], 1e-15);
+        Assert.Equal(expected, Rush(volatility), 1e-15);
 
     /// <summary>The lognormal quantile: N^-1(0.8) is 0.8416212335729143.</summary>
     [Fact]
     public void The_last_tip_is_the_quantile_of_those_who_are_outbid()
     {
-        Assert.Equal(2 * Math.Exp(0.8416212335729143), GasMarket.LastTip(2, 2, 10, 1, 0.1)[0], 1e-14);
-        Assert.Equal(2, GasMarket.LastTip(2, 1, 2, 1, 0.1)[0], 1e-15);
-        Assert.Equal(0.1, GasMarket.LastTip(2, 1, 1 + 1e-12, 1, 0.1)[0]);
+        Assert.Equal(2 * Math.Exp(0.8416212335729143), LastTip(2, 10, 1, 0.1), 1e-14);
+        Assert.Equal(2, LastTip(1, 2, 1, 0.1), 1e-15);
+        Assert.Equal(0.1, LastTip(1, 1 + 1e-12, 1, 0.1));
     }
 
     [Fact]
     public void The_last_tip_rises_with_demand_and_never_falls_below_the_floor() =>
         Gen.Select(Gen.Double[1.001, 50], Gen.Double[1, 5], Gen.Double[0.01, 3]).Sample((want, more, deviation) =>
         {
-            Vec low = GasMarket.LastTip(2, 1, want, deviation, 0.5);
-            Vec high = GasMarket.LastTip(2, 1, want * more, deviation, 0.5);
-            Assert.True(high[0] >= low[0] && low[0] >= 0.5);
+            var low = LastTip(1, want, deviation, 0.5);
+            var high = LastTip(1, want * more, deviation, 0.5);
+            Assert.True(high >= low && low >= 0.5);
         });
 
     internal static Harness Run(Chain chain, double seconds) =>
@@ -123,6 +123,22 @@ public class GasMarketTests
             1).Set(chain.Market.MarketDemand, 1)
             .Set(chain.Market.MarketPrice, 2000).Set(chain.Market.MarketVolatility, 0.93).Set(chain.Host.Halted,
             0).Start();
+
+    private static double Rush(double volatility)
+    {
+        var market = new GasMarket(new());
+        market.Hold().Set(market.MarketVolatility, volatility);
+        return market.Rush(0)[0];
+    }
+
+    /// <summary>At the reference fee, where the median tip is 2 gwei.</summary>
+    private static double LastTip(double used, double want, double deviation, double floor)
+    {
+        var market = new GasMarket(new() { BidDeviation = new(deviation), TipFloor = new(floor) });
+        market.Hold().Set(market.BaseFee, 20);
+        market.SetTip(0, !default(Mask), used, want);
+        return market.Tip.Span[0];
+    }
 
     public sealed record Chain(Component Component, Host Host, GasMarket Market);
 }

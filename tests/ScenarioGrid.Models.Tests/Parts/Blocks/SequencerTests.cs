@@ -51,11 +51,11 @@ public class SequencerTests
     {
         var rollup = new OptimisticRollup(new() { Sequencer =
             Sound with { Data = DataPlace.Calldata, BatchGas = new(21_000) } });
-        var harness = Run(rollup, 60).Step(3).Set(rollup.ChainIsUp, 0).Step(50);
+        var harness = Run(rollup, 60).Step(3).Set(rollup.Sequencer.ChainIsUp, 0).Step(50);
         Assert.Equal((0.0, 3180.0), (rollup.Sequencer.BatchCost.Span[0], rollup.Sequencer.UnpostedAge.Span[0]));
 
         // Four minutes of work, and what asked in the halt and has not given up.
-        harness.Set(rollup.ChainIsUp, 1).Step();
+        harness.Set(rollup.Sequencer.ChainIsUp, 1).Step();
         var bytes = 3 * 80_000 + rollup.Sequencer.Utilisation.Span[0] * 7e6 * 60 * 100 / 150_000;
         Assert.Equal((16 * bytes + 21_000) * 20 * Gwei * Price, rollup.Sequencer.BatchCost.Span[0], 1e-6);
         harness.Step();
@@ -81,8 +81,8 @@ public class SequencerTests
         var stays = Math.Exp(-0.1);
         Assert.Equal(180e6 * stays / (1 - stays), rollup.Sequencer.Queue.Span[0], 1);
         Assert.Equal(180e6 / 150_000, rollup.Sequencer.DroppedTransactions.Span[0], 1e-6);
-        Assert.Equal(0.25 + rollup.Sequencer.Queue.Span[0] / 7e6, rollup.Host.Delay.Span[0], 1e-9);
-        Assert.Equal(0.25 / rollup.Host.Delay.Span[0], rollup.Host.Inclusion.Span[0], 1e-12);
+        Assert.Equal(0.25 + rollup.Sequencer.Queue.Span[0] / 7e6, rollup.Sequencer.Host.Delay.Span[0], 1e-9);
+        Assert.Equal(0.25 / rollup.Sequencer.Host.Delay.Span[0], rollup.Sequencer.Host.Inclusion.Span[0], 1e-12);
     }
 
     [Fact]
@@ -90,7 +90,8 @@ public class SequencerTests
         Gen.Select(Gen.Double[0, 6], Gen.Double[0, 1], Gen.Double[1, 3000]).Sample((multiple, up, seconds) =>
         {
             var rollup = new OptimisticRollup(new() { Sequencer = Sound });
-            var harness = Run(rollup, seconds).Set(rollup.Sequencer.DemandMultiple, multiple).Set(rollup.ChainIsUp, up);
+            var harness = Run(rollup, seconds).Set(rollup.Sequencer.DemandMultiple, multiple)
+                .Set(rollup.Sequencer.ChainIsUp, up);
             var (asked, gone) = (0.0, 0.0);
             for (var tick = 0; tick < 20; tick++)
             {
@@ -112,7 +113,7 @@ public class SequencerTests
             double Cost(double price)
             {
                 var rollup = new OptimisticRollup(new() { Sequencer = Sound with { Data = place } });
-                Run(rollup, 300).Set(rollup.Sequencer.ParentGasPrice, price).Step();
+                Run(rollup, 300).Set(rollup.Sequencer.Parent.GasPrice, price).Step();
                 return rollup.Sequencer.BatchCost.Span[0];
             }
         });
@@ -130,7 +131,7 @@ public class SequencerTests
     private static readonly double[] Pinned = [10.294912, 0.0030639619047619047, 28137603.025711011];
 
     private static Harness Run(OptimisticRollup rollup, double seconds) =>
-        new Harness(rollup, seconds: seconds).Set(rollup.Sequencer.ParentGasPrice, 20)
-            .Set(rollup.Sequencer.ParentNativePrice, Price).Set(rollup.ChainIsUp, 1)
+        new Harness(rollup, seconds: seconds).Set(rollup.Sequencer.Parent.GasPrice, 20)
+            .Set(rollup.Sequencer.Parent.NativePrice, Price).Set(rollup.Sequencer.ChainIsUp, 1)
             .Set(rollup.Sequencer.BlobFee, 1e-9).Start();
 }

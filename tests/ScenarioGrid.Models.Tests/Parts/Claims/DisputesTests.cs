@@ -86,7 +86,7 @@ public class DisputesTests
         const double Window = 72 * 600, Hazard = 0.7 / Window;
         var p = Bare with { Window = new(Window), Watchers = new(watchers), DetectionTime = new(1 / Hazard) };
         var run = new Run(p, 1200, 1, 4096, blocks: 2).Attack(1e6).Resolve();
-        run.AssertFraud(ChallengeWindow.Unnoticed(watchers, Hazard, Window));
+        run.AssertFraud(Math.Exp(-watchers * Hazard * Window));
     }
 
     [Fact]
@@ -176,8 +176,6 @@ public class DisputesTests
 
         /// <summary>1 where a false claim has passed.</summary>
         public Lane<Fraction> Accepted { get; } = Lane.State<Fraction>();
-
-        protected override void Start(in Tick tick, int i) => Disputes.Start(i);
 
         protected override void Begin(in Tick tick) => Disputes.Begin(tick);
 

@@ -45,7 +45,7 @@ public class LoanPoolTests
         Assert.Equal(1e6 + 1.35e6, backed.LoanPool.Waterfall.InsuranceDraw.Span[0], 20_000.0);
         Assert.Equal(1.8e6, backed.LoanPool.Minted.Span[0], 20_000.0);
         Assert.Equal(4.15e6, bare.LoanPool.Uncovered.Span[0] - backed.LoanPool.Uncovered.Span[0], 40_000.0);
-        Assert.Equal(0, backed.LoanPool.TokenBackstop.Backstop.Span[0], 1.0);
+        Assert.Equal(0, backed.LoanPool.Backstop.Span[0], 1.0);
 
         static Loans Crash(CdpLending.Parameters p)
         {
@@ -126,7 +126,7 @@ public class LoanPoolTests
         Assert.Equal(72, pool.UsdIn.Span[0], 1e-12);
         Assert.Equal(0.828, pool.Haircut.Span[0], 1e-12);
         Assert.Equal((0, 0, 0), (pool.IsCovered.Span[0], pool.Insurance.Span[0],
-            pool.TokenBackstop.Backstop.Span[0]));
+            pool.Backstop.Span[0]));
     }
 
     private static LoanPool Start(LoanRules rules)
@@ -135,10 +135,7 @@ public class LoanPoolTests
             new()
             {
                 InsuranceStart = new(100), UtilisationStart = new(0.7),
-                TokenBackstop = new()
-                {
-                    SafetyStake = new(50), SafetyShare = new(1), MintCapacity = new(30), MintImpact = new(0.1),
-                },
+                SafetyStake = new(50), SafetyShare = new(1), MintCapacity = new(30), MintImpact = new(0.1),
             },
             rules, 700);
         pool.Hold();

@@ -10,16 +10,18 @@ public class UnpaidLoanTests
     {
         var loan = new UnpaidLoan();
         var harness = loan.Hold();
-        harness.Set(loan.OraclePrice, 10).Set(loan.BorrowLimit, 0.8).Set(loan.Lendable, 1000).Set(loan.SupplyRoom, 500);
+        harness.Set(loan.OraclePrice, 10).Set(loan.Lender.BorrowLimit, 0.8).Set(loan.Lender.Lendable, 1000)
+            .Set(loan.Lender.SupplyRoom, 500);
         Assert.Equal((8, 50), (loan.Worth(0)[0], loan.Room(0)[0]));
 
         loan.Post(0, 50, lasts: true);
-        Assert.Equal((50, 400), (loan.AttackCollateral.Span[0], loan.AttackDebt.Span[0]));
+        Assert.Equal((50, 400), (loan.Lender.AttackCollateral.Span[0], loan.Lender.AttackDebt.Span[0]));
         loan.Post(0, 0, lasts: true);
-        Assert.Equal((0, 0, 50), (loan.AttackCollateral.Span[0], loan.AttackDebt.Span[0], loan.Posted.Span[0]));
+        Assert.Equal((0, 0, 50),
+            (loan.Lender.AttackCollateral.Span[0], loan.Lender.AttackDebt.Span[0], loan.Lender.Posted.Span[0]));
 
         // Another asks for as much, and half of all is granted.
-        harness.Set(loan.Granted, 400).Set(loan.AllAsked, 800);
+        harness.Set(loan.Lender.Granted, 400).Set(loan.Lender.AllAsked, 800);
         Assert.Equal(200, loan.Receive(0)[0]);
         Assert.Equal(200, loan.Owed.Span[0]);
     }
@@ -28,8 +30,8 @@ public class UnpaidLoanTests
     public void Nothing_is_posted_once_he_does_no_more()
     {
         var loan = new UnpaidLoan();
-        loan.Hold().Set(loan.OraclePrice, 10).Set(loan.BorrowLimit, 0.8).Set(loan.Lendable, 1000);
+        loan.Hold().Set(loan.OraclePrice, 10).Set(loan.Lender.BorrowLimit, 0.8).Set(loan.Lender.Lendable, 1000);
         loan.Post(0, 50, lasts: false);
-        Assert.Equal((0, 0), (loan.AttackCollateral.Span[0], loan.AttackDebt.Span[0]));
+        Assert.Equal((0, 0), (loan.Lender.AttackCollateral.Span[0], loan.Lender.AttackDebt.Span[0]));
     }
 }

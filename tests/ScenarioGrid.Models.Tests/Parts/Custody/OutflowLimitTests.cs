@@ -55,8 +55,6 @@ public class OutflowLimitTests
 
         public double Gone { get; private set; }
 
-        protected override void Start(in Tick tick, int i) => Limit.Start(i);
-
         protected override void Begin(in Tick tick) => Limit.Begin(tick);
 
         protected override void Step(in Tick tick, int i)

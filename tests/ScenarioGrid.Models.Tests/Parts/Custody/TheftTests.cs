@@ -78,8 +78,6 @@ public class TheftTests
 
         public Lane<Usd> Value { get; } = Lane.State<Usd>(value);
 
-        protected override void Start(in Tick tick, int i) => Limit.Start(i);
-
         protected override void Begin(in Tick tick) => Limit.Begin(tick);
 
         protected override void Step(in Tick tick, int i)

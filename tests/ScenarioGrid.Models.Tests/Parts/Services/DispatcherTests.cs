@@ -152,7 +152,7 @@ public class DispatcherTests
 
         public Dispatcher Dispatcher { get; } = new(p, fleet);
 
-        public override void Start(in Tick tick) => Fleet.Start(0);
+        protected override void Start(in Tick tick, int i) => Fleet.Start(i, 0);
 
         protected override void Begin(in Tick tick) => Dispatcher.Begin(tick.Seconds);
 

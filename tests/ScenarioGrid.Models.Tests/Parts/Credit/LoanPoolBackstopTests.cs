@@ -3,9 +3,9 @@ using ScenarioGrid.Models.Tests.Kernel;
 
 namespace ScenarioGrid.Models.Tests.Parts.Credit;
 
-public class TokenBackstopTests
+public class LoanPoolBackstopTests
 {
-    private static readonly TokenBackstop.Parameters Backed = new()
+    private static readonly LoanPool.Parameters Backed = new()
     {
         SafetyStake = new(10e6), SafetyShare = new(0.3), MintCapacity = new(4e6), TokenBeta = new(1.5),
         MintImpact = new(0.1),
@@ -17,7 +17,7 @@ public class TokenBackstopTests
     [InlineData(1, 0.9)]
     [InlineData(4, 0.9)]
     public void Tokens_fall_further_than_the_collateral_and_do_not_rise_with_it(double move, double price) =>
-        Assert.Equal(price, new TokenBackstop(Backed).Price(move)[0], 1e-12);
+        Assert.Equal(price, Start(Backed).TokenPrice(move)[0], 1e-12);
 
     /// <summary>At half a dollar a token the stake raises 1.5 of 2 million and a million minted tokens the
     /// rest.</summary>
@@ -32,7 +32,7 @@ public class TokenBackstopTests
 
         (double, double) Sell(double needed)
         {
-            var (byStake, byMint) = backstop.Sell(needed, 0.5, 0);
+            var (byStake, byMint) = backstop.SellTokens(needed, 0.5, 0);
             return (byStake[0], byMint[0]);
         }
     }
@@ -42,7 +42,7 @@ public class TokenBackstopTests
         Gen.Select(Gen.Double[0, 10e6], Gen.Double[0.01, 1]).Sample((needed, price) =>
         {
             var backstop = Start(Backed);
-            var (byStake, byMint) = backstop.Sell(needed, price, 0);
+            var (byStake, byMint) = backstop.SellTokens(needed, price, 0);
             var sold = 7e6 - backstop.Stake.Span[0] - backstop.MintLeft.Span[0];
             Assert.Equal(Math.Min(needed, 7e6 * price), (byStake + byMint)[0], 1e-6);
             Assert.Equal((byStake + byMint)[0], sold * price, 1e-6);
@@ -50,13 +50,12 @@ public class TokenBackstopTests
 
     [Fact]
     public void By_default_there_is_nothing_to_sell() =>
-        Assert.Equal((false, true), (new TokenBackstop(new()).Exists, new TokenBackstop(Backed).Exists));
+        Assert.Equal((false, true), (Start(new()).HasTokens, Start(Backed).HasTokens));
 
-    private static TokenBackstop Start(TokenBackstop.Parameters p)
+    private static LoanPool Start(LoanPool.Parameters p)
     {
-        var backstop = new TokenBackstop(p);
-        backstop.Hold();
-        backstop.Start(0);
-        return backstop;
+        var pool = new LoanPool(p, new(0.8, 0.75, 0.05, RateCurve.Flat(0)), 100e6);
+        pool.Hold();
+        return pool;
     }
 }

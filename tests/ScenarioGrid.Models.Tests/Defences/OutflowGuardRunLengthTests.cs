@@ -1,8 +1,9 @@
-using ScenarioGrid.Models.Formulas.Probability;
+using ScenarioGrid.Models.Defences;
+using ScenarioGrid.Models.Tests.Formulas.Probability;
 
-namespace ScenarioGrid.Models.Tests.Formulas.Probability;
+namespace ScenarioGrid.Models.Tests.Defences;
 
-public class PageTestTests
+public class OutflowGuardRunLengthTests
 {
     private const double Near = 0.02;
 
@@ -16,7 +17,7 @@ public class PageTestTests
     [InlineData(0, 10, 0.25, 36.711626)]
     [InlineData(0, 10, 1, 10.747255)]
     public void The_run_length_is_that_of_the_tables(double slack, double threshold, double shift, double expected) =>
-        Reference.AssertClose(expected, PageTest.RunLength(slack, threshold, shift), Near);
+        Reference.AssertClose(expected, OutflowGuard.RunLength(slack, threshold, shift), Near);
 
     // CL-1, CL-4: two-sided, 1/L = 1/L+ + 1/L-.
     [Theory]
@@ -27,7 +28,8 @@ public class PageTestTests
     [InlineData(5, 1, 10.375969922)]
     public void Two_sides_alarm_as_often_as_both(double threshold, double shift, double expected)
     {
-        var rate = 1 / PageTest.RunLength(0.5, threshold, shift) + 1 / PageTest.RunLength(0.5, threshold, -shift);
+        var rate = 1 / OutflowGuard.RunLength(0.5, threshold, shift)
+            + 1 / OutflowGuard.RunLength(0.5, threshold, -shift);
         Reference.AssertClose(expected, 1 / rate, Near);
     }
 }

@@ -1,9 +1,9 @@
-using ScenarioGrid.Models.Formulas.Pricing;
+using ScenarioGrid.Models.Staking;
 
-namespace ScenarioGrid.Models.Tests.Formulas.Pricing;
+namespace ScenarioGrid.Models.Tests.Staking;
 
 /// <summary>Values of the Ethereum consensus specification, by independent evaluation in Python.</summary>
-public class StakeRulesTests
+public class ValidatorStakeRuleTests
 {
     private const double Issuance = 166.323155814;
 
@@ -14,8 +14,8 @@ public class StakeRulesTests
     public void Stake_earns_with_its_root_ST_1_and_ST_13(double validators, double tokens, double yield)
     {
         var stake = 32 * validators;
-        Assert.Equal(yield, StakeRules.Yield(stake, Issuance, 0)[0], 1e-10 * yield);
-        Assert.Equal(tokens, stake * StakeRules.Yield(stake, Issuance, 0)[0], 1e-10 * tokens);
+        Assert.Equal(yield, ValidatorStake.YieldOf(stake, Issuance, 0)[0], 1e-10 * yield);
+        Assert.Equal(tokens, stake * ValidatorStake.YieldOf(stake, Issuance, 0)[0], 1e-10 * tokens);
     }
 
     /// <summary>ST-9: the stake at which holders get the 3 % that they ask for.</summary>
@@ -24,8 +24,8 @@ public class StakeRulesTests
     [InlineData(300_000, 48_682_997.1507)]
     public void Holders_stake_until_the_yield_is_what_they_ask_ST_9(double fees, double stake)
     {
-        Assert.Equal(stake, StakeRules.StakeAt(0.03, Issuance, fees)[0], 1e-9 * stake);
-        Assert.Equal(0.03, StakeRules.Yield(stake, Issuance, fees)[0], 1e-10);
+        Assert.Equal(stake, ValidatorStake.StakeAt(0.03, Issuance, fees)[0], 1e-9 * stake);
+        Assert.Equal(0.03, ValidatorStake.YieldOf(stake, Issuance, fees)[0], 1e-10);
     }
 
     /// <summary>ST-8, Electra: what 32 tokens lose when so many of 32M are slashed together.</summary>
@@ -34,12 +34,12 @@ public class StakeRulesTests
     [InlineData(320_000, 0.96)]
     [InlineData(12e6, 32)]
     public void Who_is_slashed_with_many_loses_more_ST_8(double slashed, double lost) =>
-        Assert.Equal(lost, 32 * StakeRules.Penalty(slashed / 32e6, 1)[0], 1e-12 * lost);
+        Assert.Equal(lost, 32 * ValidatorStake.Penalty(slashed / 32e6, 1)[0], 1e-12 * lost);
 
     /// <summary>ST-16: a tenth of 36M tokens at 2500 USD loses three tenths of itself.</summary>
     [Fact]
     public void A_tenth_of_the_stake_risks_little_ST_16() =>
-        Assert.Equal(2.7e9, StakeRules.CostOfCorruption(0.1, 36e6 * 2500, 1)[0], 1);
+        Assert.Equal(2.7e9, ValidatorStake.CostOfCorruption(0.1, 36e6 * 2500, 1)[0], 1);
 
     /// <summary>ST-4: 32 tokens offline, with the steps of the effective balance; the curve is within 0.8 %.</summary>
     [Trait("Length", "Long")]
@@ -49,5 +49,5 @@ public class StakeRulesTests
     [InlineData(4096, 19.510269012)]
     [InlineData(4686, 16.749669693)]
     public void Idle_stake_leaks_away_ST_4(double epochs, double left) =>
-        Assert.Equal(left, 32 * StakeRules.Idle(epochs * StakeRules.EpochSeconds)[0], 0.008 * left);
+        Assert.Equal(left, 32 * ValidatorStake.Idle(epochs * ValidatorStake.EpochSeconds)[0], 0.008 * left);
 }

@@ -1,0 +1,62 @@
+using ScenarioGrid.Models.Parts.Time;
+
+namespace ScenarioGrid.Models.Parts.Blocks;
+
+/// <summary>Median of the last 24 hourly values: what a bidder with a fixed rule looks at.</summary>
+/// <remarks>
+/// <code>
+/// sample(h mod 24) = value          whenever an hour h ends
+/// median           = mean of the 12th and the 13th of the 24 samples in order
+/// </code>
+/// <para>Ranks are counted, sample against sample, once an hour: no order of the samples is kept.</para>
+/// <para>Source: definition of the median.</para>
+/// </remarks>
+/// <param name="isAsked">False where nobody looks at it: no samples are kept.</param>
+public sealed class DailyMedian<TUnit>(bool isAsked = true) : Part
+    where TUnit : IUnit
+{
+    private const int Samples = 24;
+    private const double Hour = 3600;
+
+    /// <summary>The value at the end of each of the last 24 hours.</summary>
+    public Ring<TUnit> Hours { get; } = new(isAsked ? Samples : 1);
+
+    /// <summary>Their median.</summary>
+    public Lane<TUnit> Median { get; } = Lane.State<TUnit>();
+
+    /// <summary>Begins after a day of one value.</summary>
+    public void Start(int i, Vec value) => Hours.Fill(i, Median[i] = value);
+
+    /// <summary>Counts the hours that end within a tick.</summary>
+    public void Begin(in Tick tick) =>
+        Hours.Begin(Math.Floor(tick.Start / Hour + 1e-9), Math.Floor((tick.Start + tick.Seconds) / Hour + 1e-9));
+
+    /// <summary>Keeps the value at the end of the tick for each of those hours.</summary>
+    public void Record(int i, Vec value)
+    {
+        if (isAsked && Hours.Opened > 0)
+        {
+            Hours.Open(i, value);
+            Median[i] = MedianOf(Hours.Slots, i);
+        }
+    }
+
+    private static Vec MedianOf(Lane samples, int i)
+    {
+        var sum = Vec.Zero;
+        for (var sample = 0; sample < Samples; sample++)
+        {
+            var value = samples[sample, i];
+            var rank = Vec.Zero;
+            for (var other = 0; other < Samples; other++)
+            {
+                var against = samples[other, i];
+                rank += (other < sample ? against <= value : against < value).AsOne();
+            }
+
+            sum += Vec.Where(Vec.Equal(rank, Samples / 2 - 1) | Vec.Equal(rank, Samples / 2), value);
+        }
+
+        return 0.5 * sum;
+    }
+}

@@ -1,0 +1,37 @@
+using ScenarioGrid.Models.Formulas.Pricing;
+
+namespace ScenarioGrid.Models.Parts.Credit;
+
+/// <summary>A lender as an attacker sees it: what it offers, nothing where none is named, and what he sends.</summary>
+/// <remarks>
+/// <para>Those who ask one lender share what it grants in proportion to what they ask for.</para>
+/// </remarks>
+public sealed class Lender : Part
+{
+    /// <summary>Loan-to-value that the lender offers; 0 while it lends nothing.</summary>
+    public Lane<Fraction> BorrowLimit { get; } = Lane.Input<Fraction>("lending.borrowLimit", absent: 0);
+
+    /// <summary>Quote that the lender can lend.</summary>
+    public Lane<Usd> Lendable { get; } = Lane.Input<Usd>("lending.lendable", absent: 0);
+
+    /// <summary>Value of the collateral that it still takes.</summary>
+    public Lane<Usd> SupplyRoom { get; } = Lane.Input<Usd>("lending.supplyRoom", absent: 0);
+
+    /// <summary>Loans that the lender has granted to attackers.</summary>
+    public Lane<Usd> Granted { get; } = Lane.Input<Usd>("lending.attackBorrowed", absent: 0);
+
+    /// <summary>Loans that all of them asked for.</summary>
+    public Lane<Usd> AllAsked { get; } = Lane.Input<Usd>("lending.attackAsked", absent: 0);
+
+    /// <summary>Collateral posted in this tick.</summary>
+    [Leaves("base")] public Lane<Token> AttackCollateral { get; } = Lane.Push<Token>("lending.attackCollateral");
+
+    /// <summary>Debt asked for on it.</summary>
+    public Lane<Usd> AttackDebt { get; } = Lane.Push<Usd>("lending.attackDebt");
+
+    /// <summary>Collateral posted so far.</summary>
+    public Lane<Token> Posted { get; } = Lane.State<Token>();
+
+    /// <summary>His part of what is granted, two ticks after he has asked.</summary>
+    public Vec Grants(int i, Vec asked) => Granted[i] * OrderFill.Share(asked, AllAsked[i]);
+}

@@ -1,0 +1,49 @@
+using ScenarioGrid.Models.Kernel;
+using ScenarioGrid.Models.Parts.Blocks;
+using ScenarioGrid.Models.Tests.Kernel;
+
+namespace ScenarioGrid.Models.Tests.Parts.Blocks;
+
+public class DailyMedianTests
+{
+    [Fact]
+    public void It_is_the_median_of_sorted_values_also_with_ties() =>
+        Gen.Select(Gen.Double[-5, 5].Array[24], Gen.Int[0, 3]).Sample((values, ties) =>
+        {
+            double[] sample = [.. values.Select(v => ties == 0 ? v : Math.Floor(v / ties))];
+            var day = new DailyMedian<Number>();
+            day.Hold();
+            for (var hour = 0; hour < sample.Length; hour++)
+            {
+                Record(day, hour, 3600, sample[hour]);
+            }
+
+            double[] sorted = [.. sample.Order()];
+            Assert.Equal(0.5 * (sorted[11] + sorted[12]), day.Median.Span[0], 1e-15);
+        });
+
+    [Fact]
+    public void A_value_is_recorded_when_an_hour_ends_and_for_every_hour_of_a_long_tick()
+    {
+        var day = new DailyMedian<Number>();
+        day.Hold();
+        foreach (var (index, seconds, expected) in (ReadOnlySpan<(int, double, int)>)
+            [(298, 12, 0), (299, 12, 1), (300, 12, 0), (0, 3600, 1), (5, 21_600, 6), (0, 200_000, 24)])
+        {
+            Record(day, index, seconds, 0);
+            Assert.Equal(expected, day.Hours.Opened);
+        }
+
+        // The hours from 20 to 25, over the end of the ring.
+        Record(day, 4, 18_000, 7);
+        Assert.Equal([7.0, 7.0, 0.0], [day.Hours[0, 0][0], day.Hours[4, 0][0], day.Hours[5, 0][0]]);
+        Record(day, 0, 200_000, 3);
+        Assert.Equal(3, day.Median.Span[0]);
+    }
+
+    private static void Record(DailyMedian<Number> day, int index, double seconds, double value)
+    {
+        day.Begin(new Tick(index, 1000, seconds, 0, 8, default, default));
+        day.Record(0, value);
+    }
+}

@@ -1,0 +1,32 @@
+using ScenarioGrid.Models.Kernel;
+using ScenarioGrid.Models.Parts.Blocks;
+using ScenarioGrid.Models.Tests.Kernel;
+
+namespace ScenarioGrid.Models.Tests.Parts.Blocks;
+
+public class LogDemandTests
+{
+    private const int Paths = 8192;
+
+    [Theory]
+    [InlineData(60)]
+    [InlineData(3600)]
+    public void Half_of_a_distance_is_gone_after_the_half_life_whatever_the_tick(double seconds)
+    {
+        var users = new Users();
+        new Harness(users, Paths, seconds).Set(users.LogDemand.Log, 2).Step((int)(3600 / seconds));
+        double[] logs = [.. users.LogDemand.Log.Span];
+        var deviation = 0.4 * Math.Sqrt(1 - 0.25);
+        StandardErrors.AssertMean(1, logs.Average(), deviation, Paths);
+        Assert.Equal(deviation, Math.Sqrt(logs.Average(log => (log - 1) * (log - 1))), 0.04 * deviation);
+    }
+
+    private sealed class Users : Component
+    {
+        public LogDemand LogDemand { get; } = new(halfLife: 3600, deviation: 0.4, draw: 0);
+
+        protected override void Begin(in Tick tick) => LogDemand.Begin(tick);
+
+        protected override void Step(in Tick tick, int i) => LogDemand.Step(tick, i);
+    }
+}
