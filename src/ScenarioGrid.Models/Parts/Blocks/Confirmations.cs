@@ -40,10 +40,8 @@ public sealed class Confirmations(ConfirmationParameters p) : Part
     /// <summary>Time until a deposit counts.</summary>
     public Vec Wait(int i) => Vec.Min((p.Confirmations - 1) * BlockInterval[i], ChainFinality[i]);
 
-    /// <summary>Books what is lost in the tick, and returns it.</summary>
-    /// <param name="i">Vector of paths.</param>
-    /// <param name="isOpen">Where deposits count.</param>
-    /// <param name="reach">Most that can be paid for one.</param>
+    /// <summary>Books what is lost in the tick where deposits count, and returns it. Reach is the most that can be paid
+    /// for one.</summary>
     public Vec Undo(int i, Mask isOpen, Vec reach)
     {
         var lost = Vec.Where(isOpen & (ReorgDepth[i] * BlockInterval[i] > Wait(i)), Vec.Min(reach, p.SpentTwice));

@@ -112,9 +112,8 @@ public sealed class Exits(ExitParameters p, double hold) : Part
     /// <summary>Everything in the rollup.</summary>
     public Vec Total(int i) => Tvl[i] + ExitQueue[i];
 
-    /// <summary>Works out what is the same on every path.</summary>
-    /// <param name="tick">The tick.</param>
-    /// <param name="fraud">Chance per year that an exit on its way is lost to fraud.</param>
+    /// <summary>Works out what is the same on every path. Fraud is the chance per year that an exit on its way is lost
+    /// to it.</summary>
     public void Begin(in Tick tick, double fraud)
     {
         _oldest = (int)Math.Clamp(Math.Floor(hold / tick.Seconds), 1, Cohorts);
@@ -127,13 +126,8 @@ public sealed class Exits(ExitParameters p, double hold) : Part
     /// <summary>Opens the books of a tick.</summary>
     public void Open(int i) => Entered[i] = Left[i] = 0;
 
-    /// <summary>Lets value in, and exits on their way.</summary>
-    /// <param name="tick">The tick.</param>
-    /// <param name="i">Vector of paths.</param>
-    /// <param name="chainUp">Where the parent chain makes blocks.</param>
-    /// <param name="postable">Where somebody can post a root.</param>
-    /// <param name="interval">Time between roots.</param>
-    /// <param name="held">Where nothing on hold comes nearer to its payment.</param>
+    /// <summary>Lets value in, and exits on their way: roots come at an interval where somebody can post one, and where
+    /// exits are held none comes nearer to its payment.</summary>
     public void Step(in Tick tick, int i, Mask chainUp, Mask postable, Vec interval, Mask held)
     {
         var wants = Tvl[i] * ExitShare(i);
@@ -186,10 +180,8 @@ public sealed class Exits(ExitParameters p, double hold) : Part
         FraudAccepted[i] = Vec.Select(lost & (loot > 0), 1, FraudAccepted[i]);
     }
 
-    /// <summary>Tells what waiting costs, and how long it takes from now on.</summary>
-    /// <param name="tick">The tick.</param>
-    /// <param name="i">Vector of paths.</param>
-    /// <param name="wait">Time until an exit that nobody holds up has matured.</param>
+    /// <summary>Tells what waiting costs, and how long it takes from now on: an exit that nobody holds up has matured
+    /// after the wait.</summary>
     public void Publish(in Tick tick, int i, Vec wait)
     {
         LockedCost[i] += ExitQueue[i] * (p.CapitalCost * tick.Years);

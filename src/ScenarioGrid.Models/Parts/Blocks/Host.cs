@@ -81,10 +81,8 @@ public sealed class Host(Over finality) : Part
         HaltTime[i] = Vec.Select(up, 0, HaltTime[i] + seconds);
     }
 
-    /// <summary>In a halt nothing is included, and the delay is that of the halt.</summary>
-    /// <param name="i">Vector of paths.</param>
-    /// <param name="up">Where blocks are made.</param>
-    /// <param name="block">Time from block to block.</param>
+    /// <summary>In a halt nothing is included, and the delay is that of the halt and of the time from block to
+    /// block.</summary>
     public void Wait(int i, Mask up, Vec block)
     {
         BlockInterval[i] = block;

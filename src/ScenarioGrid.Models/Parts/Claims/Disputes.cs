@@ -213,12 +213,8 @@ public sealed class Disputes(DisputesParameters p, double capitalCost) : Part
     public Vec Tempted(Vec total, Vec forgery) =>
         Temptation.Share(_cheatCost + forgery, Odds * p.ClaimShare * total, p.Rationality);
 
-    /// <summary>Somebody makes a false claim, or an attacker pushes one.</summary>
-    /// <param name="tick">The tick.</param>
-    /// <param name="i">Vector of paths.</param>
-    /// <param name="chance">A uniform.</param>
-    /// <param name="total">Value that could be claimed.</param>
-    /// <param name="forgery">What a false proof costs; 0 where none is asked for.</param>
+    /// <summary>Somebody makes a false claim on the total, by a uniform chance, or an attacker pushes one. Forgery is
+    /// what a false proof costs; 0 where none is asked for.</summary>
     public void Open(in Tick tick, int i, Vec chance, Vec total, Vec forgery)
     {
         BondsIn[i] = BondsOut[i] = 0;

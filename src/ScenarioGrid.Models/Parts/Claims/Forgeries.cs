@@ -56,13 +56,8 @@ public sealed class Forgeries(ForgeryParameters p) : Part
     /// <summary>Tells the time.</summary>
     public void Begin(in Tick tick) => _tried = -LaneMath.Expm1(-p.FalseBlocks * tick.Years);
 
-    /// <summary>False blocks where they pay, and what becomes of them; paths on which one takes its share.</summary>
-    /// <param name="tick">The tick.</param>
-    /// <param name="i">Vector of paths.</param>
-    /// <param name="uniform">A uniform.</param>
-    /// <param name="running">Seconds in which the delay runs.</param>
-    /// <param name="value">Value that a false block could take a share of.</param>
-    /// <param name="others">Other losses of everything, per year.</param>
+    /// <summary>False blocks where they pay, and what becomes of them; paths on which one takes its share of the value.
+    /// The delay runs for some seconds of the tick; others are losses of everything, per year.</summary>
     public Mask Step(in Tick tick, int i, Vec uniform, Vec running, Vec value, Vec others = default)
     {
         FraudOdds[i] = Trust.Unfrozen(i, p.ExecutionDelay);

@@ -23,19 +23,10 @@ public sealed class Reprieve : Part
     public Lane<Second> Unstopped { get; } = Lane.State<Second>();
 
     /// <summary>Chance that a harm of now takes effect.</summary>
-    /// <param name="delay">Time until it takes effect.</param>
-    /// <param name="mean">Mean time until what is noticed is stopped.</param>
-    /// <param name="overlooked">Share that nobody notices.</param>
     public static Vec Chance(Vec delay, Vec mean, Vec overlooked) =>
         overlooked + (1 - overlooked) * LaneMath.Exp(-delay / mean);
 
-    /// <summary>Something harmful is set going.</summary>
-    /// <param name="i">Vector of paths.</param>
-    /// <param name="starts">Where, and nothing else waits.</param>
-    /// <param name="delay">Time until it takes effect.</param>
-    /// <param name="mean">Mean time until what is noticed is stopped.</param>
-    /// <param name="overlooked">Share that nobody notices.</param>
-    /// <param name="uniform">A uniform.</param>
+    /// <summary>Something harmful is set going, where nothing else waits.</summary>
     public void Begin(int i, Mask starts, Vec delay, Vec mean, Vec overlooked, Vec uniform)
     {
         IsPending[i] = Vec.Select(starts, 1, IsPending[i]);
@@ -44,11 +35,8 @@ public sealed class Reprieve : Part
         Unstopped[i] = Vec.Select(starts, Vec.Select(uniform > overlooked, time, Never), Unstopped[i]);
     }
 
-    /// <summary>Lets a tick pass; paths on which it takes effect.</summary>
-    /// <param name="i">Vector of paths.</param>
-    /// <param name="running">Seconds in which the delay runs.</param>
-    /// <param name="seconds">Seconds in which people may notice.</param>
-    /// <param name="stopped">Paths on which it is stopped.</param>
+    /// <summary>Lets a tick pass, in whose seconds people may notice while the delay runs for some of them; paths on
+    /// which it takes effect.</summary>
     public Mask Step(int i, Vec running, Vec seconds, out Mask stopped)
     {
         var pending = IsPending[i] > 0;

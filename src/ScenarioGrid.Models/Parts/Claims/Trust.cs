@@ -85,14 +85,9 @@ public sealed class Trust : Part
     /// <summary>Chance that something false gets through a delay.</summary>
     public Vec Unfrozen(int i, double delay) => Reprieve.Chance(delay, Reaction[i], Overlooked[i]);
 
-    /// <summary>Tells the loss to be expected, and the council what hangs on it.</summary>
-    /// <param name="tick">The tick.</param>
-    /// <param name="i">Vector of paths.</param>
-    /// <param name="value">Value in the rollup.</param>
-    /// <param name="rate">False claims per year while they pay for certain.</param>
-    /// <param name="tempted">Share of them that is made as things are.</param>
-    /// <param name="taken">Share of the value that a false claim takes in the mean.</param>
-    /// <param name="others">Other losses of everything, per year.</param>
+    /// <summary>Tells the loss to be expected, and the council what value hangs on it. False claims come at a rate per
+    /// year while they pay for certain; the share tempted is made as things are, and each takes a share of the value in
+    /// the mean. Others are losses of everything, per year.</summary>
     public void Publish(in Tick tick, int i, Vec value, double rate, Vec tempted, Vec taken, Vec others = default)
     {
         Secured[i] = value;

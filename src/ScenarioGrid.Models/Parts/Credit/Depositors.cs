@@ -55,11 +55,8 @@ public sealed class Depositors(Depositors.Parameters p) : Part
     public void Start(Loans loans, int i) =>
         loans.LoanPool.SupplyRate[i] = _exist ? loans.LoanPool.SupplyRateStart : 0;
 
-    /// <summary>Deposits are made and paid back.</summary>
-    /// <param name="tick">The tick.</param>
-    /// <param name="loans">Where the money is.</param>
-    /// <param name="held">Loss on what the protocol holds besides positions.</param>
-    /// <param name="i">Which vector of paths.</param>
+    /// <summary>Deposits are made and paid back. Held is the loss on what the protocol holds besides
+    /// positions.</summary>
     public void Move(in Tick tick, Loans loans, Vec held, int i)
     {
         if (!_exist)

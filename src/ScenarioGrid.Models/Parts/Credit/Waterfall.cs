@@ -14,11 +14,8 @@ public sealed class Waterfall : Part
     /// <summary>The part of them that reserve and funds paid.</summary>
     [Bounds(0)] public Lane<Usd> InsuranceDraw { get; } = Lane.Output<Usd>(0, Over.Final);
 
-    /// <summary>Passes a loss on.</summary>
-    /// <param name="loss">The loss; what is left of it.</param>
-    /// <param name="reserve">Money of the reserve, which pays first; nothing where it is below 0.</param>
-    /// <param name="worth">Dollars a unit of the loss.</param>
-    /// <param name="i">Which vector of paths.</param>
+    /// <summary>Passes a loss on, of which a unit is worth so many dollars, and leaves its rest. The reserve pays
+    /// first; nothing where it is below 0.</summary>
     /// <returns>What the fund has paid.</returns>
     public Vec Bear(ref Vec loss, ref Vec reserve, Vec worth, int i)
     {

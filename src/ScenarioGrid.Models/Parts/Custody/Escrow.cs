@@ -242,11 +242,7 @@ public sealed class Escrow(EscrowParameters p) : Part
     /// <summary>Pauses the bridge after a theft.</summary>
     public void Pause(int i, Mask where) => PauseLeft[i] = Vec.Select(where, p.PauseTime, PauseLeft[i]);
 
-    /// <summary>Transfers of a tick.</summary>
-    /// <param name="tick">The tick.</param>
-    /// <param name="i">Vector of paths.</param>
-    /// <param name="draw">Number of the draw of arrivals.</param>
-    /// <param name="isServed">Where somebody vouches for them.</param>
+    /// <summary>Transfers of a tick, where somebody vouches for them; their arrivals take one draw.</summary>
     public void Transfer(in Tick tick, int i, int draw, Mask isServed)
     {
         var isPaused = (PauseLeft[i] > 0) | (Halted[i] >= 0.5);
@@ -267,12 +263,8 @@ public sealed class Escrow(EscrowParameters p) : Part
         Lose(i, Confirmations.Undo(i, up, Locked[i]));
     }
 
-    /// <summary>Tells what became of the tick.</summary>
-    /// <param name="tick">The tick.</param>
-    /// <param name="i">Vector of paths.</param>
-    /// <param name="check">Time that it takes to vouch for a transfer.</param>
-    /// <param name="isHidden">Where a theft runs that the public does not know of.</param>
-    /// <param name="stolen">Value stolen so far.</param>
+    /// <summary>Tells what became of the tick, from the time that it takes to vouch for a transfer and the value stolen
+    /// so far. The public does not know of a theft that is hidden.</summary>
     public void Publish(in Tick tick, int i, Vec check, Vec stolen, Mask isHidden = default)
     {
         var minted = Vec.Max(Minted[i], 1e-300);

@@ -54,12 +54,8 @@ public sealed class Theft(TheftParameters p) : Part
     /// it.</summary>
     [Bounds(0)] public Lane<Usd> ExpectedLoss { get; } = Lane.Output<Usd>(0, Over.Total);
 
-    /// <summary>Begins where those who hold enough keys dare; paths on which a theft runs.</summary>
-    /// <param name="tick">The tick.</param>
-    /// <param name="i">Vector of paths.</param>
-    /// <param name="canSign">Where thieves hold enough keys.</param>
-    /// <param name="isOpen">Where anything can be taken.</param>
-    /// <param name="value">Value in reach.</param>
+    /// <summary>Begins where those who hold enough keys dare and anything can be taken; paths on which a theft
+    /// runs.</summary>
     public Mask Launch(in Tick tick, int i, Mask canSign, Mask isOpen, Vec value)
     {
         var drains = (IsDraining[i] > 0) & canSign;
@@ -95,11 +91,8 @@ public sealed class Theft(TheftParameters p) : Part
         return taken;
     }
 
-    /// <summary>Lets the tick pass; paths on which the theft is stopped.</summary>
-    /// <param name="tick">The tick.</param>
-    /// <param name="i">Vector of paths.</param>
-    /// <param name="drains">Where a theft runs.</param>
-    /// <param name="isSearched">Where somebody has halted all and looks for the reason.</param>
+    /// <summary>Lets the tick pass; paths on which the theft is stopped. It is at once where somebody has halted all
+    /// and searches for the reason.</summary>
     public Mask Notice(in Tick tick, int i, Mask drains, Mask isSearched)
     {
         DrainAge[i] += Vec.Where(drains, tick.Seconds);
@@ -109,12 +102,7 @@ public sealed class Theft(TheftParameters p) : Part
         return ends;
     }
 
-    /// <summary>Tells what a theft would bring.</summary>
-    /// <param name="tick">The tick.</param>
-    /// <param name="i">Vector of paths.</param>
-    /// <param name="limit">What limits it.</param>
-    /// <param name="value">Value in reach.</param>
-    /// <param name="rate">Thefts a year.</param>
+    /// <summary>Tells what a theft of the value in reach would bring, and what so many a year take.</summary>
     public void Publish(in Tick tick, int i, OutflowLimit limit, Vec value, Vec rate)
     {
         var most = Vec.Min(value, limit.Most(p.DetectionTime + p.ResponseTime));
