@@ -55,11 +55,8 @@ public sealed class Depositors(Depositors.Parameters p) : Part
     public void Start(Loans loans, int i) =>
         loans.LoanPool.SupplyRate[i] = _exist ? loans.LoanPool.SupplyRateStart : 0;
 
-    /// <summary>Deposits are made and paid back.</summary>
-    /// <param name="tick">The tick.</param>
-    /// <param name="loans">Where the money is.</param>
-    /// <param name="held">Loss on what the protocol holds besides positions.</param>
-    /// <param name="i">Which vector of paths.</param>
+    /// <summary>Deposits are made and paid back. Held is the loss on what the protocol holds besides
+    /// positions.</summary>
     public void Move(in Tick tick, Loans loans, Vec held, int i)
     {
         if (!_exist)
@@ -70,7 +67,7 @@ public sealed class Depositors(Depositors.Parameters p) : Part
         var pool = loans.LoanPool;
         Vec deposits = pool.Deposits[i], from = p.LockInUtilisation, rateStart = pool.SupplyRateStart;
         var open = loans.Missing(loans.Price(i), i) + held;
-        var insured = (pool.Insurance[i] + pool.TokenBackstop.Backstop[i] + pool.Cover.CoverLeft[i]) / loans.Worth(i);
+        var insured = (pool.Insurance[i] + pool.Backstop[i] + pool.Cover.CoverLeft[i]) / loans.Worth(i);
         var lost = Vec.Max(pool.Uncovered[i] - pool.Cover.CoverPaid[i] / loans.Worth(i), 0)
             + Vec.Max(open - insured, 0);
         var loss = Vec.Where(lost > 0, Vec.Min(lost / deposits, 1));

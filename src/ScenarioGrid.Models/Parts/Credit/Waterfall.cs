@@ -1,5 +1,3 @@
-using ScenarioGrid.Models.Formulas.Pricing;
-
 namespace ScenarioGrid.Models.Parts.Credit;
 
 /// <summary>Who bears what a position owes beyond its margin or collateral: first the reserve that a market has earned,
@@ -16,19 +14,25 @@ public sealed class Waterfall : Part
     /// <summary>The part of them that reserve and funds paid.</summary>
     [Bounds(0)] public Lane<Usd> InsuranceDraw { get; } = Lane.Output<Usd>(0, Over.Final);
 
-    /// <summary>Passes a loss on.</summary>
-    /// <param name="loss">The loss; what is left of it.</param>
-    /// <param name="reserve">Money of the reserve, which pays first; nothing where it is below 0.</param>
-    /// <param name="worth">Dollars a unit of the loss.</param>
-    /// <param name="i">Which vector of paths.</param>
+    /// <summary>Passes a loss on, of which a unit is worth so many dollars, and leaves its rest. The reserve pays
+    /// first; nothing where it is below 0.</summary>
     /// <returns>What the fund has paid.</returns>
     public Vec Bear(ref Vec loss, ref Vec reserve, Vec worth, int i)
     {
-        var byReserve = PerpetualLiquidation.Pay(ref loss, Vec.Max(reserve, 0));
-        var byFund = PerpetualLiquidation.Pay(ref loss, Fund[i]);
+        var byReserve = Pay(ref loss, Vec.Max(reserve, 0));
+        var byFund = Pay(ref loss, Fund[i]);
         reserve -= byReserve;
         Fund[i] -= byFund;
         InsuranceDraw[i] += (byReserve + byFund) * worth;
         return byFund;
+    }
+
+    /// <summary>Lets the next in line bear a loss with what he has, both at least 0; the loss shrinks by it.</summary>
+    /// <returns>What he pays.</returns>
+    public static Vec Pay(ref Vec loss, Vec available)
+    {
+        var paid = Vec.Min(loss, available);
+        loss -= paid;
+        return paid;
     }
 }

@@ -206,7 +206,7 @@ public sealed class OptionAccounts(OptionAccountParameters p, OptionTraders trad
     private Vec Collect(int i, ReadOnlySpan<Vec> money, ref Vec loss)
     {
         var all = Among.Total(money);
-        var paid = PerpetualLiquidation.Pay(ref loss, all);
+        var paid = Waterfall.Pay(ref loss, all);
         var share = Vec.Where(paid > 0, paid / all);
         for (var a = 0; a < money.Length; a++)
         {
