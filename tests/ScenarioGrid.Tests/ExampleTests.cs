@@ -15,7 +15,7 @@ public class ExampleTests
     private static readonly Dictionary<string, string> Pinned = new()
     {
         ["bridge-threshold"] = "1e1f02b8d402c632b0394cb83b891546ddb614a9607eca505fbefd9b08b2ba96",
-        ["bridge-verification"] = "4cd558df03fadf11baabe55c1444dd99cc8819431d307f3fb81eca92878be76b",
+        ["bridge-verification"] = "2f0ef9b43999647acbfd1c16840ca96a68b3648b4154da2d9c1fa2c85d628eca",
         ["challenge-window"] = "9ee22eaff9764de385ba76119d17703f3189291f8648d4dbafb0f10b1fd5fdfc",
         ["collateral-balancing"] = "3d2a4af28b2611d7f30dc5d9054b16031ef45169af9a29796429f31c9d7aae4c",
         ["coupled-crisis"] = "3aac5f60a3061c882a42ecd820c53ea36bee7f21d6edc817ab025c01c739af7e",

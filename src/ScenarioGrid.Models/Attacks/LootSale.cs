@@ -106,7 +106,7 @@ public sealed class LootSale(LootSale.Parameters p) : Attack
         }
 
         (Sold[i], Proceeds[i], _) = Sales.Settle(i);
-        Held[i] = Vec.Max(Held[i] - Sold[i], Sales.Open[i]);
+        Held[i] -= Sold[i];
         Shortfall[i] = Sold[i] * MarketPrice[i] - Proceeds[i];
         Profit[i] += Proceeds[i] * (1 - p.Laundering);
         Success[i] = (Profit[i] > 0).AsOne();
@@ -115,17 +115,21 @@ public sealed class LootSale(LootSale.Parameters p) : Attack
         var fallen = 1 - p.SellImpact;
         var reach = Sales.Reach(i, Sales.Spot[i] * fallen, 1 / Math.Sqrt(fallen)) - Sales.Due(i);
         var wanted = Vec.Min(p.Pace * tick.Seconds / MarketPrice[i], reach);
-        var order = Sales.Send(i, Vec.Min(wanted, Held[i] - Sales.Open[i]));
+        var order = Sales.Send(i, Vec.Min(wanted, AtHand(i)));
         Impact[i] = Vec.Where(order > 0, Vec.Clamp(1 - Sales.PriceMove(i), 0, 1));
 
-        var rest = Held[i] - Sales.Open[i];
-        var pledged = Vec.Where(UnpaidLoan.Worth(i) > 0, Vec.Min(rest, UnpaidLoan.Room(i)));
+        var pledged = Vec.Where(UnpaidLoan.Worth(i) > 0, Vec.Min(AtHand(i), UnpaidLoan.Room(i)));
         Held[i] -= UnpaidLoan.Post(i, pledged, lasts: true);
 
-        var lost = Vec.Where(TargetIsDraining[i] < 0.5, (Held[i] - Sales.Open[i]) * _frozenShare);
+        var lost = Vec.Where(TargetIsDraining[i] < 0.5, AtHand(i) * _frozenShare);
         Held[i] -= lost;
         Frozen[i] += lost;
+
+        // Rounding must not leave more in orders than he has: the venue would take tokens that nobody stole.
+        Sales.Open[i] = Vec.Min(Sales.Open[i], Held[i]);
     }
+
+    private Vec AtHand(int i) => Vec.Max(Held[i] - Sales.Open[i], 0);
 
     private void Take(in Tick tick, int i)
     {

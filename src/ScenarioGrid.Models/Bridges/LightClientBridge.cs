@@ -10,7 +10,8 @@ namespace ScenarioGrid.Models.Bridges;
 /// <code>
 /// headers     one every headerInterval, checked on the chain, or proven by a prover where one is named
 /// false ones  signed by validators who have corrupted their chain, proven where a forgery pays, or let in by a council
-///             whose keys are stolen; each takes all in reach of the limits, and the bridge pauses
+///             whose keys are stolen; each takes all in reach of the limits (a forgery claimShare of it), and the
+///             bridge pauses
 /// delay       finality of the source chain + half an interval + proof + execution delay + queue
 /// cost        gas of the headers, or machines and proofs
 /// </code>
@@ -87,7 +88,8 @@ public sealed class LightClientBridge(LightClientBridge.Parameters p) : Componen
         var running = Vec.Where(isOpen, tick.Seconds);
         var reach = Escrow.Reach(tick, i);
         var forged = Forgeries.Step(tick, i, tick.Uniform(TickDraw, i), running, reach, CorruptionRate[i]);
-        Loot.Add(i, Escrow.Rob(tick, i, betrays | captured | forged, reach));
+        var claim = Vec.Select(betrays | captured, reach, p.Forgeries.ClaimShare * reach);
+        Loot.Add(i, Escrow.Rob(tick, i, betrays | captured | forged, claim));
 
         Escrow.Transfer(tick, i, ArrivalDraw, !(Forgeries.IsFrozen[i] > 0) & Escrow.Hosting.IsUp(i));
         var check = 0.5 * p.HeaderInterval + Forgeries.Trust.ProvingTime[i] + p.Forgeries.ExecutionDelay;

@@ -124,7 +124,7 @@ public sealed class LiquidityNetworkBridge(LiquidityNetworkBridge.Parameters p) 
         var settled = Vec.Where(isUp, InTransit[i] * share);
         var fails = tick.Uniform(FailureDraw, i) < _failure;
         var lost = Vec.Where(fails, InTransit[i] - settled);
-        InTransit[i] += paid - settled - lost;
+        InTransit[i] = InTransit[i] - settled - lost + paid;
         Loot.Add(i, lost);
         var left = Vec.Max(Liquid[i] + settled - paid * (1 - p.Fee), 0);
         var undone = Confirmations.Undo(i, isOpen, left);

@@ -7,10 +7,11 @@ namespace ScenarioGrid.Models.Bridges;
 /// <remarks>
 /// <para>Per path and tick of h seconds:</para>
 /// <code>
-/// false message   of all in reach of the limits, at most fraudRate a year, where it pays; see the disputes
+/// false message   of claimShare of all in reach of the limits, at most fraudRate a year, where it pays;
+///                 see the disputes
 /// stolen          when it stands at the end of the window; the bridge then pauses
 /// delay           finality of the source chain + window + queue
-/// expected loss = fraudRate h tempted odds x reach
+/// expected loss = fraudRate h tempted odds x claimShare x reach
 /// </code>
 /// <para>Shapes: every lane is [paths]. One honest watcher who is awake, and whose transaction is included in time, is
 /// enough: no key can take anything, and whoever censors the chain for a window can.</para>
@@ -74,7 +75,7 @@ public sealed class OptimisticBridge(OptimisticBridge.Parameters p) : Component
         Disputes.Publish(i);
         Escrow.Publish(tick, i, p.Disputes.Window, Loot.Stolen[i]);
         Escrow.RunningCost[i] += p.Disputes.Watchers * p.WatcherCost * tick.Seconds;
-        var frauds = Disputes.Tempted(reach, 0) * (p.Disputes.FraudRate * Disputes.Odds);
+        var frauds = Disputes.Tempted(reach, 0) * (p.Disputes.FraudRate * Disputes.Odds * p.Disputes.ClaimShare);
         ExpectedLoss[i] = reach * (frauds + Escrow.Hosting.Deceptions(i)) * tick.Years;
     }
 }

@@ -80,7 +80,7 @@ public sealed class Ledger
         total.Clear();
         foreach (var lane in lanes)
         {
-            Rows.Add(lane.AllRows, total);
+            RowSums.Add(lane.AllRows, total);
         }
     }
 

@@ -75,7 +75,7 @@ public sealed class MeasureLanes
         }
         else
         {
-            Rows.Add(_port.Span, _values);
+            RowSums.Add(_port.Span, _values);
         }
     }
 
@@ -156,7 +156,7 @@ public sealed class MeasureLanes
     {
         foreach (var (lane, row) in _events)
         {
-            Rows.Add(lane.Row(row), _counts);
+            RowSums.Add(lane.Row(row), _counts);
         }
     }
 }

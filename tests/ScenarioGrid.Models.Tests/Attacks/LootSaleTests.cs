@@ -180,7 +180,7 @@ public class LootSaleTests
             _harness.Set(loan.Lender.SupplyRoom, Math.Max(_lender.Room - Value(loan.Lender.Posted) * Price, 0))
                 .Set(loan.Lender.Lendable, _lender.Cash - _lent).Set(loan.Lender.Granted, granted)
                 .Set(loan.Lender.AllAsked, _asked);
-            _asked = Value(loan.AskedBefore);
+            _asked = Value(loan.Lender.AttackDebt);
             _harness.Set(Thief.TargetStolen, _stolen).Set(Thief.TargetIsDraining, isDraining ? 1 : 0)
                 .Set(Thief.MarketPrice, price).Set(Thief.Sales.Spot, price)
                 .Set(Thief.Sales.Fill, 1).Set(Thief.Sales.AveragePrice, sold > 0 ? paid / sold : price).Step();

@@ -68,6 +68,17 @@ public class LightClientBridgeTests
         Assert.Equal(300e6, captured.Loot.Stolen.Span[0]);
     }
 
+    [Fact]
+    public void A_forgery_takes_its_share_and_corrupt_validators_take_all()
+    {
+        var (bridge, harness) =
+            Run(Quiet with { Forgeries = Quiet.Forgeries with { FalseBlocks = new(100_000), ClaimShare = new(0.01) } });
+        harness.Set(bridge.Forgeries.Trust.ProvingTime, 600).Step(2);
+        Assert.Equal(3e6, bridge.Loot.Stolen.Span[0]);
+        harness.Set(bridge.IsCorrupted, 1).Step(5);
+        Assert.Equal(300e6, bridge.Loot.Stolen.Span[0]);
+    }
+
     private static (LightClientBridge Bridge, Harness Harness) Run(LightClientBridge.Parameters p)
     {
         var bridge = new LightClientBridge(p);

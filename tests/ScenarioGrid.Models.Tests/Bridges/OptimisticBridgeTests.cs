@@ -50,8 +50,10 @@ public class OptimisticBridgeTests
         Assert.Equal(1, bridge.Escrow.IsPaused.Span[0]);
     }
 
-    [Fact]
-    public void What_is_stolen_is_what_is_expected()
+    [Theory]
+    [InlineData(1)]
+    [InlineData(0.25)]
+    public void What_is_stolen_is_what_is_expected(double share)
     {
         // Cheats who do not reckon, once a day; no pause, so that each takes a bucket of 1M USD.
         var p = Quiet with
@@ -60,7 +62,7 @@ public class OptimisticBridgeTests
             {
                 FraudRate = new(365), Rationality = new(0), Watchers = new(1), Availability = new(0.9),
                 CommonCause = new(0), Bug = new(0), DetectionTime = new(0), CensorshipOnset = new(0),
-                WaitsForCensorship = false, Bond = new(1),
+                WaitsForCensorship = false, Bond = new(1), ClaimShare = new(share),
             },
             Escrow = Quiet.Escrow with
             {
@@ -77,9 +79,9 @@ public class OptimisticBridgeTests
             expected += bridge.ExpectedLoss.Span[0];
         }
 
-        // 365 a year, half of them made, one in ten unseen, 1M USD each.
-        Assert.Equal(10 * 0.5 * 0.1 * 1e6, expected, tolerance: 2e3);
-        var deviation = 1e6 * Math.Sqrt(0.5);
+        // 365 a year, half of them made, one in ten unseen, that share of 1M USD each.
+        Assert.Equal(10 * 0.5 * 0.1 * share * 1e6, expected, tolerance: share * 2e3);
+        var deviation = share * 1e6 * Math.Sqrt(0.5);
         AssertMean(expected, bridge.Loot.Stolen.Mean(), deviation, Paths, 0.03 * expected);
     }
 

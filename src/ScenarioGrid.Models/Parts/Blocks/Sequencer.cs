@@ -100,7 +100,7 @@ public sealed record SequencerParameters : PartParameters, IChecked
 /// </remarks>
 public sealed class Sequencer(SequencerParameters p) : Part
 {
-    private const double GasPerByte = 16, BlobBytes = 131_072, TokenPerGwei = 1e-9;
+    private const double GasPerByte = 16, BlobBytes = 131_072;
 
     private double _staysUp, _comesUp, _staysInLine;
 
@@ -247,7 +247,7 @@ public sealed class Sequencer(SequencerParameters p) : Part
         var calldata = GasPerByte * waiting * price;
         var blobs = -Vec.Floor(-waiting * (1 / BlobBytes)) * BlobBytes * BlobFee[i];
         var batches = Math.Max(1, Math.Floor(seconds / p.BatchInterval));
-        var paid = (batches * p.BatchGas * price + ByPlace(calldata, blobs)) * Parent.NativePrice[i] * TokenPerGwei;
+        var paid = GasBill.Of(batches * p.BatchGas * price + ByPlace(calldata, blobs), Parent.NativePrice[i], 1);
         BatchCost[i] = Vec.Where(posts, paid);
         TransactionCost[i] = Vec.Select(posts, paid / waiting * p.TransactionBytes, TransactionCost[i]);
         Posted[i] = Vec.Where(posts, waiting * (1 / p.TransactionBytes));

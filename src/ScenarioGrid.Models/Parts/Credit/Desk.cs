@@ -32,6 +32,9 @@ public struct Desk
     /// <summary>Debt that keepers repay, that others take over, that is lost, and that is late.</summary>
     public Vec Repaid, Absorbed, BadDebt, Late;
 
+    /// <summary>What positions that are taken out owed above the market value of their collateral.</summary>
+    public Vec Uncovered;
+
     /// <summary>The part of attackers' loans in what is seized and gone.</summary>
     public Vec SeizedOfAttacks, GoneOfAttacks;
 
@@ -56,6 +59,7 @@ public struct Desk
         Vec gone = share * q.Debt, taken = share * q.Collateral;
         Count(gone / q.Size);
         Seized += taken;
+        Uncovered += Vec.Max(gone - taken * Fair, 0);
         Late += Vec.Where(q.Under, q.Debt - gone);
 
         // Ending at exactly nothing keeps the cohort out of all later ticks.

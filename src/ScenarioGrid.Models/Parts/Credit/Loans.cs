@@ -97,8 +97,8 @@ public sealed class Loans(Loans.Parameters p, LoanRules rules) : Part
     /// <summary>Debt above what its collateral would sell for, of what is not liquidated yet at the end.</summary>
     [Bounds(0)] public Lane<Usd> BadDebtMarked { get; } = Lane.Output<Usd>(0, Over.Final);
 
-    /// <summary>The part of the bad debt that attackers left on loans of their own: what manipulation took. The rest is
-    /// that of borrowers, liquidated too late.</summary>
+    /// <summary>What attackers' own loans owed above their collateral when they were liquidated, or at the end: what
+    /// manipulation took. Other bad debt is that of borrowers, and what liquidations themselves lose.</summary>
     [Bounds(0)] public Lane<Usd> BadDebtOfAttacks { get; } = Lane.Output<Usd>(0, Over.Final);
 
     /// <summary>Bad debt over the debt at the start.</summary>
@@ -285,7 +285,7 @@ public sealed class Loans(Loans.Parameters p, LoanRules rules) : Part
         if (q.Number == 1)
         {
             (AttackerCollateral[i], AttackerDebt[i]) = (q.Collateral, q.Debt);
-            BadDebtOfAttacks[i] += desk.BadDebt * Worth(i);
+            BadDebtOfAttacks[i] += Vec.Max(desk.BadDebt, desk.Uncovered) * Worth(i);
             (desk.SeizedOfAttacks, desk.GoneOfAttacks) = (desk.Seized, desk.Gone);
         }
         else if (q.Number > 1)

@@ -18,10 +18,7 @@ public sealed class UnpaidLoan : Part
     /// <summary>Loans granted so far.</summary>
     public Lane<Usd> Owed { get; } = Lane.State<Usd>();
 
-    /// <summary>Loan asked for in the last tick.</summary>
-    public Lane<Usd> AskedBefore { get; } = Lane.State<Usd>();
-
-    /// <summary>Loan asked for in the tick before, which the lender has answered by now.</summary>
+    /// <summary>Loan asked for in the tick before the last, which the lender has answered by now.</summary>
     public Lane<Usd> AskedEarlier { get; } = Lane.State<Usd>();
 
     /// <summary>What the lender lends on a token.</summary>
@@ -39,7 +36,7 @@ public sealed class UnpaidLoan : Part
     public Vec Room(int i) => Vec.Max(Lender.SupplyRoom[i] / OraclePrice[i] - Lender.AttackCollateral[i], 0);
 
     /// <summary>What it can still lend: nor has it told of what was asked for then.</summary>
-    public Vec Lendable(int i) => Lender.Lendable[i] - AskedBefore[i];
+    public Vec Lendable(int i) => Lender.Lendable[i] - Lender.AttackDebt[i];
 
     /// <summary>Posts tokens that the lender takes, and asks for all that they support, as long as he goes
     /// on.</summary>
@@ -48,9 +45,9 @@ public sealed class UnpaidLoan : Part
     {
         Lender.AttackCollateral[i] = lasts ? tokens : 0;
         Lender.Posted[i] += Lender.AttackCollateral[i];
-        AskedEarlier[i] = AskedBefore[i];
+        AskedEarlier[i] = Lender.AttackDebt[i];
         var room = Worth(i) * Lender.Posted[i] - Owed[i] - AskedEarlier[i];
-        Lender.AttackDebt[i] = AskedBefore[i] = lasts ? Vec.Max(Vec.Min(room, Lendable(i)), 0) : 0;
+        Lender.AttackDebt[i] = lasts ? Vec.Max(Vec.Min(room, Lendable(i)), 0) : 0;
         return Lender.AttackCollateral[i];
     }
 }

@@ -127,7 +127,7 @@ public sealed class RoutingPolicy(RoutingParameters p) : Part
         for (var v = 0; v < split.Venues; v++)
         {
             keep[v] = Vec.Clamp(1 - StaleQuote.MeanMove(Volatility[v][i], Vec.Max(Delay[v][i], 0)), 0.01, 1);
-            var own = GasPrice[v][i] * NativePrice[v][i] * (p.LegGas * 1e-9);
+            var own = GasBill.Of(GasPrice[v][i], NativePrice[v][i], p.LegGas);
             gas[v] = Cost(Vec.Select(own > 0, own, usual), isSell, spot);
         }
 

@@ -11,5 +11,8 @@ public sealed class GasBill(string slot = "chain") : Part
     public Lane<UsdPerToken> NativePrice { get; } = Lane.Input<UsdPerToken>(slot + ".nativePrice", absent: 0);
 
     /// <summary>Dollars for some gas.</summary>
-    public Vec Of(int i, double gas) => GasPrice[i] * NativePrice[i] * (gas * 1e-9);
+    public Vec Of(int i, double gas) => Of(GasPrice[i], NativePrice[i], gas);
+
+    /// <summary>Dollars for some gas at a price in gwei.</summary>
+    public static Vec Of(Vec gasPrice, Vec nativePrice, double gas) => gasPrice * nativePrice * (gas * 1e-9);
 }

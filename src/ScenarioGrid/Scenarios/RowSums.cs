@@ -3,8 +3,8 @@ using ScenarioGrid.Models.Kernel;
 
 namespace ScenarioGrid.Scenarios;
 
-/// <summary>Rows of one value per path.</summary>
-internal static class Rows
+/// <summary>Sums of rows of one value per path.</summary>
+internal static class RowSums
 {
     /// <summary>Adds rows to a sum, one after the other: no addition then waits for the one before it.</summary>
     /// <param name="rows">[rows * paths].</param>

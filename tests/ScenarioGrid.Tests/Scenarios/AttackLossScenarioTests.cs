@@ -1,0 +1,39 @@
+namespace ScenarioGrid.Tests.Scenarios;
+
+/// <summary>A host that is taken over lies to a feed, and somebody borrows at its price.</summary>
+public class AttackLossScenarioTests
+{
+    [Theory]
+    [InlineData("cdp-lending")]
+    [InlineData("compound-lending")]
+    [InlineData("maker-lending")]
+    [InlineData("liquity-lending")]
+    public void Every_lender_tells_what_the_attacker_left(string kind)
+    {
+        var mean = CampaignRun.Means($$"""
+            version: 1
+            campaign: attack-loss
+            seed: 1
+            paths: 16
+            scenario:
+              horizon: 14d
+              tick: 10m
+              instances:
+                luna: {kind: gbm-market, spot: 80 USD, volatility: 1 %/yr}
+                pool: {kind: constant-product-venue, market: luna, liquidity: 500M USD}
+                host: {kind: shared-host, takeoverRate: 0 /yr, outageRate: 0 /yr}
+                feed: {kind: push-feed, market: luna, host: host}
+                lender: {kind: {{kind}}, oracle: feed, router: pool, debt: 1M USD, utilisationStart: 5 %}
+              stress:
+                - {at: 1d, shock: host-takeover, host: host, for: 6h}
+                - {at: 1d, attack: stale-price-borrow, lending: lender, venue: pool}
+            objectives:
+              robustness: minimise lender.badDebt.mean
+            """);
+
+        // He pays fees and price impact for his collateral, so the lender loses a little more than he wins.
+        var profit = mean("stale-price-borrow.profit");
+        Assert.True(profit > 5e6, $"he won {profit} USD");
+        Assert.InRange(mean("lender.badDebtOfAttacks") / profit, 1, 1.15);
+    }
+}
