@@ -1,3 +1,5 @@
+using System.Runtime.CompilerServices;
+
 namespace ScenarioGrid.Models.Kernel;
 
 /// <summary>Counts by inversion of their distribution function: one uniform, one count.</summary>
@@ -20,25 +22,7 @@ public static class Counts
     {
         var valid = (mean >= 0.0) & (mean <= double.MaxValue) & (uniform > 0.0) & (uniform < 1.0);
         var small = valid & (mean <= MeanMax);
-        var k = Vec.Zero;
-        if (small.Any)
-        {
-            var term = Vec.Where(small, LaneMath.Exp(-Vec.Min(mean, MeanMax)));
-            var sum = term;
-            var open = small & (sum < uniform);
-            var count = Vec.Zero;
-            while (open.Any)
-            {
-                // Every open path has come this far, so one count serves all.
-                count += 1.0;
-                k += open.AsOne();
-                term *= mean / count;
-                var next = sum + term;
-                open &= (next < uniform) & ((count < mean) | (next > sum));
-                sum = next;
-            }
-        }
-
+        var k = small.Any ? PoissonByAddition(mean, uniform, small, LaneMath.Exp(-Vec.Min(mean, MeanMax))) : 0;
         if (!small.All)
         {
             var z = Gaussian.Inverse(uniform);
@@ -92,6 +76,26 @@ public static class Counts
     /// <inheritdoc cref="Binomial(Vec, Vec, Vec)"/>
     public static double Binomial(double n, double p, double uniform) =>
         Binomial(new Vec(n), new Vec(p), new Vec(uniform))[0];
+
+    /// <summary>A method without calls: beside one, the compiler keeps the count in memory.</summary>
+    [MethodImpl(MethodImplOptions.NoInlining)]
+    private static Vec PoissonByAddition(Vec mean, Vec uniform, Mask small, Vec none)
+    {
+        Vec term = Vec.Where(small, none), sum = term, k = 0, count = 0;
+        var open = small & (sum < uniform);
+        while (open.Any)
+        {
+            // Every open path has come this far, so one count serves all.
+            count += 1.0;
+            k += open.AsOne();
+            term *= mean / count;
+            var next = sum + term;
+            open &= (next < uniform) & ((count < mean) | (next > sum));
+            sum = next;
+        }
+
+        return k;
+    }
 
     private static Vec BinomialByAddition(Vec n, Vec rare, Vec uniform, Mask failures, Mask small)
     {

@@ -1,0 +1,40 @@
+using System.Reflection;
+using System.Text.RegularExpressions;
+using ScenarioGrid.Models.Kernel;
+
+namespace ScenarioGrid.Conventions.Tests;
+
+/// <summary>A component is its own equations plus parts (ADR 0006).</summary>
+public class ShapeTests
+{
+    private const string Models = "src/ScenarioGrid.Models";
+
+    private const BindingFlags Own = BindingFlags.DeclaredOnly | BindingFlags.Public | BindingFlags.NonPublic
+        | BindingFlags.Instance | BindingFlags.Static;
+
+    private static readonly Type[] Kinds = [.. ComponentCatalog.Default.Components.Values.Select(k => k.Type)];
+
+    private static IEnumerable<Type> Interfaces =>
+        Kinds.Select(k => k.BaseType!).Distinct().Where(b => b != typeof(Component));
+
+    [Fact]
+    public void A_base_class_has_ports_and_no_equations() => Faults.None(Interfaces
+        .Where(b => b.BaseType != typeof(Component) || b.GetMethods(Own).Any(m => !m.IsSpecialName || m.IsVirtual))
+        .Select(b => $"{b.Name}: what its heirs share belongs in a part"));
+
+    [Fact]
+    public void Components_leave_the_loop_over_paths_to_the_kernel() => Faults.None(
+        from kind in Kinds
+        from name in new[] { nameof(Component.Start), nameof(Component.Step) }
+        where kind.GetMethod(name, Own, [typeof(Tick).MakeByRefType()]) is { IsVirtual: true }
+        select $"{kind.Name}: override {name}(in Tick tick, int i)");
+
+    [Fact]
+    public void The_folder_of_a_family_lists_its_kinds_and_their_interface() => Faults.None(Families.Names
+        .SelectMany(family => Repository.Files($"{Models}/{family}", ".cs"))
+        .Where(file => !Kinds.Concat(Interfaces).Any(t => t.Name == Path.GetFileNameWithoutExtension(file))));
+
+    [Fact]
+    public void No_model_is_partial() => Faults.None(Repository.Files(Models, ".cs")
+        .Where(f => Regex.IsMatch(SourceText.Bare(Repository.Read(f)), @"\bpartial (class|struct|record)\b")));
+}
