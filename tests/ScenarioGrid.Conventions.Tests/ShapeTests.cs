@@ -22,6 +22,15 @@ public class ShapeTests
         .Where(b => b.BaseType != typeof(Component) || b.GetMethods(Own).Any(m => !m.IsSpecialName || m.IsVirtual))
         .Select(b => $"{b.Name}: what its heirs share belongs in a part"));
 
+    /// <summary>Under another name the ports of the part have others too, and no slot takes the kind.</summary>
+    [Fact]
+    public void Who_has_the_part_of_a_family_derives_from_its_interface() => Faults.None(
+        from family in Interfaces
+        from part in family.GetProperties(Own).Select(p => p.PropertyType).Where(t => t.IsSubclassOf(typeof(Part)))
+        from kind in Kinds
+        where kind.GetProperties(Own).Any(p => p.PropertyType == part)
+        select $"{kind.Name}: derive from {family.Name}, which has the {part.Name}");
+
     [Fact]
     public void Components_leave_the_loop_over_paths_to_the_kernel() => Faults.None(
         from kind in Kinds
