@@ -235,7 +235,7 @@ public sealed class ProofOfStakeChain(ProofOfStakeChain.Parameters p) : Componen
 
     protected override void Step(in Tick tick, int i)
     {
-        GasMarket.LogDemand.Step(tick, i);
+        GasMarket.DemandSwings.Step(tick, i);
         var online = p.Participation * StakeParticipation[i];
         var up = (Host.Halted[i] < 0.5) & (online > 0);
         var proposing = Vec.Where(up, online);
@@ -250,7 +250,7 @@ public sealed class ProofOfStakeChain(ProofOfStakeChain.Parameters p) : Componen
         FeesBurned[i] = 0;
         if (GasMarket.Slots > 0)
         {
-            var demand = GasMarket.LogDemand.Multiple(i) * GasMarket.Rush(i);
+            var demand = GasMarket.DemandSwings.Multiple(i) * GasMarket.Rush(i);
             Host.FeeResponse[i] = GasMarket.FeeResponse(protocols, demand);
             var (used, want) = MakeBlocks(i, up, demand + protocols, proposing);
             SetInclusion(i, up, proposing, used, want);
@@ -304,7 +304,7 @@ public sealed class ProofOfStakeChain(ProofOfStakeChain.Parameters p) : Componen
     private void SetInclusion(int i, Mask up, Vec proposing, Vec used, Vec want)
     {
         LogPrice[i] = LaneMath.Log(GasMarket.BaseFee[i] + GasMarket.Tip[i]);
-        var usual = p.BidRule == BidRule.DailyMedian ? LogDay.Median[i] : LogSlowPrice[i];
+        var usual = p.BidRule == BidRule.DailyMedian ? LogDay.MedianOfDay[i] : LogSlowPrice[i];
         var logOffered = usual + _logMultiple;
         var share = IsFirstPrice ? p.BidConfidence : Vec.Select(want > used, used / want, 1);
         var byRule = IsFirstPrice

@@ -103,7 +103,7 @@ public sealed class ProofOfWorkChain(ProofOfWorkChain.Parameters p) : Component
     public Lane<Number> DemandMultiple { get; } = Lane.Dial<Number>(1);
 
     /// <summary>Demand without shocks.</summary>
-    public LogDemand LogDemand { get; } = new(p.DemandHalfLife, p.DemandDeviation, DemandDraw);
+    public DemandSwings DemandSwings { get; } = new(p.DemandHalfLife, p.DemandDeviation, DemandDraw);
 
     /// <summary>What a block paid at the start.</summary>
     public Lane<Usd> RewardAtStart { get; } = Lane.State<Usd>();
@@ -131,7 +131,7 @@ public sealed class ProofOfWorkChain(ProofOfWorkChain.Parameters p) : Component
 
     protected override void Begin(in Tick tick)
     {
-        LogDemand.Begin(tick);
+        DemandSwings.Begin(tick);
         _response = -LaneMath.Expm1(-tick.Seconds / p.HashResponse);
     }
 
@@ -141,7 +141,7 @@ public sealed class ProofOfWorkChain(ProofOfWorkChain.Parameters p) : Component
         Host.Run(i, up, tick.Seconds);
         Reversals.Step(tick, i, Host);
         Host.NativePrice[i] = MarketPrice[i];
-        LogDemand.Step(tick, i);
+        DemandSwings.Step(tick, i);
 
         var sought = LaneMath.Pow(Reversals.BlockReward[i] / RewardAtStart[i], p.HashElasticity);
         HashPower[i] += (sought - HashPower[i]) * _response;
@@ -159,7 +159,7 @@ public sealed class ProofOfWorkChain(ProofOfWorkChain.Parameters p) : Component
         // Gas of protocols is asked for at the fee of the last tick.
         var fee = Vec.Max(Host.GasPrice[i] * (1 / (_bid * p.ReferenceFee)), 1e-6);
         var asked = protocols * LaneMath.Pow(fee, p.DemandElasticity);
-        var others = LogDemand.Multiple(i) * Vec.Max(DemandMultiple[i], 1e-6);
+        var others = DemandSwings.Multiple(i) * Vec.Max(DemandMultiple[i], 1e-6);
         var clearing = LaneMath.Pow((others + asked) / pace, 1 / p.DemandElasticity);
         Host.GasPrice[i] = Host.GasPriceMax[i] = clearing * (_bid * p.ReferenceFee);
         Host.FeeResponse[i] = asked / (others + asked) * (1 / p.DemandElasticity);

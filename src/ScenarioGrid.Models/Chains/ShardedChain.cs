@@ -123,7 +123,7 @@ public sealed class ShardedChain(ShardedChain.Parameters p) : Component
     public Lane<Number> HotAppMultiple { get; } = Lane.Dial<Number>(1);
 
     /// <summary>The hot app's demand over its usual, besides.</summary>
-    public LogDemand Hot { get; } = new(p.Gas.DemandHalfLife, p.HotDeviation, HotDraw);
+    public DemandSwings Hot { get; } = new(p.Gas.DemandHalfLife, p.HotDeviation, HotDraw);
 
     /// <summary>Base fee of each shard.</summary>
     public Lane<Gwei> ShardFee { get; } = Lane.State<Gwei>(0, (int)p.Balancer.Shards);
@@ -198,7 +198,7 @@ public sealed class ShardedChain(ShardedChain.Parameters p) : Component
 
     protected override void Step(in Tick tick, int i)
     {
-        GasMarket.LogDemand.Step(tick, i);
+        GasMarket.DemandSwings.Step(tick, i);
         Hot.Step(tick, i);
         var up = Host.Halted[i] < 0.5;
         Host.Run(i, up, tick.Seconds);
@@ -217,14 +217,14 @@ public sealed class ShardedChain(ShardedChain.Parameters p) : Component
         }
 
         Host.Wait(i, up, p.Gas.Slot);
-        var offered = p.BidMultiple * DailyMedian.Median[i];
+        var offered = p.BidMultiple * DailyMedian.MedianOfDay[i];
         Host.StaticInclusion[i] = Vec.Where(offered >= Host.GasPrice[i], Host.Inclusion[i]);
         DailyMedian.Record(i, Host.GasPrice[i]);
         ShardBalancer.Balance(tick, i, up, traffic, extremes);
     }
 
     /// <summary>Demand of all shards while the hot app is as usual, in targets a slot.</summary>
-    private Vec Demand(int i) => p.Load * _shards * GasMarket.LogDemand.Multiple(i) * GasMarket.Rush(i);
+    private Vec Demand(int i) => p.Load * _shards * GasMarket.DemandSwings.Multiple(i) * GasMarket.Rush(i);
 
     private void Keep(int shard, int i, in FeeMarket.State state)
     {

@@ -36,11 +36,11 @@ public static class Documents
     /// <summary>Equations, shapes, assumptions and sources of a type.</summary>
     public static IReadOnlyList<Passage> Remarks(Type type) => Remarks(Find(type, null));
 
-    /// <summary>Equations and sources of a kind, then those of the parts that it is made of.</summary>
+    /// <summary>Equations and sources of a kind, then those of its parts that have any.</summary>
     public static IReadOnlyList<Passage> Remarks(ComponentKind kind)
     {
         ArgumentNullException.ThrowIfNull(kind);
-        return [.. Remarks(kind.Type), .. kind.Parts
+        return [.. Remarks(kind.Type), .. kind.Parts.Where(part => Remarks(part).Count > 0)
             .Select(part => (IReadOnlyList<Passage>)[new Passage(Summary(part), false), .. Remarks(part)])
             .DistinctBy(Passage.Join).SelectMany(p => p)];
     }

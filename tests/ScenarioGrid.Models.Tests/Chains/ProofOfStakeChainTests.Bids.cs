@@ -30,9 +30,9 @@ public partial class ProofOfStakeChainTests
         // After 12 hours 12 samples of 24 are dear: the median lies between, sqrt(20.1 * 180.1), times 2 not enough.
         harness.Step(6 * 12);
         Assert.Equal(0, chain.Host.Inclusion.Span[0]);
-        Assert.Equal(0.5 * Math.Log(20.1 * 180.1), chain.LogDay.Median.Span[0], 1e-4);
+        Assert.Equal(0.5 * Math.Log(20.1 * 180.1), chain.LogDay.MedianOfDay.Span[0], 1e-4);
         harness.Step(7);
-        Assert.Equal(Math.Log(180.1), chain.LogDay.Median.Span[0], 1e-4);
+        Assert.Equal(Math.Log(180.1), chain.LogDay.MedianOfDay.Span[0], 1e-4);
         Assert.Equal((1.0, 1.0), (chain.Host.Inclusion.Span[0], chain.Host.StaticInclusion.Span[0]));
     }
 

@@ -209,9 +209,9 @@ public partial class ProofOfStakeChainTests
         };
         var chain = new ProofOfStakeChain(p);
         var harness = new Harness(chain, paths: 8_000, seconds: 600).Start().Step(32);
-        double[] before = [.. chain.GasMarket.LogDemand.Log.Span];
+        double[] before = [.. chain.GasMarket.DemandSwings.LogDemand.Span];
         harness.Step(4);
-        double[] after = [.. chain.GasMarket.LogDemand.Log.Span];
+        double[] after = [.. chain.GasMarket.DemandSwings.LogDemand.Span];
 
         AssertMean(0, after);
         AssertMean(0.25, [.. after.Select(x => x * x)]);

@@ -22,10 +22,10 @@ public sealed class DailyMedian<TUnit>(bool isAsked = true) : Part
     public Ring<TUnit> Hours { get; } = new(isAsked ? Samples : 1);
 
     /// <summary>Their median.</summary>
-    public Lane<TUnit> Median { get; } = Lane.State<TUnit>();
+    public Lane<TUnit> MedianOfDay { get; } = Lane.State<TUnit>();
 
     /// <summary>Begins after a day of one value.</summary>
-    public void Start(int i, Vec value) => Hours.Fill(i, Median[i] = value);
+    public void Start(int i, Vec value) => Hours.Fill(i, MedianOfDay[i] = value);
 
     /// <summary>Counts the hours that end within a tick.</summary>
     public void Begin(in Tick tick) =>
@@ -37,7 +37,7 @@ public sealed class DailyMedian<TUnit>(bool isAsked = true) : Part
         if (isAsked && Hours.Opened > 0)
         {
             Hours.Open(i, value);
-            Median[i] = MedianOf(Hours.Slots, i);
+            MedianOfDay[i] = MedianOf(Hours.Slots, i);
         }
     }
 

@@ -86,7 +86,7 @@ public sealed class GasMarket(GasMarketParameters p) : Part
     private const double ShareMin = 1e-4;
 
     /// <summary>Demand in calm times.</summary>
-    public LogDemand LogDemand { get; } = new(p.DemandHalfLife, p.DemandDeviation, draw: 0);
+    public DemandSwings DemandSwings { get; } = new(p.DemandHalfLife, p.DemandDeviation, draw: 0);
 
     /// <summary>Price of the token that pays for gas.</summary>
     public Lane<UsdPerToken> MarketPrice { get; } = Lane.Input<UsdPerToken>("market.price", absent: 2000);
@@ -119,7 +119,7 @@ public sealed class GasMarket(GasMarketParameters p) : Part
     public void Begin(in Tick tick)
     {
         Slots = (int)(SlotsUntil(tick.Start + tick.Seconds) - SlotsUntil(tick.Start));
-        LogDemand.Begin(tick);
+        DemandSwings.Begin(tick);
     }
 
     /// <summary>Multiple of the usual demand: volatility, regime and shocks tell of one rush, so that the largest

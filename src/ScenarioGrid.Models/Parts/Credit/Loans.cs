@@ -98,7 +98,7 @@ public sealed class Loans(Loans.Parameters p, LoanRules rules) : Part
     [Bounds(0)] public Lane<Usd> BadDebtMarked { get; } = Lane.Output<Usd>(0, Over.Final);
 
     /// <summary>What attackers' own loans owed above their collateral when they were liquidated, or at the end: what
-    /// manipulation took. Other bad debt is that of borrowers, and what liquidations themselves lose.</summary>
+    /// manipulation took. Where the price recovers before the collateral is sold, bad debt can end below it.</summary>
     [Bounds(0)] public Lane<Usd> BadDebtOfAttacks { get; } = Lane.Output<Usd>(0, Over.Final);
 
     /// <summary>Bad debt over the debt at the start.</summary>

@@ -19,7 +19,7 @@ public class DailyMedianTests
             }
 
             double[] sorted = [.. sample.Order()];
-            Assert.Equal(0.5 * (sorted[11] + sorted[12]), day.Median.Span[0], 1e-15);
+            Assert.Equal(0.5 * (sorted[11] + sorted[12]), day.MedianOfDay.Span[0], 1e-15);
         });
 
     [Fact]
@@ -38,7 +38,7 @@ public class DailyMedianTests
         Record(day, 4, 18_000, 7);
         Assert.Equal([7.0, 7.0, 0.0], [day.Hours[0, 0][0], day.Hours[4, 0][0], day.Hours[5, 0][0]]);
         Record(day, 0, 200_000, 3);
-        Assert.Equal(3, day.Median.Span[0]);
+        Assert.Equal(3, day.MedianOfDay.Span[0]);
     }
 
     private static void Record(DailyMedian<Number> day, int index, double seconds, double value)

@@ -9,15 +9,15 @@ namespace ScenarioGrid.Models.Parts.Blocks;
 /// <param name="halfLife">Time in which the log loses half of its distance from the usual.</param>
 /// <param name="deviation">Its long-run standard deviation.</param>
 /// <param name="draw">Number of its draw.</param>
-public sealed class LogDemand(double halfLife, double deviation, int draw) : Part
+public sealed class DemandSwings(double halfLife, double deviation, int draw) : Part
 {
     private double _keep, _noise;
 
     /// <summary>Log of demand over its usual, without volatility and shocks.</summary>
-    public Lane<Number> Log { get; } = Lane.State<Number>();
+    public Lane<Number> LogDemand { get; } = Lane.State<Number>();
 
     /// <summary>Demand over its usual.</summary>
-    public Vec Multiple(int i) => LaneMath.Exp(Log[i]);
+    public Vec Multiple(int i) => LaneMath.Exp(LogDemand[i]);
 
     /// <summary>Works out how much of it stays as it is.</summary>
     public void Begin(in Tick tick)
@@ -31,7 +31,7 @@ public sealed class LogDemand(double halfLife, double deviation, int draw) : Par
     {
         if (_noise != 0)
         {
-            Log[i] = Log[i] * _keep + _noise * tick.Normal(draw, i);
+            LogDemand[i] = LogDemand[i] * _keep + _noise * tick.Normal(draw, i);
         }
     }
 }

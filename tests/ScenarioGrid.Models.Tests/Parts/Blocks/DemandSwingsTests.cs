@@ -4,7 +4,7 @@ using ScenarioGrid.Models.Tests.Kernel;
 
 namespace ScenarioGrid.Models.Tests.Parts.Blocks;
 
-public class LogDemandTests
+public class DemandSwingsTests
 {
     private const int Paths = 8192;
 
@@ -14,8 +14,8 @@ public class LogDemandTests
     public void Half_of_a_distance_is_gone_after_the_half_life_whatever_the_tick(double seconds)
     {
         var users = new Users();
-        new Harness(users, Paths, seconds).Set(users.LogDemand.Log, 2).Step((int)(3600 / seconds));
-        double[] logs = [.. users.LogDemand.Log.Span];
+        new Harness(users, Paths, seconds).Set(users.DemandSwings.LogDemand, 2).Step((int)(3600 / seconds));
+        double[] logs = [.. users.DemandSwings.LogDemand.Span];
         var deviation = 0.4 * Math.Sqrt(1 - 0.25);
         StandardErrors.AssertMean(1, logs.Average(), deviation, Paths);
         Assert.Equal(deviation, Math.Sqrt(logs.Average(log => (log - 1) * (log - 1))), 0.04 * deviation);
@@ -23,10 +23,10 @@ public class LogDemandTests
 
     private sealed class Users : Component
     {
-        public LogDemand LogDemand { get; } = new(halfLife: 3600, deviation: 0.4, draw: 0);
+        public DemandSwings DemandSwings { get; } = new(halfLife: 3600, deviation: 0.4, draw: 0);
 
-        protected override void Begin(in Tick tick) => LogDemand.Begin(tick);
+        protected override void Begin(in Tick tick) => DemandSwings.Begin(tick);
 
-        protected override void Step(in Tick tick, int i) => LogDemand.Step(tick, i);
+        protected override void Step(in Tick tick, int i) => DemandSwings.Step(tick, i);
     }
 }
