@@ -1,3 +1,5 @@
+using System.Runtime.CompilerServices;
+
 namespace ScenarioGrid.Models.Kernel;
 
 /// <summary>A model: parameters, lanes and one step. It knows no clock, file, logger or other component.</summary>
@@ -14,6 +16,9 @@ public abstract class Component
     }
 
     /// <summary>Advances every path of the block by one tick. Allocates nothing; path i reads path i only.</summary>
+    /// <remarks>Compiled without a profile: with one, whichever kind ran most at first is compiled into this loop, as
+    /// far as there is room, and may take twice its time.</remarks>
+    [MethodImpl(MethodImplOptions.AggressiveOptimization)]
     public virtual void Step(in Tick tick)
     {
         Begin(tick);
