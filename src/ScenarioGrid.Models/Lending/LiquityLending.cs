@@ -9,7 +9,8 @@ namespace ScenarioGrid.Models.Lending;
 /// liquidate   where C P &lt; minimumRatio D; the liquidator gets gasShare of C and the gas compensation
 /// pool        min(D, S) is burned from the pool, which gets its part of the collateral: product P' = P (1 - Q/S),
 ///             sum S' = S + P E/Q; depositors bear max(Q - E P, 0) and sell a share of what they gain
-/// beyond      the rest of debt and collateral goes to all other positions in proportion to their collateral
+/// beyond      the rest of debt and collateral goes to all other positions in proportion to their collateral, which
+///             become fewer and larger; the last one is never liquidated
 /// recovery    while TCR &lt; criticalRatio also where C P &lt; min(TCR, criticalRatio) D, by the pool alone, which
 ///             gets at most minimumRatio D of the collateral; the rest is the owner's.  Where C P &lt;= D the pool
 ///             is spared, and all goes to the other positions
@@ -21,7 +22,8 @@ namespace ScenarioGrid.Models.Lending;
 /// </code>
 /// <para>Cash is room for new coins; the coins of the borrowing fee are minted beside it, for stakers who keep them. A
 /// loss of the pool counts as bad debt that insurance has met: the pool is the insurance. Redeemers sell what they get,
-/// and touch no position that can be liquidated. With nobody left to take a debt, it is lost.</para>
+/// and touch no position that can be liquidated. What the last position lacks counts at the end; the debt of an
+/// attacker who is the only borrower is lost.</para>
 /// <para>Source: liquity/dev, TroveManager.sol, BorrowerOperations.sol, StabilityPool.sol, FeeArithmeticTest.js; R.
 /// Pardoe and R. Lauko, "Scalable reward distribution with compounding stakes", for the pool; coin, refill and
 /// redeemers: own derivation.</para>
@@ -102,8 +104,8 @@ public sealed class LiquityLending(LiquityLending.Parameters p) : Component
     /// <summary>What the stability pool can take in a tick and has taken.</summary>
     private struct Relief
     {
-        /// <summary>Coins of the pool.</summary>
-        public Vec Coins;
+        /// <summary>Coins of the pool, all debt before liquidations, and that of one ordinary position.</summary>
+        public Vec Coins, Debt, Last;
 
         /// <summary>Coins burned, collateral they got, what that is short of them, debt beyond the pool, and collateral
         /// left to owners.</summary>
@@ -114,6 +116,9 @@ public sealed class LiquityLending(LiquityLending.Parameters p) : Component
 
     /// <summary>Collateral of debts that nobody was left to take.</summary>
     [Holds("base")] public Lane<Token> Treasury { get; } = Lane.State<Token>();
+
+    /// <summary>Multiple by which the debts of others have made positions larger.</summary>
+    public Lane<Number> PositionGrowth { get; } = Lane.State<Number>(1);
 
     /// <summary>Added to the log of the coin's price: a run on it.</summary>
     public Lane<Number> LogShift { get; } = Lane.Dial<Number>(0);
@@ -204,10 +209,12 @@ public sealed class LiquityLending(LiquityLending.Parameters p) : Component
     {
         var (desk, position) = (Loans.Open(tick, i), default(Position));
         var (debt, value) = System(i);
-        var pool = new Relief { Coins = PoolCoins[i] };
+        var last = p.Loans.Borrowers.PositionSize * PositionGrowth[i];
+        var pool = new Relief { Coins = PoolCoins[i], Debt = debt, Last = last };
         desk.Ratio = Vec.Where(InRecovery(i), Vec.Min(value / debt, p.CriticalRatio));
         while (Loans.Next(ref position, ref desk, i))
         {
+            position.Size *= position.Number > 1 ? PositionGrowth[i] : 1;
             Liquidate(ref desk, ref pool, ref position);
         }
 
@@ -236,7 +243,11 @@ public sealed class LiquityLending(LiquityLending.Parameters p) : Component
         var value = q.Collateral * desk.Price;
         var isFailing = value * (1 / p.MinimumRatio) < q.Debt;
         var pay = p.GasCompensation + value / q.Debt * q.Size * p.GasShare;
-        var share = Vec.Where(q.Under & desk.CanAct & (pay >= desk.GasCost), desk.Room(q));
+
+        // Positions come whole: less than one and a half are the last one.
+        var left = pool.Debt - pool.Burned - pool.Spread;
+        var share = Vec.Where(q.Under & desk.CanAct & (pay >= desk.GasCost) & (left > 1.5 * pool.Last),
+            Vec.Min(desk.Room(q), (left - pool.Last) / q.Debt));
 
         // Sound positions are only taken as far as the pool can pay.
         share = Vec.Select(isFailing, share, Vec.Where(share > 0, Vec.Min(share, pool.Coins / q.Debt)));
@@ -260,10 +271,11 @@ public sealed class LiquityLending(LiquityLending.Parameters p) : Component
     private void Spread(Vec debt, Vec tokens, int i)
     {
         var others = Loans.Borrowers;
-        var (left, index) = (Vec.Zero, others.Index[i]);
+        var (left, owed, index) = (Vec.Zero, Vec.Zero, others.Index[i]);
         for (var row = 0; row < others.Rows; row++)
         {
             left += others.CohortCollateral[row, i];
+            owed += others.CohortDebt[row, i];
         }
 
         var spreads = debt > 0;
@@ -280,6 +292,7 @@ public sealed class LiquityLending(LiquityLending.Parameters p) : Component
 
         others.Collateral[i] = Vec.Select(spreads, allTokens, others.Collateral[i]);
         others.BorrowersDebt[i] = Vec.Select(spreads, allDebt * index, others.BorrowersDebt[i]);
+        PositionGrowth[i] *= Vec.Select(hasHeirs & (owed > 0), allDebt / owed, 1);
         Redistributed[i] += Vec.Where(hasHeirs, debt);
         var isLost = spreads & !hasHeirs;
         Treasury[i] += Vec.Where(isLost, tokens);

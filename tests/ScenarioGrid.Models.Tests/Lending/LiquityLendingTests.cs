@@ -43,11 +43,39 @@ public class LiquityLendingTests
             * lending.Loans.Borrowers.Index.Span[0], 1e-3);
     }
 
-    [Fact]
-    public void Everybody_failing_leaves_the_debt_to_the_holders()
+    /// <summary>Of N = 2,000 positions each passes on its part of the debt D: D ln N = 7.6 D in all, and less where
+    /// many go at once. Keepers get 0.5 % of what is passed on, so 96 % of the collateral is left at least.</summary>
+    [Theory]
+    [InlineData(12)]
+    [InlineData(60)]
+    [InlineData(1800)]
+    public void Where_everybody_fails_the_last_position_has_all_and_only_what_it_lacks_is_lost(double seconds)
     {
-        var (lending, _) = Run(Plain with { PoolShare = new(0.1) }, 1e12, 15, 15, 15, 15);
-        Assert.Equal(0, lending.Loans.Borrowers.Collateral.Span[0], 1e-6);
+        const int Ticks = 200;
+        var lending = new LiquityLending(Plain.With(new { PoolShare = 0, LiquidationsPerBlock = 85 }));
+        var rig = new LendingRig(lending, poolQuote: 1e12, seconds: seconds, count: Ticks);
+        var worth = lending.Loans.Borrowers.Collateral.Span[0] * 80;
+        for (var tick = 0; tick < Ticks; tick++)
+        {
+            rig.Step(_ => 80);
+        }
+
+        Assert.InRange(worth, 60e6, 90e6);
+        Assert.Equal(2000, lending.PositionGrowth.Span[0], 1e-3);
+        Assert.InRange(lending.Redistributed.Span[0], 0.99 * 100e6, 7.6 * 100e6);
+        Assert.InRange(lending.Loans.LoanPool.Waterfall.BadDebt.Span[0], 100e6 - worth, 100e6 - 0.96 * worth);
+    }
+
+    [Fact]
+    public void A_loss_that_nobody_can_take_over_falls_to_the_holders()
+    {
+        var lending = new LiquityLending(Plain with { PoolShare = new(0.1) });
+        var rig = new LendingRig(lending, poolQuote: 1e12, count: 4);
+        for (var tick = 0; tick < 4; tick++)
+        {
+            rig.Step(_ => 15);
+        }
+
         Assert.True(lending.Loans.LoanPool.Waterfall.BadDebt.Span[0] > 80e6);
         Assert.InRange(lending.Loans.LoanPool.Haircut.Span[0], 0.5, 1);
     }

@@ -153,7 +153,7 @@ public class LoansTests
     [InlineData("compound-lending", 24372510.183828942, 21442015.421341386, 868192.93850509869)]
     [InlineData("maker-lending", 2710066.481587966, 20095034.833720129, 32365478.95307561)]
     [InlineData("maker-flip", 1113128.4067604067, 13173143.92348369, 28365857.903801985)]
-    [InlineData("liquity-lending", 0, 39905956.554621711, 8875581.9969345294)]
+    [InlineData("liquity-lending", 0, 39905956.554621711, 7937746.2690725345)]
     public void A_fixed_key_gives_a_fixed_result(string kind, double badDebt, double debt, double profit)
     {
         var rig = new LendingRig(Make(kind), count: 60);
