@@ -20,7 +20,7 @@ public static class Counts
     /// </remarks>
     public static Vec Poisson(Vec mean, Vec uniform)
     {
-        var valid = (mean >= 0.0) & (mean <= double.MaxValue) & (uniform > 0.0) & (uniform < 1.0);
+        var valid = HasQuantile(mean, double.MaxValue, uniform);
         var small = valid & (mean <= MeanMax);
         var k = small.Any ? PoissonByAddition(mean, uniform, small, LaneMath.Exp(-Vec.Min(mean, MeanMax))) : 0;
         if (!small.All)
@@ -32,6 +32,13 @@ public static class Counts
 
         return k;
     }
+
+    /// <summary>Two counts, each that of <see cref="Poisson(Vec, Vec)"/>, in little more than the time of one: a search
+    /// mostly waits for its last step.</summary>
+    public static (Vec One, Vec Other) Poisson(Vec mean, Vec uniform, Vec otherMean, Vec otherUniform) =>
+        (HasQuantile(mean, MeanMax, uniform) & HasQuantile(otherMean, MeanMax, otherUniform)).All
+            ? PoissonByAddition(mean, uniform, LaneMath.Exp(-mean), otherMean, otherUniform, LaneMath.Exp(-otherMean))
+            : (Poisson(mean, uniform), Poisson(otherMean, otherUniform));
 
     /// <inheritdoc cref="Poisson(Vec, Vec)"/>
     public static double Poisson(double mean, double uniform) => Poisson(new Vec(mean), new Vec(uniform))[0];
@@ -81,21 +88,31 @@ public static class Counts
     [MethodImpl(MethodImplOptions.NoInlining)]
     private static Vec PoissonByAddition(Vec mean, Vec uniform, Mask small, Vec none)
     {
-        Vec term = Vec.Where(small, none), sum = term, k = 0, count = 0;
-        var open = small & (sum < uniform);
-        while (open.Any)
+        var search = new Search(Vec.Where(small, none), uniform, small);
+        for (Vec count = 1; search.Open.Any; count += 1)
         {
-            // Every open path has come this far, so one count serves all.
-            count += 1.0;
-            k += open.AsOne();
-            term *= mean / count;
-            var next = sum + term;
-            open &= (next < uniform) & ((count < mean) | (next > sum));
-            sum = next;
+            search.Add(mean, uniform, count);
         }
 
-        return k;
+        return search.Count;
     }
+
+    [MethodImpl(MethodImplOptions.NoInlining)]
+    private static (Vec, Vec) PoissonByAddition(
+        Vec mean, Vec uniform, Vec none, Vec otherMean, Vec otherUniform, Vec otherNone)
+    {
+        Search one = new(none, uniform, !default(Mask)), other = new(otherNone, otherUniform, !default(Mask));
+        for (Vec count = 1; (one.Open | other.Open).Any; count += 1)
+        {
+            one.Add(mean, uniform, count);
+            other.Add(otherMean, otherUniform, count);
+        }
+
+        return (one.Count, other.Count);
+    }
+
+    private static Mask HasQuantile(Vec mean, double most, Vec uniform) =>
+        (mean >= 0.0) & (mean <= most) & (uniform > 0.0) & (uniform < 1.0);
 
     private static Vec BinomialByAddition(Vec n, Vec rare, Vec uniform, Mask failures, Mask small)
     {
@@ -140,5 +157,24 @@ public static class Counts
             + third * third * third * ((12.0 * z2 - 53.0) * z2 + 17.0) / 324.0
             + third * (z2 - 1.0) / 72.0;
         return mean + deviation * z + zero + first / deviation + second / variance;
+    }
+
+    /// <summary>Poisson probabilities, added up from that of none until they reach a uniform.</summary>
+    private struct Search(Vec none, Vec target, Mask wanted)
+    {
+        public Mask Open = wanted & (none < target);
+        public Vec Count;
+        private Vec _term = none, _sum = none;
+
+        /// <summary>Every open path has come this far, so one count serves all.</summary>
+        [MethodImpl(MethodImplOptions.AggressiveInlining)]
+        public void Add(Vec mean, Vec uniform, Vec count)
+        {
+            Count += Open.AsOne();
+            _term *= mean / count;
+            var next = _sum + _term;
+            Open &= (next < uniform) & ((count < mean) | (next > _sum));
+            _sum = next;
+        }
     }
 }

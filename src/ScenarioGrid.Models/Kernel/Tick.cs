@@ -34,6 +34,7 @@ public readonly struct Tick
         Count = count;
         Index = index;
         Seconds = seconds;
+        Years = seconds / YearSeconds;
         FirstPath = firstPath;
         Paths = paths;
         _key = key;
@@ -57,7 +58,7 @@ public readonly struct Tick
     public double Seconds { get; }
 
     /// <summary>Length of the tick in years of 365 days.</summary>
-    public double Years => Seconds / YearSeconds;
+    public double Years { get; }
 
     /// <summary>Seconds from the start of the scenario to the start of this tick.</summary>
     public double Start => Index * Seconds;

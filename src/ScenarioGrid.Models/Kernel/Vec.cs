@@ -1,5 +1,6 @@
 using System.Numerics;
 using System.Runtime.CompilerServices;
+using System.Runtime.Intrinsics.X86;
 
 namespace ScenarioGrid.Models.Kernel;
 
@@ -94,12 +95,15 @@ public readonly struct Vec
     public static Vec Floor(Vec a) => new(Vector.Floor(a.Value));
 
     /// <summary>a where a &lt; b, else b.</summary>
+    /// <remarks>The one instruction of x86 does just that, with NaN and both zeros too; that of Arm does not.</remarks>
     [MethodImpl(MethodImplOptions.AggressiveInlining)]
-    public static Vec Min(Vec a, Vec b) => Select(a < b, a, b);
+    public static Vec Min(Vec a, Vec b) =>
+        Sse2.IsSupported ? new(Vector.MinNative(a.Value, b.Value)) : Select(a < b, a, b);
 
     /// <summary>a where a &gt; b, else b.</summary>
     [MethodImpl(MethodImplOptions.AggressiveInlining)]
-    public static Vec Max(Vec a, Vec b) => Select(a > b, a, b);
+    public static Vec Max(Vec a, Vec b) =>
+        Sse2.IsSupported ? new(Vector.MaxNative(a.Value, b.Value)) : Select(a > b, a, b);
 
     /// <summary>a limited to [low, high].</summary>
     [MethodImpl(MethodImplOptions.AggressiveInlining)]

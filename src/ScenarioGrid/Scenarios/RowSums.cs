@@ -12,10 +12,23 @@ internal static class RowSums
     public static void Add(ReadOnlySpan<double> rows, Span<double> sum)
     {
         var to = MemoryMarshal.Cast<double, Vec>(sum);
-        for (var left = MemoryMarshal.Cast<double, Vec>(rows); !left.IsEmpty; left = left[to.Length..])
+        var left = MemoryMarshal.Cast<double, Vec>(rows);
+        var n = to.Length;
+
+        // Four rows at a time, in the same order: the sum is read and written a quarter as often.
+        for (; left.Length >= 4 * n; left = left[(4 * n)..])
         {
-            var row = left[..to.Length];
-            for (var i = 0; i < to.Length; i++)
+            ReadOnlySpan<Vec> a = left[..n], b = left.Slice(n, n), c = left.Slice(2 * n, n), d = left.Slice(3 * n, n);
+            for (var i = 0; i < n; i++)
+            {
+                to[i] = to[i] + a[i] + b[i] + c[i] + d[i];
+            }
+        }
+
+        for (; !left.IsEmpty; left = left[n..])
+        {
+            var row = left[..n];
+            for (var i = 0; i < n; i++)
             {
                 to[i] += row[i];
             }

@@ -15,6 +15,17 @@ public class CountsTests
         AssertQuantile(PoissonWeights(mean), u, Counts.Poisson(mean, u), 1e-14), iter: 1_000);
 
     [Fact]
+    public void Two_counts_at_once_are_those_of_each_alone()
+    {
+        var means = Gen.Double[-10, 160];
+        Gen.Select(means, Uniforms, means, Uniforms).Sample((mean, u, otherMean, otherU) =>
+        {
+            (Vec one, Vec other) = Counts.Poisson(mean, u, otherMean, otherU);
+            Assert.Equal((Counts.Poisson(mean, u), Counts.Poisson(otherMean, otherU)), (one[0], other[0]));
+        }, iter: 1_000);
+    }
+
+    [Fact]
     public void Binomial_finds_the_quantile() =>
         Gen.Select(Gen.Int[0, 256], Gen.Double[1e-6, 1 - 1e-6], Uniforms).Sample((n, p, u) =>
             AssertQuantile(BinomialWeights(n, p), u, Counts.Binomial(n, p, u), 1e-13), iter: 1_000);

@@ -44,8 +44,7 @@ public readonly record struct UserFlow
     /// <returns>Number of trades.</returns>
     public Vec Draw(in Words4 words, Vec buys, Vec sells, out Vec buy, out Vec sell)
     {
-        buys = Counts.Poisson(buys, words.Coarse0);
-        sells = Counts.Poisson(sells, words.Coarse1);
+        (buys, sells) = Counts.Poisson(buys, words.Coarse0, sells, words.Coarse1);
         var trades = buys + sells;
         var any = (trades > 0).Any;
         buy = any ? Sum(buys, words.Coarse2) : 0;

@@ -94,7 +94,7 @@ public sealed class Trust : Part
         ProofCost[i] = ProvingCost[i] * OrderFill.Share(Work[i], AllWork[i]);
         var open = (RepairTime[i] + UpgradeWait[i]) * (1 / Tick.YearSeconds);
         var isCounted = (ProvingTime[i] > 0) & (Forgery[i] <= 0);
-        var used = -Breaks[i] * LaneMath.Expm1(-rate * open);
+        var used = (Breaks[i] > 0).Any ? -Breaks[i] * LaneMath.Expm1(-rate * open) : 0;
         var claims = Vec.Where(!isCounted, rate * tempted) + used * rate / Vec.Max(used + rate, 1e-300);
         ExpectedLoss[i] = -LaneMath.Expm1((claims * taken + CaptureRate[i] + others) * -tick.Years) * value;
     }

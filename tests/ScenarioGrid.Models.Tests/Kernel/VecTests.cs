@@ -1,0 +1,32 @@
+using System.Runtime.CompilerServices;
+using ScenarioGrid.Models.Kernel;
+
+namespace ScenarioGrid.Models.Tests.Kernel;
+
+public class VecTests
+{
+    private static readonly double[] Edges =
+        [0.0, -0.0, 1, -1, double.Epsilon, double.PositiveInfinity, double.NegativeInfinity, double.NaN];
+
+    /// <summary>Optimised at once, and with constants: a compiler might then swap the two sides.</summary>
+    [Fact]
+    [MethodImpl(MethodImplOptions.AggressiveOptimization)]
+    public void Least_and_largest_are_the_second_of_two_that_are_equal_or_in_no_order()
+    {
+        foreach (var a in Edges)
+        {
+            AssertBits(a > 0 ? a : 0, Vec.Max(a, 0));
+            AssertBits(0 > a ? 0 : a, Vec.Max(0, a));
+            AssertBits(a < 1 ? a : 1, Vec.Min(a, 1));
+            AssertBits(1 < a ? 1 : a, Vec.Min(1, a));
+            foreach (var b in Edges)
+            {
+                AssertBits(a < b ? a : b, Vec.Min(a, b));
+                AssertBits(a > b ? a : b, Vec.Max(a, b));
+            }
+        }
+    }
+
+    private static void AssertBits(double expected, Vec actual) =>
+        Assert.Equal(BitConverter.DoubleToInt64Bits(expected), BitConverter.DoubleToInt64Bits(actual[0]));
+}
