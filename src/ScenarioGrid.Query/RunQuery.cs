@@ -15,14 +15,21 @@ public sealed class RunQuery : IDisposable
     /// <summary>Opens the tables.</summary>
     /// <param name="tables">Name of each table with its Parquet files.</param>
     /// <param name="memoryBytes">Most memory a query may take.</param>
-    public RunQuery(IReadOnlyDictionary<string, IReadOnlyList<string>> tables, long memoryBytes)
+    /// <param name="names">Columns of the table <c>cells</c> whose numbers stand for names, with these.</param>
+    public RunQuery(
+        IReadOnlyDictionary<string, IReadOnlyList<string>> tables, long memoryBytes,
+        IEnumerable<(string Column, IEnumerable<(double Number, string Name)> Names)>? names = null)
     {
         ArgumentNullException.ThrowIfNull(tables);
         _connection = new DuckDBConnection("DataSource=:memory:");
         _connection.Open();
+        var named = string.Join(", ", (names ?? []).Select(c => $"case \"{c.Column}\" " + string.Concat(c.Names
+            .Select(n => FormattableString.Invariant($"when {n.Number:R} then {Text(n.Name)} ")))
+            + $"else \"{c.Column}\"::varchar end as \"{c.Column}\""));
         foreach (var (name, files) in tables)
         {
-            Execute($"create view {name} as select * from read_parquet([{string.Join(", ", files.Select(Text))}])");
+            Execute($"create view {name} as select *{(name == "cells" && named != "" ? $" replace ({named})" : "")} "
+                + $"from read_parquet([{string.Join(", ", files.Select(Text))}])");
         }
 
         var folders = tables.Values.SelectMany(f => f).Select(f => Path.GetDirectoryName(Path.GetFullPath(f))!)

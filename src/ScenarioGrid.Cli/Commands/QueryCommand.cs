@@ -1,5 +1,6 @@
 using System.CommandLine;
 using ScenarioGrid.Query;
+using ScenarioGrid.Reports;
 using ScenarioGrid.Reports.Runs;
 
 namespace ScenarioGrid.Cli.Commands;
@@ -39,7 +40,8 @@ public static class QueryCommand
             {
                 var tables = Tables(folder, scratch, parsed.GetValue(sql)!, terminal);
                 limit.CancelAfter(most);
-                Query(tables, parsed.GetValue(sql)!, parsed.GetValue(output)!, terminal, limit.Token);
+                using var query = new RunQuery(tables, MemoryBytes, Names(folder));
+                Query(query, parsed.GetValue(sql)!, parsed.GetValue(output)!, terminal, limit.Token);
             }
             catch (OperationCanceledException) when (!stop.IsCancellationRequested)
             {
@@ -61,11 +63,13 @@ public static class QueryCommand
         return command;
     }
 
-    private static void Query(
-        Dictionary<string, IReadOnlyList<string>> tables, string sql, string output, Terminal terminal,
-            CancellationToken stop)
+    /// <summary>Choices, switches and slots are asked for by name, as an export has them.</summary>
+    private static IEnumerable<(string, IEnumerable<(double, string)>)> Names(RunFolder folder) =>
+        folder.Grid.Axes.Where(a => a.Unit is null).Select(a => (CellTable.Column(a.Name, null),
+            (a.Listed ?? []).Concat(a.Beside.Keys).Select(v => (v, ReportData.Label(a, v)))));
+
+    private static void Query(RunQuery query, string sql, string output, Terminal terminal, CancellationToken stop)
     {
-        using var query = new RunQuery(tables, MemoryBytes);
         RowWriter? rows = null;
         query.Run(sql, head => rows = new RowWriter(Console.Out, output, Distinct(head), terminal), row =>
             rows!.Add(row), stop);

@@ -124,6 +124,11 @@ public sealed class ReportData
             : null;
     }
 
+    /// <summary>The same by the name of the measure; null too where there is none of that name, or no data.</summary>
+    public double? ValueOf(long cell, string measure, string statistic) =>
+        Campaign.IndexOfMeasure(measure) is >= 0 and var index
+        && EstimateOf(cell, index, statistic) is { Value: var value } && double.IsFinite(value) ? value : null;
+
     /// <summary>"twap.window 30m, vaults.liquidationThreshold 83 %".</summary>
     public string Settings(double[] settings) => Axes.Count == 0
         ? "as written, nothing is swept"
@@ -133,10 +138,11 @@ public sealed class ReportData
     public StressTimes Stress { get; }
 
     /// <summary>A setting as people write it.</summary>
-    public string Label(int axis, double value) =>
-        Axes[axis] is { Setting: { } parameter, Unit: null }
-            ? ParameterText(parameter, value)
-            : Axes[axis].Label(value);
+    public string Label(int axis, double value) => Label(Axes[axis], value);
+
+    /// <inheritdoc cref="Label(int, double)"/>
+    public static string Label(Axis axis, double value) =>
+        axis is { Setting: { } parameter, Unit: null } ? ParameterText(parameter, value) : axis.Label(value);
 
     /// <summary>A parameter value: a quantity with unit, a choice by name, a switch as on or off.</summary>
     public static string ParameterText(ParameterInfo parameter, double value) =>

@@ -27,6 +27,32 @@ public class QueryCommandTests(SmallRun run)
         ignoreCase: true);
 
     [Fact]
+    public async Task Slots_and_choices_are_asked_for_by_name()
+    {
+        using var folder = new TempFolder();
+        var file = Path.Combine(folder.Path, "named.yaml");
+        await File.WriteAllTextAsync(file, """
+            version: 1
+            campaign: named
+            paths: 8
+            scenario:
+              horizon: 1h
+              tick: 10m
+              instances:
+                eth: {kind: gbm-market}
+                deep: {kind: constant-product-venue, market: eth}
+                thin: {kind: constant-product-venue, market: eth, liquidity: 1M USD}
+                twap: {kind: twap-oracle, venue: deep}
+            sweep: {twap.venue: [deep, thin], twap.mean: [geometric, arithmetic]}
+            objectives: {speed: minimise twap.lag.mean}
+            """);
+        (await ConsoleRun.Of("run", file, "--runs", folder.Path)).Expect(Exit.Ok);
+        var asked = await ConsoleRun.Of("query", "named-01", "--runs", folder.Path, "-o", "csv",
+            "select twap_mean from cells where twap_venue = 'thin' order by cell");
+        Assert.Equal(["twap_mean", "geometric", "arithmetic"], asked.Expect(Exit.Ok).OutLines);
+    }
+
+    [Fact]
     public async Task Numbers_are_those_of_the_export()
     {
         var export = (await ConsoleRun.Of("export", "done", "--runs", run.Root)).Expect(Exit.Ok).OutLines;
