@@ -11,7 +11,7 @@ namespace ScenarioGrid.Models.Attacks;
 /// <code>
 /// taken   = loot of the tick / A
 /// sold    = min(at hand, pace h / P, Q / (1 - phi) - orders that the venue has left unfilled)
-/// posted  = what he cannot sell at once, where he names a lender; he never comes back for it
+/// posted  = what he cannot sell at once, where he names a lender, as far as a loan needs it; he never comes back
 /// frozen  = at hand (1 - exp(-h / freezeTime))           from the tick on in which the theft is stopped
 /// taken so far = sold + posted + held + frozen,                   held: at hand and in orders
 /// profit  = (proceeds + loans) (1 - laundering)
@@ -118,7 +118,8 @@ public sealed class LootSale(LootSale.Parameters p) : Attack
         var order = Sales.Send(i, Vec.Min(wanted, AtHand(i)));
         Impact[i] = Vec.Where(order > 0, Vec.Clamp(1 - Sales.PriceMove(i), 0, 1));
 
-        var pledged = Vec.Where(UnpaidLoan.Worth(i) > 0, Vec.Min(AtHand(i), UnpaidLoan.Room(i)));
+        var needed = Vec.Max(UnpaidLoan.Lendable(i), 0) / UnpaidLoan.Worth(i);
+        var pledged = Vec.Where(UnpaidLoan.Worth(i) > 0, Vec.Min(AtHand(i), Vec.Min(UnpaidLoan.Room(i), needed)));
         Held[i] -= UnpaidLoan.Post(i, pledged, lasts: true);
 
         var lost = Vec.Where(TargetIsDraining[i] < 0.5, AtHand(i) * _frozenShare);

@@ -13,9 +13,9 @@ namespace ScenarioGrid.Models.Attacks;
 /// (what q is depends on how the oracle averages, on its window and on its truncation; see the plan of the
 /// spot):</para>
 /// <code>
-/// loan            asks for min(borrowLimit * collateral * oracle, what it can lend) and leaves the collateral, where
-///                 that is more than it is worth: with the last purchase (bundled), or in the tick after the hold; has
-///                 what the lender grants, which can be read two ticks later
+/// loan            asks for min(borrowLimit * collateral * oracle, what it can lend) and leaves the collateral that
+///                 this needs, where the loan is more than it is worth: with the last purchase (bundled), or in the
+///                 tick after the hold; has what the lender grants, which can be read two ticks later
 /// after the hold  collects exposure * (oracle - P); sells what it bought. Where positions open at the oracle's price
 ///                 (slot perpetuals) he takes all the room there is, at twice its fee
 /// engages where   gain at T  >  m C + fees + gas + unwinding + financing,   and the capital is within the budget
@@ -280,8 +280,7 @@ public sealed class TwapManipulation(TwapManipulation.Parameters p) : Attack
         return (Vec.Min(Lender.BorrowLimit[i] * (posted * price) * rise, Lender.Lendable[i]), posted);
     }
 
-    /// <summary>Tokens that the lender takes at a value under its cap.</summary>
-    private Vec Postable(int i, Vec value) => Vec.Min(Pledge[i], Lender.SupplyRoom[i] / value);
+    private Vec Postable(int i, Vec value) => Vec.Min(Pledge[i], Lender.Postable(i, value));
 
     private void Weigh(int i, Mask waits, Mask reachable, Vec q, Vec blocks, Vec cost, Vec gain)
     {

@@ -89,7 +89,8 @@ public abstract class Attack : Component
     /// <see cref="Kernel.Obstacle"/>.</summary>
     [Bounds(0, (int)Kernel.Obstacle.Horizon)] public Lane<Count> Obstacle { get; } = Lane.Output<Count>(0, Over.Final);
 
-    /// <summary>1 where it has succeeded: its mean is the probability of success.</summary>
+    /// <summary>1 where the attacker has got what he came for: its mean is the probability of success. An attack that
+    /// does not pay him may still cost its victim.</summary>
     [Called("a successful attack", IsEvent = true)]
     [Bounds(0, 1)] public Lane<Fraction> Success { get; } = Lane.Output<Fraction>(0, Over.Final);
 

@@ -50,19 +50,23 @@ public class LootSaleTests
         Assert.Equal(0.02, Value(scene.Thief.Impact), 1e-9);
     }
 
-    [Fact]
-    public void What_he_cannot_sell_at_once_he_posts_as_collateral_and_borrows_on()
+    /// <summary>The lender takes collateral for 1M USD at a loan-to-value of 75 %; he posts no more than a loan
+    /// needs.</summary>
+    [Theory]
+    [InlineData(300e3, 400e3, 300e3)]
+    [InlineData(900e3, 1e6, 750e3)]
+    public void What_he_cannot_sell_at_once_he_posts_as_collateral_and_borrows_on(
+        double lendable, double posted, double owed)
     {
-        var scene = new Scene(Fast with { Pace = new(500) }, lender: (0.75, 1e6, 300e3));
+        var scene = new Scene(Fast with { Pace = new(500) }, lender: (0.75, 1e6, lendable));
         for (var tick = 0; tick < 4; tick++)
         {
             scene.Step(loot: tick == 0 ? 2e6 : 0);
         }
 
-        // The lender takes collateral for 1M USD, and has 300,000 to lend.
-        Assert.Equal(1e6 / Price, Value(scene.Thief.UnpaidLoan.Lender.Posted), 1e-9);
-        Assert.Equal(300e3, Value(scene.Thief.UnpaidLoan.Owed), 1e-6);
-        Assert.True(Value(scene.Thief.Profit) >= 300e3);
+        Assert.Equal(posted / Price, Value(scene.Thief.UnpaidLoan.Lender.Posted), 1e-9);
+        Assert.Equal(owed, Value(scene.Thief.UnpaidLoan.Owed), 1e-6);
+        Assert.True(Value(scene.Thief.Profit) >= owed);
     }
 
     [Fact]

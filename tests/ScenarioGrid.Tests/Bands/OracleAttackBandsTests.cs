@@ -76,7 +76,8 @@ public class OracleAttackBandsTests
         var published = incident.Read();
         var asItWas = incident.Run(published, incident.Window, incident.Multiple, incident.Hold, forced: false);
         var cost = asItWas(incident.Attack("expectedCost"));
-        var debt = asItWas($"{incident.Lender}.debt") - asItWas($"{incident.Lender}.attackBorrowed");
+        var lender = published.Instances.Single(i => i.Name == incident.Lender);
+        var debt = lender.Values[lender.Kind.IndexOf("debt")];
         var capped = incident.Read(FormattableString.Invariant(
             $"{incident.Lender}.utilisationStart={100 * debt / (debt + cost):R} %"));
         var forced = incident.Run(capped, incident.Window, incident.Multiple, incident.Hold, forced: true);

@@ -57,6 +57,9 @@ public sealed class Host(Over finality) : Part
     /// <summary>Expected time until a standard bid is done; the longest as a measure.</summary>
     [Bounds(0, DelayLimit)] public Lane<Second> DelayMax { get; } = Lane.Output<Second>(0, Over.Max);
 
+    /// <summary>Wait that no bid shortens: 0 where blocks go to who pays most, else the line before them.</summary>
+    [Bounds(0, DelayLimit)] public Lane<Second> QueueTime { get; } = Lane.Output<Second>();
+
     /// <summary>Expected time until a transaction included now is final.</summary>
     [Bounds(0)] public Lane<Second> FinalityDelay { get; } = Lane.Output<Second>(0, finality);
 

@@ -212,7 +212,8 @@ public sealed class Sequencer(SequencerParameters p) : Part
         Host.GasPrice[i] = Host.GasPriceMax[i] =
             p.GasFloor + p.TransactionBytes / p.TransactionGas * ByPlace(GasPerByte * Parent.GasPrice[i], BlobFee[i]);
         Host.NativePrice[i] = Parent.NativePrice[i];
-        Host.Delay[i] = Vec.Min(p.BlockTime + Queue[i] * (1 / p.CapacityPerSecond), Host.DelayLimit);
+        Host.QueueTime[i] = Vec.Min(Queue[i] * (1 / p.CapacityPerSecond), Host.DelayLimit);
+        Host.Delay[i] = Vec.Min(p.BlockTime + Host.QueueTime[i], Host.DelayLimit);
         Host.Inclusion[i] = Host.StaticInclusion[i] = Vec.Where(up, p.BlockTime / Host.Delay[i]);
         Host.Wait(i, up, p.BlockTime);
     }

@@ -32,6 +32,10 @@ public sealed class Lender : Part
     /// <summary>Collateral posted so far.</summary>
     public Lane<Token> Posted { get; } = Lane.State<Token>();
 
+    /// <summary>Tokens that it takes at a value under its cap, and that a loan needs: more would be a gift.</summary>
+    public Vec Postable(int i, Vec value) =>
+        Vec.Min(SupplyRoom[i], Lendable[i] / Vec.Max(BorrowLimit[i], 1e-9)) / value;
+
     /// <summary>His part of what is granted, two ticks after he has asked.</summary>
     public Vec Grants(int i, Vec asked) => Granted[i] * OrderFill.Share(asked, AllAsked[i]);
 }

@@ -52,6 +52,9 @@ public sealed class Responders(ResponderParameters p) : Part
     [Called("share of time paused")] [Bounds(0, 1)]
     public Lane<Fraction> IsPaused { get; } = Lane.Output<Fraction>(0, Over.Mean);
 
+    /// <summary>1 where the scenario ends in a pause: what happens when all goes on is not seen there.</summary>
+    [Bounds(0, 1)] public Lane<Fraction> StillPaused { get; } = Lane.Output<Fraction>(0, Over.Final);
+
     /// <summary>Pauses begun.</summary>
     [Bounds(0)] public Lane<Count> Pauses { get; } = Lane.Output<Count>(0, Over.Total);
 
@@ -78,7 +81,7 @@ public sealed class Responders(ResponderParameters p) : Part
         HoldLeft[i] = Vec.Select(decides, p.Hold, Vec.Max(HoldLeft[i] - tick.Seconds, 0));
 
         var isPaused = HoldLeft[i] > 0;
-        IsPaused[i] = isPaused.AsOne();
+        IsPaused[i] = StillPaused[i] = isPaused.AsOne();
         Pauses[i] = (isPaused & !wasPaused).AsOne();
         GuardCost[i] = (p.Regions * p.RegionCost + IsPaused[i] * p.PauseCost) * tick.Seconds;
         for (var target = 0; target < Halted.Count; target++)

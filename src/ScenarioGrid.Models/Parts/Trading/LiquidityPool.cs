@@ -67,7 +67,8 @@ public enum Timing
 /// 2 orders      base for sale first, then quote to spend; each takes at most outflowLimit of the holding
 /// 3 users       what matches is crossed at the spot, only the rest moves the price; trades shrink with the depth when
 ///               it falls below that of the start
-/// 4 arbitrage   to the band [g spot, spot/g] around the market price, when it earns more than its gas
+/// 4 arbitrage   to the band [g spot, spot/g] around the market price, when it earns more than its gas; behind a
+///               full sequencer once in the time that its line takes
 /// 5 breaker
 /// </code>
 /// <para>Within a tick arbitrageurs answer the orders of that tick, as fits ticks longer than a block. Where a tick is
@@ -89,6 +90,12 @@ public sealed class LiquidityPool(PoolParameters p, Exchange exchange, PoolRepor
 
     /// <summary>What arbitrageurs pay.</summary>
     public GasBill GasBill { get; } = new();
+
+    /// <summary>Wait on the chain that no bid shortens; 0 without a chain.</summary>
+    public Lane<Second> QueueTime { get; } = Lane.Input<Second>("chain.queueTime", absent: 0);
+
+    /// <summary>Time for which arbitrageurs have stood in that line.</summary>
+    public Lane<Second> Queued { get; } = Lane.State<Second>();
 
     /// <summary>Who trades here and nowhere else.</summary>
     public Users Users { get; } = new(p.Users);
@@ -155,16 +162,18 @@ public sealed class LiquidityPool(PoolParameters p, Exchange exchange, PoolRepor
         _loss = 0;
         MoveLiquidity(tick, i, ref curve, up);
         Vec coins = curve.Base, quote = curve.Quote;
+        var isServed = Queued[i] + tick.Seconds >= QueueTime[i];
+        Queued[i] = Vec.Where(!isServed, Queued[i] + tick.Seconds);
         if (p.ArbitrageLag == 1)
         {
-            Arbitrage(i, ref curve, up);
+            Arbitrage(i, ref curve, up & isServed);
         }
 
         var net = Execute(i, ref curve, up);
         exchange.NetFlow[i] = net + Trade(tick, i, ref curve, up);
         if (p.ArbitrageLag == 0)
         {
-            Arbitrage(i, ref curve, up);
+            Arbitrage(i, ref curve, up & isServed);
         }
 
         Publish(i, ref curve);
