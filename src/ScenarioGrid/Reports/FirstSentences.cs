@@ -21,7 +21,8 @@ public static class FirstSentences
         return
         [
             .. told, .. NearEdge.Sentences(data), .. data.Outcome.Breaking, .. LedOdds.Sentences(data),
-            .. UntriedAttack.Sentences(data), .. UnaskedShock.Sentences(data), .. EndOfRange.Sentences(data),
+            .. Causes.Sentences(data), .. UntriedAttack.Sentences(data), .. Unfinished.Sentences(data),
+            .. UnaskedShock.Sentences(data), .. EndOfRange.Sentences(data),
         ];
     }
 
@@ -99,8 +100,12 @@ public static class FirstSentences
         var outcomes = campaign.Objectives.Select((o, i) => (i == 0 ? over : "") + data.ObjectiveWords[i]
             + (i == 0 ? $" {Verb(data, o.Measure, i)} then " : " ")
             + Outcome(choice.Cell, o, i, campaign.UnitOf(o.Measure, o.Statistic)));
-        var others = Alternatives(data, choice).Select(o =>
-            $"; {Which(data, o.Cell, choice.Cell)}, " + Changes(data, choice, o.Cell, o.Changes)
+
+        // After today's settings, "with the chain at arb" alone would read as a change of these.
+        var others = Alternatives(data, choice).Select((o, n) =>
+            (n > 0 && campaign.Current is { } today && today != choice.Cell.Index && !data.Named.Contains(o.Cell)
+                ? "; as chosen but " : "; ")
+            + $"{Which(data, o.Cell, choice.Cell)}, " + Changes(data, choice, o.Cell, o.Changes)
             + (choice.Passes && o.Cell.Passes && o.Cell.Index == campaign.Current && o.Cell.Thresholds.Length > 0
                 ? $", and {Rule(data)} {(o.Cell.Thresholds.Length == 1 ? "holds" : "hold")} too" : ""));
         var gains = data.ObjectiveWords.Zip(choice.Cell.Means)

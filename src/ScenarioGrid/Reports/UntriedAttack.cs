@@ -17,6 +17,15 @@ public static class UntriedAttack
             : [];
     }
 
+    /// <summary>Attacks that the way in which the scenario is written keeps from working, and not the design.</summary>
+    public static IEnumerable<string> Disarmed(ReportData data)
+    {
+        ArgumentNullException.ThrowIfNull(data);
+        return data.Campaign.Instances.Where(i => i.Kind.IsAttack
+            && (Obstacle)(int)(Value(data, i, "obstacle", "p50") ?? 0) is Obstacle.Arbitrage or Obstacle.Horizon)
+            .Select(i => i.Name);
+    }
+
     private static string? Sentence(ReportData data, InstanceSpec attack)
     {
         double Value(string port, string statistic) => UntriedAttack.Value(data, attack, port, statistic) ?? 0;
@@ -35,10 +44,15 @@ public static class UntriedAttack
             ? obstacle == Obstacle.Means && Stakes(data, attack) is var (cost, gain)
                 ? $"Not tested: whoever has {Text(cost)}{Today(data, attack, cost)} can win {Text(gain)}; "
                     + $"{attack.Name} has not, and a larger {attack.Name}.budget tests it."
-                : $"{attack.Name} never began: {why}."
+                : $"{attack.Name} never began: {why}.{Begins(data, attack)}"
             : obstacle >= Obstacle.Reach ? $"{attack.Name} could not succeed: {why}."
             : null;
     }
+
+    /// <summary>That it never began at the choice says nothing of today.</summary>
+    private static string Begins(ReportData data, InstanceSpec attack) =>
+        data.Campaign.Current is { } today && Value(data, attack, "success", "mean", today) is > 0 and var share
+            ? $" Today it succeeds on {Spoken.Text(share, Fraction.Info)} of the paths." : "";
 
     /// <summary>What the attack would cost and bring, where it tells.</summary>
     private static string Price(ReportData data, InstanceSpec attack)
@@ -68,9 +82,7 @@ public static class UntriedAttack
     /// <summary>A measure of the attack in the cell judged; null where it has none of that name, or no data.</summary>
     private static double? Value(
         ReportData data, InstanceSpec attack, string port, string statistic, long? cell = null) =>
-        data.Campaign.IndexOfMeasure($"{attack.Name}.{port}") is >= 0 and var measure
-        && data.EstimateOf(cell ?? data.Judged!.Index, measure, statistic) is { Value: var value }
-        && double.IsFinite(value) ? value : null;
+        data.ValueOf(cell ?? data.Judged!.Index, $"{attack.Name}.{port}", statistic);
 
     /// <summary>The instance at the end of a way over slots; whom an attack aims at has its first where it calls him
     /// otherwise.</summary>

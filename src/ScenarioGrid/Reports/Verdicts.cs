@@ -15,12 +15,14 @@ public sealed record ThresholdLine(string Text, string Value, string Interval, V
 /// <summary>The first lines of every report: did it pass, and what is recommended.</summary>
 public static class Verdicts
 {
-    /// <summary>True when the cell judged keeps every threshold; null when nothing can be judged or the paths are too
-    /// few to tell.</summary>
+    /// <summary>True when the cell judged keeps every threshold, and today's settings do where they are named; null
+    /// when nothing can be judged, the paths are too few to tell, or an attack could not work.</summary>
     public static bool? Passed(ReportData data) =>
         data.Judged is null || data.Campaign.Thresholds.Count == 0 || data.Outcome.IsGrowing
             || data.Outcome.Doubtful > 0 ? null
-        : data.Judged.Passes ? true
+        : Today(data) == Verdict.Fail ? false
+        : Today(data) == Verdict.Undecided ? null
+        : data.Judged.Passes ? UntriedAttack.Disarmed(data).Any() ? null : true
         : data.Verdict == Verdict.Undecided ? null : false;
 
     /// <summary>The verdict in a few words, with its sign.</summary>
@@ -52,27 +54,41 @@ public static class Verdicts
 
         var undecided = data.Cells.Count(c => c.Verdict == Verdict.Undecided);
         var without = data.Judged.Thresholds.FirstOrDefault(t => !t.HasData);
-        return data.Judged.Passes
-            ? Invariant($"\u2713 Pass: {passing} of {cells} cells ")
-                + $"{(passing == 1 ? "keeps" : "keep")} {rule}{Today(data)}."
-            : undecided > 0 && without is not null
-            ? $"? Undecided: no data for {without.Text}; what it measures happened on no path."
+        if (data.Judged.Passes)
+        {
+            return Passing(data, Invariant($"{passing} of {cells} cells {(passing == 1 ? "keeps" : "keep")} {rule}"));
+        }
+
+        var open = Today(data) == Verdict.Fail ? "\u2717 Today's settings fail, and" : "? Undecided:";
+        return undecided > 0 && without is not null
+            ? $"{open} no data for {without.Text}; what it measures happened on no path."
             : undecided > 0
-            ? Invariant($"? Undecided: {undecided} of {cells} cells may keep {rule}, but not on the confidence bound;")
+            ? Invariant($"{open} {undecided} of {cells} cells may keep {rule}, but not on the confidence bound;")
                 + " more paths would tell."
             : Invariant($"\u2717 Fail: no cell of {cells} keeps {rule} on its confidence bound")
                 + (data.Campaign.Worlds.IsAsked ? " in every world." : ".");
     }
 
-    /// <summary>Whether the settings of today do; nothing where the campaign does not name them, or they are the
-    /// choice.</summary>
-    private static string Today(ReportData data) => data.Campaign.Current is { } current
-        && current != data.Judged!.Index && data.Cell(current) is { } cell ? cell.Verdict switch
+    /// <summary>That some cells pass is a pass only where today's settings do too, as for the exit code, and where
+    /// every attack could have worked.</summary>
+    private static string Passing(ReportData data, string tally)
+    {
+        var disarmed = UntriedAttack.Disarmed(data).ToList();
+        var but = disarmed.Count == 0 ? "" : $", but {Wording.List(disarmed)} cannot work in this scenario";
+        return Today(data) switch
         {
-            Verdict.Pass => "; today's settings do too",
-            Verdict.Fail => "; today's settings do not",
-            _ => "; today's settings may",
-        } : "";
+            Verdict.Fail => $"\u2717 Today's settings fail; {tally}{but}.",
+            Verdict.Undecided => $"? Today's settings may fail; {tally}{but}.",
+            _ when disarmed.Count > 0 => $"? Not tested: {tally}{but}.",
+            Verdict.Pass when data.Campaign.Current != data.Judged!.Index =>
+                $"\u2713 Pass: {tally}; today's settings do too.",
+            _ => $"\u2713 Pass: {tally}.",
+        };
+    }
+
+    /// <summary>The verdict on the settings of today; null where the campaign does not name them.</summary>
+    private static Verdict? Today(ReportData data) =>
+        data.Campaign.Current is { } current ? data.Cell(current)?.Verdict : null;
 
     /// <summary>Every threshold in the cell judged.</summary>
     public static IEnumerable<ThresholdLine> Thresholds(ReportData data) => data.Campaign.Thresholds.Select((t, i) =>

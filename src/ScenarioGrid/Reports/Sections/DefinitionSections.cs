@@ -21,7 +21,7 @@ internal static class DefinitionSections
                 new Row(
                 [
                     m.Port.Words, PageSections.Code(m.Name), UnitName(m.Port.Unit), OverTime(m.Port),
-                    Documents.Summary(m.Port),
+                    m.IsSum ? $"{Causes.Formula(data.Campaign, m)}, path by path." : Documents.Summary(m.Port),
                 ], FormattableString.Invariant($" id=\"measure-{i}\""))));
         });
 

@@ -1,0 +1,27 @@
+using ScenarioGrid.Reports;
+using ScenarioGrid.Tests.Bands;
+
+namespace ScenarioGrid.Tests.Reports;
+
+public class CausesTests
+{
+    [Fact]
+    public void A_sum_is_told_by_its_terms_the_largest_first()
+    {
+        var data = new ReportData(Band.Outcome(Written.Campaign("""
+            version: 1
+            campaign: causes
+            paths: 32
+            scenario:
+              horizon: 1h
+              tick: 10m
+              instances:
+                small: {kind: gbm-market, spot: 100 USD, volatility: 0.01 %/yr}
+                large: {kind: gbm-market, spot: 3000 USD, volatility: 0.01 %/yr}
+            measures: {both: small.price + large.price}
+            objectives: {cost: minimise both.mean}
+            """)));
+        Assert.Equal(["To both, on average as written, large.price adds 3000 USD and small.price adds 100 USD."],
+            Causes.Sentences(data));
+    }
+}

@@ -1,0 +1,33 @@
+using ScenarioGrid.Reports;
+using ScenarioGrid.Tests.Bands;
+
+namespace ScenarioGrid.Tests.Reports;
+
+public class UnfinishedTests
+{
+    [Theory]
+    [InlineData("hold: 1h", null)]
+    [InlineData("hold: 22h", "Not seen: the end of the pause by guard, which on 100 % of the paths outlasts")]
+    [InlineData("governance: dao", "Not seen: what dao decides, which takes ")]
+    public void What_the_scenario_ends_too_early_for_is_named(string guard, string? told)
+    {
+        var sentences = Unfinished.Sentences(new ReportData(Band.Outcome(Written.Campaign($$"""
+            version: 1
+            campaign: unfinished
+            paths: 32
+            scenario:
+              horizon: 1d
+              tick: 10m
+              instances:
+                eth: {kind: gbm-market, volatility: 10 %/yr}
+                pool: {kind: constant-product-venue, market: eth}
+                dao: {kind: token-governance}
+                guard: {kind: pause-guard, market: eth, fall: 10 %, targets: pool, {{guard}}}
+              stress:
+                - {at: 4h, shock: price-jump, market: eth, size: -35 %}
+            objectives: {cost: minimise pool.mispricing.mean}
+            """)))).ToList();
+        Assert.Equal(told is null ? 0 : 1, sentences.Count);
+        Assert.All(sentences, s => Assert.StartsWith(told, s, StringComparison.Ordinal));
+    }
+}
