@@ -32,10 +32,9 @@ x-confined: &confined
 
 x-silo: &silo
   <<: *confined
+  # Only silo-1 builds the image, because parallel builds of one tag collide. No registry has it, so it is never pulled.
   image: scenariogrid/silo:0.1.0
-  build:
-    context: .
-    dockerfile: deploy/Dockerfile
+  pull_policy: never
   # The user of the image, by number so that nobody can rename it to root.
   user: "1654:1654"
   tmpfs: ["/tmp:mode=1777,size=64m,noexec,nosuid,nodev"]
@@ -85,6 +84,9 @@ services:
 
   silo-1:
     <<: *silo
+    build:
+      context: .
+      dockerfile: deploy/Dockerfile
     # Two networks, so the address is named: silo and gateway ports are opened on the inner one only.
     environment:
       <<: *silo-settings

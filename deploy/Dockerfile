@@ -14,6 +14,8 @@ COPY src/ScenarioGrid.Silo/ScenarioGrid.Silo.csproj src/ScenarioGrid.Silo/packag
 RUN dotnet restore --locked-mode -p:PublishReadyToRun=true src/ScenarioGrid.Silo
 
 COPY src/ src/
+# The editor and the reference pages embed the example campaigns.
+COPY examples/ examples/
 RUN case "${TARGETARCH:-amd64}" in amd64) rid=linux-x64 ;; arm64) rid=linux-arm64 ;; *) exit 1 ;; esac \
     && dotnet publish --no-restore -c Release -r "$rid" --self-contained false -p:PublishReadyToRun=true \
        -o /app src/ScenarioGrid.Silo

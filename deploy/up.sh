@@ -17,7 +17,8 @@ fi
 # Containers read both as users of their own.
 chmod 444 "$secrets/redis-password"
 chmod 644 "$secrets/tokens/tokens"
-docker compose up -d --build --wait
+docker compose build
+docker compose up -d --wait
 
 port() { docker compose port "$1" 8080; }
 echo "The cluster is up. To use it from here:"

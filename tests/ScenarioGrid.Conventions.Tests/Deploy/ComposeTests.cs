@@ -98,7 +98,16 @@ public partial class ComposeTests
             .Where(m => !Repository.Exists(m)));
         var redis = Services["redis"];
         Faults.None(Contract.MissingScripts(redis["entrypoint"].Texts.Concat(redis["healthcheck"]["test"].Texts)));
-        Assert.All(Silos, s => Assert.True(Repository.Exists(s.Value["build"]["dockerfile"].Text)));
+    }
+
+    [Fact]
+    public void One_service_builds_the_image_that_all_silos_use()
+    {
+        var builder = Assert.Single(Services.Values, service => service["build"].IsThere);
+
+        Assert.True(Repository.Exists(builder["build"]["dockerfile"].Text));
+        Assert.All(Silos, silo => Assert.Equal(builder["image"].Text, silo.Value["image"].Text));
+        Assert.All(Silos, silo => Assert.Equal("never", silo.Value["pull_policy"].Text));
     }
 
     [Fact]

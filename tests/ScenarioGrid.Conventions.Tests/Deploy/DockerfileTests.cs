@@ -70,7 +70,9 @@ public partial class DockerfileTests
         Faults.None(Instructions.Where(i => SecretWord().IsMatch(i)));
         var ignored = Repository.Lines(".dockerignore").Where(l => l.Length > 0 && l[0] != '#').ToArray();
         Assert.Equal("*", ignored[0]);
-        Assert.Equal(["!.editorconfig", "!Directory.Build.props", "!Directory.Packages.props", "!global.json", "!src"],
+        Assert.Equal(
+            ["!.editorconfig", "!Directory.Build.props", "!Directory.Packages.props", "!examples", "!global.json",
+                "!src"],
             ignored.Where(l => l[0] == '!').Order(StringComparer.Ordinal));
     }
 
