@@ -30,8 +30,8 @@ scenario:
 sweep:
   twap.window: [1m, 5m, 15m, 30m, 1h, 2h]
   twap.mean: [arithmetic, geometric, median]
-  twap.truncation: [0, 9116]
-current: {twap.window: 30m, twap.mean: arithmetic, twap.truncation: 0}
+  twap.truncation: [none, 9116]
+current: {twap.window: 30m, twap.mean: arithmetic, twap.truncation: none}
 objectives:
   robustness: minimise vaults.badDebt.mean
   scalability: minimise twap.lag.mean

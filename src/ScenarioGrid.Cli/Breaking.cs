@@ -1,4 +1,5 @@
 using ScenarioGrid.Campaigns;
+using ScenarioGrid.Models.Kernel;
 using ScenarioGrid.Reports;
 using ScenarioGrid.Searches;
 
@@ -78,6 +79,11 @@ public sealed record Breaking(
 
     private static string Text(Axis axis, double value)
     {
+        if (value is Quantity.None)
+        {
+            return $"{axis.Name}: {Quantity.NoneText}";
+        }
+
         // What is at the end of its range must not be beyond it by the last digit.
         var (low, high) = axis.Setting is { } setting ? (setting.Low, setting.High) : (value, value);
         return $"{axis.Name}: \"" + (axis.Unit is null ? axis.Label(value) : QuantityFormat.Exact(

@@ -220,7 +220,14 @@ public static class OutcomePrinter
 
             for (var a = 0; a < cell.Settings.Length; a++)
             {
-                json.WriteNumber(outcome.Grid.Axes[a].Name, cell.Settings[a]);
+                if (cell.Settings[a] is Models.Kernel.Quantity.None)
+                {
+                    json.WriteString(outcome.Grid.Axes[a].Name, Models.Kernel.Quantity.NoneText);
+                }
+                else
+                {
+                    json.WriteNumber(outcome.Grid.Axes[a].Name, cell.Settings[a]);
+                }
             }
 
             for (var o = 0; o < cell.Objectives.Length; o++)

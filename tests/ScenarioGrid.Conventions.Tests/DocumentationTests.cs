@@ -1,3 +1,4 @@
+using System.Text.RegularExpressions;
 using System.Xml.Linq;
 using ScenarioGrid.Models.Kernel;
 
@@ -24,6 +25,18 @@ public class DocumentationTests
     public void Every_parameter_has_a_summary() => Faults.None(Kinds
         .SelectMany(k => k.Parameters.Select(p => p.Property))
         .Select(p => $"P:{IdOf(p.DeclaringType!)}.{p.Name}").Where(id => Summary(id).Length == 0));
+
+    [Fact]
+    public void No_parameter_uses_zero_for_no_limit() => Faults.None(Kinds
+        .SelectMany(k => k.Parameters.Select(p => p.Property))
+        .Select(p => $"P:{IdOf(p.DeclaringType!)}.{p.Name}")
+        .Where(id => Regex.IsMatch(Summary(id), @"\b0\s+(is|means)\s+(no\s+(limit|cap)|never|unlimited)")));
+
+    [Fact]
+    public void Every_parameter_that_accepts_none_documents_it() => Faults.None(Kinds
+        .SelectMany(k => k.Parameters.Where(p => p.AllowsNone).Select(p => p.Property))
+        .Select(p => $"P:{IdOf(p.DeclaringType!)}.{p.Name}")
+        .Where(id => !Summary(id).Contains(Quantity.NoneText, StringComparison.Ordinal)));
 
     [Fact]
     public void Every_lane_has_a_summary() => Faults.None(Kinds

@@ -36,9 +36,10 @@ public sealed class LootSale(LootSale.Parameters p) : Attack
         /// <summary>Fall of the spot that a tick of selling accepts (own assumption).</summary>
         [Bounds(0.0001, 0.9)] public Quantity<Fraction> SellImpact { get; init; } = new(0.02);
 
-        /// <summary>Mean time until issuers and exchanges freeze a token at hand, once the theft is stopped; 0 where
-        /// nobody can, as with ether.</summary>
-        [Bounds(0, 31_536_000)] public Quantity<Second> FreezeTime { get; init; } = new(0);
+        /// <summary>Mean time until issuers and exchanges freeze the attacker's tokens, once the theft is stopped. With
+        /// 0 they are frozen at once; none is a token that cannot be frozen, such as ether.</summary>
+        [Bounds(0, 31_536_000, AllowsNone = true)]
+        public Quantity<Second> FreezeTime { get; init; } = new(Quantity.None);
 
         /// <summary>Share of the proceeds that goes to those who launder them (own assumption).</summary>
         [Bounds(0, 1)] public Quantity<Fraction> Laundering { get; init; } = new(0.1);
@@ -91,7 +92,7 @@ public sealed class LootSale(LootSale.Parameters p) : Attack
     [Bounds(0)] public Lane<Usd> Profit { get; } = Lane.Output<Usd>(0, Over.Final);
 
     protected override void Begin(in Tick tick) =>
-        _frozenShare = p.FreezeTime > 0 ? -LaneMath.Expm1(-tick.Seconds / p.FreezeTime) : 0;
+        _frozenShare = p.FreezeTime > 0 ? -LaneMath.Expm1(-tick.Seconds / p.FreezeTime) : 1;
 
     protected override void Step(in Tick tick, int i)
     {

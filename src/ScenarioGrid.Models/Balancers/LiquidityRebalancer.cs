@@ -10,7 +10,7 @@ namespace ScenarioGrid.Models.Balancers;
 /// total     = sum T_v + in flight   target_v = total w_v,   w_v = 1/V, or k/V + (1 - k) f_v/sum f, f or rms(f)
 /// gap_v     = target_v - T_v
 /// moving    starts when a |gap_v| is above band * target_v, ends when all are below a tenth of that; and only while
-///           2 sum f_v^2 (1/T_v - 1/target_v) * horizon/h > cost * sum of what is to move     (horizon 0: always)
+///           2 sum f_v^2 (1/T_v - 1/target_v) * horizon/h > cost * sum of what is to move  (horizon none: always)
 /// taken_v   = (1 - exp(-speed h)) * max(-gap_v, 0), at most outflowLimit * T_v
 /// in flight grows by taken * (1 - cost) and arrives after delay + bridge.delay, at most delayMax
 /// placed_v  = arrived * max(gap_v, 0)/sum max(gap, 0)      what a venue does not take is tried again
@@ -71,8 +71,10 @@ public sealed class LiquidityRebalancer(LiquidityRebalancer.Parameters p) : Comp
         /// <summary>Largest share of a venue that is taken out in a tick.</summary>
         [Bounds(0, 0.9)] public Quantity<Fraction> OutflowLimit { get; init; } = new(0.2);
 
-        /// <summary>Time over which the saved slippage must pay for moving; 0 moves without asking.</summary>
-        [Bounds(0, 31_536_000)] public Quantity<Second> Horizon { get; init; } = new(0);
+        /// <summary>Time within which the saved slippage must pay for a move; with none it moves regardless of the
+        /// cost.</summary>
+        [Bounds(0, 31_536_000, AllowsNone = true)]
+        public Quantity<Second> Horizon { get; init; } = new(Quantity.None);
 
         /// <summary>Half-life of the demand that is looked at.</summary>
         [Bounds(1, 2_592_000)] public Quantity<Second> DemandMemory { get; init; } = new(3600);
@@ -259,7 +261,7 @@ public sealed class LiquidityRebalancer(LiquidityRebalancer.Parameters p) : Comp
 
         var pays = saved * (p.Horizon / seconds) > p.Cost * surplus;
         var moves = IsMoving[i] > 0;
-        moves = p.Horizon > 0 ? moves & pays : moves;
+        moves = p.Horizon.IsNone ? moves : moves & pays;
         for (var v = 0; v < gap.Length; v++)
         {
             var evenly = Vec.Where(IsUp(v, i), 1 / up);

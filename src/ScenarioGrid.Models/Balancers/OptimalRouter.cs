@@ -63,8 +63,10 @@ public sealed class OptimalRouter : Component
         /// <summary>Probability that the backlog is tried in a tick at all.</summary>
         [Bounds(0, 1)] public Quantity<Fraction> RetryChance { get; init; } = new(1);
 
-        /// <summary>Mean time until a user whose order waits gives it up, 30 min (own choice); 0 is never.</summary>
-        [Bounds(0, 2_592_000)] public Quantity<Second> UserPatience { get; init; } = new(1800);
+        /// <summary>Mean time until a user cancels a waiting order (assumed: 30 min). With 0 users cancel at once; with
+        /// none they never do.</summary>
+        [Bounds(0, 2_592_000, AllowsNone = true)]
+        public Quantity<Second> UserPatience { get; init; } = new(1800);
     }
 
     /// <summary>What is known of the venues.</summary>
@@ -183,7 +185,7 @@ public sealed class OptimalRouter : Component
     [SkipLocalsInit]
     protected override void Step(in Tick tick, int i)
     {
-        var isGeneral = Venues.HasLadders || _p.Capacity > 0 || _p.Policy == SplitRule.CongestionAware;
+        var isGeneral = Venues.HasLadders || !_p.Capacity.IsNone || _p.Policy == SplitRule.CongestionAware;
         Span<Vec> scratch = stackalloc Vec[OptimalSplit.ScratchPerVenue * Venues.Count];
         Span<Vec> general = stackalloc Vec[isGeneral ? OptimalSplit.GeneralPerVenue * Venues.Count : 0];
         Settle(i);
@@ -250,7 +252,7 @@ public sealed class OptimalRouter : Component
             return;
         }
 
-        var share = _p.UserPatience > 0 ? -LaneMath.Expm1(-tick.Seconds / _p.UserPatience) : 0;
+        var share = _p.UserPatience > 0 ? -LaneMath.Expm1(-tick.Seconds / _p.UserPatience) : 1;
         (UserCancelledBase[i], UserCancelledQuote[i]) = (share * sales, share * purchases);
         UserCancelled[i] = UserCancelledBase[i] * MergedVenues.Spot[i] + UserCancelledQuote[i];
         User.BacklogBase[i] = sales - UserCancelledBase[i];

@@ -260,7 +260,7 @@ public sealed class LoopAttribute(string forced, string loss) : Attribute
 [AttributeUsage(AttributeTargets.Property)]
 public sealed class MemorylessAttribute : Attribute;
 
-/// <summary>What the dial is a multiple of: a parameter that is 0 where there is nothing to multiply.</summary>
+/// <summary>What the dial is a multiple of: a parameter, on which it has no effect at 0 or none.</summary>
 [AttributeUsage(AttributeTargets.Property)]
 public sealed class ScalesAttribute(string parameter) : Attribute
 {

@@ -215,6 +215,7 @@ public sealed class ComponentKind
         var number = (double)type.GetProperty("Value")!.GetValue(value)!;
         return new ParameterInfo(name, UnitOf(type), bounds.Low, bounds.High, bounds.Whole, null, number, property)
         {
+            AllowsNone = bounds.AllowsNone,
             IsMeans = property.IsDefined(typeof(MeansAttribute)),
             Chance = property.GetCustomAttribute<ChanceAttribute>(),
         };

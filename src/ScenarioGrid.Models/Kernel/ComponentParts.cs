@@ -20,6 +20,9 @@ public sealed record ParameterInfo(
     /// <summary>True for a parameter that is on or off.</summary>
     public bool IsSwitch => Unit is null && Choices is null;
 
+    /// <summary>True for a limit that also accepts <see cref="Quantity.None"/>.</summary>
+    public bool AllowsNone { get; init; }
+
     /// <summary>True where the severity of the attack multiplies it: <see cref="MeansAttribute"/>.</summary>
     public bool IsMeans { get; init; }
 

@@ -1,10 +1,24 @@
 namespace ScenarioGrid.Models.Kernel;
 
+/// <summary>The value of a limit that is not set. Campaign files write it as <c>none</c>.</summary>
+/// <remarks>Only parameters with <see cref="BoundsAttribute.AllowsNone"/> accept it. Zero always means zero.</remarks>
+public static class Quantity
+{
+    /// <summary>No limit: positive infinity, which is above every limit and is never reached.</summary>
+    public const double None = double.PositiveInfinity;
+
+    /// <summary>The spelling of <see cref="None"/> in campaign files and reports.</summary>
+    public const string NoneText = "none";
+}
+
 /// <summary>A number with its unit, in the base unit of <typeparamref name="TUnit"/>.</summary>
 /// <param name="Value">The number in base units: seconds, dollars, tokens, fractions of one.</param>
 public readonly record struct Quantity<TUnit>(double Value)
     where TUnit : IUnit
 {
+    /// <summary>True for a limit that is not set: <see cref="Quantity.None"/>.</summary>
+    public bool IsNone => double.IsPositiveInfinity(Value);
+
     /// <summary>The number in base units: equations need no <c>.Value</c>.</summary>
     public static implicit operator double(Quantity<TUnit> quantity) => quantity.Value;
 
@@ -27,6 +41,9 @@ public sealed class BoundsAttribute(double low, double high = double.PositiveInf
 
     /// <summary>True when only whole numbers are allowed.</summary>
     public bool Whole { get; init; }
+
+    /// <summary>True for a limit that also accepts <c>none</c>, which is <see cref="Quantity.None"/>.</summary>
+    public bool AllowsNone { get; init; }
 }
 
 /// <summary>What an attacker has to spend or to win by: the severity of the attack multiplies it, up to its upper

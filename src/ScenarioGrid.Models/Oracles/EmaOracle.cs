@@ -69,7 +69,7 @@ public sealed class EmaOracle(EmaOracle.Parameters p) : Component
     protected override void Begin(in Tick tick)
     {
         PoolRecord.Begin(tick);
-        _limit = p.Record.Truncation > 0 ? MoveLimit(tick) : double.PositiveInfinity;
+        _limit = MoveLimit(tick);
         _weight = -LaneMath.Expm1(-Ln2 * tick.Seconds / p.HalfLife);
     }
 
@@ -86,7 +86,7 @@ public sealed class EmaOracle(EmaOracle.Parameters p) : Component
             tick, i, mean, PoolRecord.Untouched[i], open & near, open & near, open & !near, PoolRecord.Fair(i));
     }
 
-    /// <summary>Most that ln of the record moves in a tick; 0 is no limit.</summary>
+    /// <summary>Returns the largest move of the recorded log-price in a tick; infinite without truncation.</summary>
     private double MoveLimit(in Tick tick) =>
         p.Record.Truncation * PoolRecord.LogTick * Math.Max(1, tick.Seconds / 12);
 }

@@ -87,17 +87,19 @@ public sealed class PushFeed(PushFeed.Parameters p) : Component
         /// above 1 for a gas policy that lags (own assumption).</summary>
         [Bounds(0, 100)] public Quantity<Number> CongestionShare { get; init; } = new(1);
 
-        /// <summary>Gas price above which nodes do not push; 0 is no limit.</summary>
-        [Bounds(0, 1e6)] public Quantity<Gwei> GasPriceMax { get; init; } = new(0);
+        /// <summary>Gas price above which nodes do not push; none is no limit.</summary>
+        [Bounds(0, 1e6, AllowsNone = true)]
+        public Quantity<Gwei> GasPriceMax { get; init; } = new(Quantity.None);
 
         /// <summary>Gas of a push (unverified).</summary>
         [Bounds(0, 1e8)] public Quantity<Gas> PushGas { get; init; } = new(300_000);
 
-        /// <summary>Least price the feed answers; 0 is no limit (LUNA: 0.10 USD).</summary>
+        /// <summary>Lowest price that the feed reports (LUNA: 0.10 USD).</summary>
         [Bounds(0, 1e9)] public Quantity<UsdPerToken> MinAnswer { get; init; } = new(0);
 
-        /// <summary>Highest price the feed answers; 0 is no limit.</summary>
-        [Bounds(0, 1e12)] public Quantity<UsdPerToken> MaxAnswer { get; init; } = new(0);
+        /// <summary>Highest price that the feed reports; none is no limit.</summary>
+        [Bounds(1e-9, 1e12, AllowsNone = true)]
+        public Quantity<UsdPerToken> MaxAnswer { get; init; } = new(Quantity.None);
 
         /// <summary>Age from which the answer is not used, 14,400 s (Liquity).</summary>
         [Bounds(1, 2_592_000)] public Quantity<Second> StaleAge { get; init; } = new(14_400);
@@ -119,7 +121,7 @@ public sealed class PushFeed(PushFeed.Parameters p) : Component
                     $"is {ByzantineNodes.Value}, but there are {Nodes.Value} nodes"));
             }
 
-            if (MaxAnswer > 0 && MaxAnswer < MinAnswer)
+            if (MaxAnswer < MinAnswer)
             {
                 yield return ("maxAnswer", FormattableString.Invariant(
                     $"is {MaxAnswer.Value} USD, below the minAnswer of {MinAnswer.Value} USD"));
@@ -278,12 +280,12 @@ public sealed class PushFeed(PushFeed.Parameters p) : Component
 
         var report = start * LaneMath.Exp(Vec.Min(median, 40));
         report = Vec.Max(report, p.MinAnswer);
-        return p.MaxAnswer > 0 ? Vec.Min(report, p.MaxAnswer) : report;
+        return Vec.Min(report, p.MaxAnswer);
     }
 
     private void Push(in Tick tick, int i, Vec report, Mask canSend, Mask moves)
     {
-        if (p.GasPriceMax > 0)
+        if (!p.GasPriceMax.IsNone)
         {
             moves &= GasBill.GasPrice[i] <= p.GasPriceMax;
         }

@@ -75,9 +75,10 @@ public sealed class TwapOracle(TwapOracle.Parameters p) : Component
         /// v3.</summary>
         [Bounds(1, 65_535, Whole = true)] public Quantity<Count> Cardinality { get; init; } = new(65_535);
 
-        /// <summary>Relative change of the mean in one tick at which it is not used, 50 % (Liquity); 0 is no
+        /// <summary>Relative change of the mean in one tick at which it is not used, 50 % (Liquity); none is no
         /// limit.</summary>
-        [Bounds(0, 10)] public Quantity<Fraction> BreakLimit { get; init; } = new(0.5);
+        [Bounds(0.0001, 10, AllowsNone = true)]
+        public Quantity<Fraction> BreakLimit { get; init; } = new(0.5);
 
         /// <inheritdoc/>
         public IEnumerable<(string Parameter, string Message)> Check()
@@ -144,8 +145,8 @@ public sealed class TwapOracle(TwapOracle.Parameters p) : Component
     protected override void Begin(in Tick tick)
     {
         PoolRecord.Begin(tick);
-        var limit = PoolRecord.LimitOf(tick);
-        _limit = limit <= 0 ? double.PositiveInfinity : p.WholeTicks ? Math.Floor(limit)
+        _limit = p.WholeTicks
+            ? Math.Floor(PoolRecord.LimitOf(tick))
             : p.Record.Truncation * PoolRecord.LogTick * Math.Max(1, tick.Seconds / 12);
         var rate = PoolRecord.TouchRate(tick);
         _touches = rate * tick.Seconds / Math.Max(PoolRecord.TouchChance(tick.Seconds), 1e-300) / tick.Seconds;
@@ -174,7 +175,7 @@ public sealed class TwapOracle(TwapOracle.Parameters p) : Component
             open &= Touches[i] - Then(Touched, i) + _unseen < p.Cardinality - 0.5;
         }
 
-        var breakFactor = p.BreakLimit > 0 ? 1 + p.BreakLimit : double.PositiveInfinity;
+        var breakFactor = 1 + p.BreakLimit;
         var sound = (mean <= LastMean[i] * breakFactor) & (mean >= LastMean[i] * (2 - breakFactor))
             & PoolRecord.IsNear(i, mean);
         LastMean[i] = mean;

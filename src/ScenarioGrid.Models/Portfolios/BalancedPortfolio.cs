@@ -7,7 +7,7 @@ namespace ScenarioGrid.Models.Portfolios;
 /// <remarks>
 /// <code>
 /// target     w* = weight
-///            or min(volatilityGoal / s, leverageLimit)                             where volatilityGoal is above 0
+///            or min(volatilityGoal / s, leverageLimit)                             unless volatilityGoal is none
 ///               s^2 = L s^2 + (1 - L) r^2 / h,   r = ln of the price over that before,   L = 2^(-h / lookback)
 ///            or min(multiplier (value - floor value of the start) / value, leverageLimit)    where floor is above 0
 /// gap        w* - w,   w = tokens P / value;   optimal band: for a weight that moves by w* (1 - w*)
@@ -33,8 +33,10 @@ public sealed class BalancedPortfolio(BalancedPortfolio.Parameters p) : Componen
         /// <summary>Share of it that tokens should be.</summary>
         [Bounds(0, 1)] public Quantity<Fraction> Weight { get; init; } = new(0.5);
 
-        /// <summary>Volatility that the portfolio should have; 0 keeps the weight.</summary>
-        [Bounds(0, 5)] public Quantity<Volatility> VolatilityGoal { get; init; } = new(0);
+        /// <summary>Target volatility of the portfolio. With 0 it holds only dollars; with none it keeps the
+        /// weight.</summary>
+        [Bounds(0, 5, AllowsNone = true)]
+        public Quantity<Volatility> VolatilityGoal { get; init; } = new(Quantity.None);
 
         /// <summary>Time in which an old return loses half of its weight in the volatility that it goes by.</summary>
         [Bounds(60, 31_536_000)] public Quantity<Second> Lookback { get; init; } = new(7 * 86_400);
@@ -133,7 +135,7 @@ public sealed class BalancedPortfolio(BalancedPortfolio.Parameters p) : Componen
 
     private Vec TargetOf(int i)
     {
-        if (p.VolatilityGoal > 0)
+        if (!p.VolatilityGoal.IsNone)
         {
             return Vec.Min(p.VolatilityGoal / Vec.Sqrt(Vec.Max(Variance[i], 1e-12)), p.LeverageLimit);
         }

@@ -10,7 +10,7 @@ namespace ScenarioGrid.Models.Portfolios;
 /// <code>
 /// covariance S' = L S + (1 - L) r r' / h,   L = 2^(-h / lookback)
 /// weights    w  = 1/n,  or 1/sqrt(S_ii) over their sum,  or where every w_i (Sw)_i is the same (see RiskBudget)
-/// exposure   min(1, volatilityGoal / sqrt(w'Sw)),   1 where volatilityGoal is 0;   the rest is dollars
+/// exposure   min(1, volatilityGoal / sqrt(w'Sw)),   1 where volatilityGoal is none;   the rest is dollars
 /// interval   sells what is above exposure w, and in the next tick buys what is below it for the dollars at hand
 /// </code>
 /// <para>Shapes: tokens are rows. It owes nothing and earns no interest on dollars. Assumes that it knows the prices of
@@ -49,8 +49,10 @@ public sealed class RiskParityPortfolio(RiskParityPortfolio.Parameters p) : Comp
         /// <summary>What the weights go by.</summary>
         public Rule Weights { get; init; } = Rule.EqualRisk;
 
-        /// <summary>Volatility above which it holds dollars instead; 0 holds none.</summary>
-        [Bounds(0, 5)] public Quantity<Volatility> VolatilityGoal { get; init; } = new(0.3);
+        /// <summary>Volatility above which the portfolio holds dollars instead. With 0 it holds only dollars; with none
+        /// it is always fully invested.</summary>
+        [Bounds(0, 5, AllowsNone = true)]
+        public Quantity<Volatility> VolatilityGoal { get; init; } = new(0.3);
 
         /// <summary>Time in which an old return loses half of its weight in the covariances.</summary>
         [Bounds(60, 31_536_000)] public Quantity<Second> Lookback { get; init; } = new(30 * 86_400);
@@ -210,8 +212,8 @@ public sealed class RiskParityPortfolio(RiskParityPortfolio.Parameters p) : Comp
         }
 
         var sum = Among.Total(weights);
-        var exposure = p.VolatilityGoal > 0
-            ? Vec.Min(p.VolatilityGoal * sum / RiskBudget.Volatility(covariance, weights), 1) : 1;
+        var exposure = p.VolatilityGoal.IsNone
+            ? 1 : Vec.Min(p.VolatilityGoal * sum / RiskBudget.Volatility(covariance, weights), 1);
         for (var a = 0; a < n; a++)
         {
             Targets[a, i] = exposure * weights[a] / sum;

@@ -75,9 +75,10 @@ public sealed class ConcentratedLiquidityVenue : Venue
         /// <summary>Bins that the range is cut into.</summary>
         [Bounds(2, 128, Whole = true)] public Quantity<Count> Bins { get; init; } = new(32);
 
-        /// <summary>Log-distance of the market from the anchor at which providers move their ranges; 0 is never.
-        /// </summary>
-        [Bounds(0, 10)] public Quantity<Number> RecentreAt { get; init; } = new(0);
+        /// <summary>Log-distance of the market from the anchor at which providers move their ranges; with none they
+        /// never do.</summary>
+        [Bounds(0.0001, 10, AllowsNone = true)]
+        public Quantity<Number> RecentreAt { get; init; } = new(Quantity.None);
 
         /// <summary>Share lost of what providers exchange to move their ranges: fee and slippage (own
         /// choice).</summary>
@@ -144,7 +145,7 @@ public sealed class ConcentratedLiquidityVenue : Venue
 
     protected override void Step(in Tick tick, int i)
     {
-        if (_p.RecentreAt > 0)
+        if (!_p.RecentreAt.IsNone)
         {
             MoveRanges(i);
             MarketBefore[i] = Exchange.MarketPrice[i];

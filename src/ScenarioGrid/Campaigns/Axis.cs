@@ -82,6 +82,9 @@ public sealed record Axis
     /// <summary>Names of settings that are no levels, but those of packages.</summary>
     public IReadOnlyDictionary<double, string> Beside { get; init; } = FrozenDictionary<double, string>.Empty;
 
+    /// <summary>True when one of the listed levels is <c>none</c>, so that nothing lies between the levels.</summary>
+    public bool ListsNone => Listed is not null && Listed.Contains(Quantity.None);
+
     /// <summary>Lowest and highest setting of any cell.</summary>
     public (double Low, double High) Ends
     {
@@ -101,7 +104,7 @@ public sealed record Axis
         : Between((double)level / (Levels - 1));
 
     /// <summary>The setting at a place in [0, 1) between the ends; choices are split evenly.</summary>
-    public double At(double place) => Unit is null || Listed is { Length: > 2 }
+    public double At(double place) => Unit is null || Listed is { Length: > 2 } || ListsNone
         ? Value(Math.Min((int)(place * Levels), Levels - 1))
         : Between(place);
 
@@ -111,7 +114,7 @@ public sealed record Axis
         var listed = Listed is null ? -1 : Array.IndexOf(Listed, value);
         return listed >= 0 ? Written![listed]
             : Beside.TryGetValue(value, out var name) ? name
-            : QuantityFormat.Text(value, Unit, Suffix);
+            : QuantityFormat.Setting(value, Unit, Suffix);
     }
 
     /// <summary>Name and setting: "pool.liquidity 10M USD", "eth-storms in place of eth".</summary>
@@ -127,11 +130,17 @@ public sealed record Axis
     }
 
     /// <summary>True for settings that differ by rounding at most.</summary>
-    public static bool IsSame(double a, double b) => Math.Abs(a - b) <= 1e-9 * Math.Max(Math.Abs(a), Math.Abs(b));
+    public static bool IsSame(double a, double b) =>
+        a == b || (double.IsFinite(a - b) && Math.Abs(a - b) <= 1e-9 * Math.Max(Math.Abs(a), Math.Abs(b)));
 
     /// <summary>The level nearest to a setting.</summary>
     public int Nearest(double value)
     {
+        if (value is Quantity.None)
+        {
+            return Enumerable.Range(0, Levels).MaxBy(Value);
+        }
+
         if (Listed is not null)
         {
             return Enumerable.Range(0, Levels).MinBy(l => Math.Abs(Listed[l] - value));

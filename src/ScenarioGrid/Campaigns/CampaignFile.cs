@@ -192,7 +192,7 @@ public static class CampaignFile
             select (dials.Key.turner, dials.Key.target, dials.ToArray()))
         {
             var parameters = target.Kind.Parameters.Index().Where(p => scaled.Contains(p.Item.Name)).ToArray();
-            if (parameters.All(p => target.Values[p.Index] == 0
+            if (parameters.All(p => target.Values[p.Index] is 0 or Quantity.None
                 && !axes.Any(a => a.Owner == target.Name && a.Setting == p.Item)))
             {
                 var names = string.Join(" or ", parameters.Select(p => $"{target.Name}.{p.Item.Name}"));

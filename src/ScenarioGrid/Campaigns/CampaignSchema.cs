@@ -178,8 +178,13 @@ public sealed partial class CampaignSchema
 
         var quantity = Quantity(
             parameter.Unit!, $"{about} From {QuantityFormat.Text(parameter.Low, parameter.Unit)} to "
-            + $"{QuantityFormat.Text(parameter.High, parameter.Unit)}; "
-            + $"default {QuantityFormat.Text(parameter.Default, parameter.Unit)}.");
+            + $"{QuantityFormat.Text(parameter.High, parameter.Unit)}{(parameter.AllowsNone ? ", or none" : "")}; "
+            + $"default {QuantityFormat.Setting(parameter.Default, parameter.Unit, new UnitSuffix("", 1))}.");
+        if (parameter.AllowsNone)
+        {
+            quantity["pattern"] = $"^none$|{quantity["pattern"]!.GetValue<string>()}";
+        }
+
         if (parameter.Unit!.Bare)
         {
             quantity["minimum"] = parameter.Low;

@@ -207,6 +207,6 @@ internal sealed class PackageBinder(BoundSystem system, KeyReader keys, ValueRea
     {
         { Choices: { } choices } => choices[(int)value],
         { IsSwitch: true } => value != 0 ? "true" : "false",
-        _ => QuantityFormat.Text(value, axis.Unit, axis.Suffix),
+        _ => QuantityFormat.Setting(value, axis.Unit, axis.Suffix),
     };
 }

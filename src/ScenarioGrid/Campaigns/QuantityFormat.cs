@@ -59,10 +59,19 @@ public static class QuantityFormat
         return (Number(text) + letter + (unit.Symbol.Length > 0 ? " " + unit.Symbol : "")).Trim();
     }
 
-    /// <summary>A value that is read back to the last bit.</summary>
+    /// <summary>Formats the value of a parameter, which is "none" for a limit that is not set.</summary>
+    public static string Setting(double value, UnitInfo? unit, UnitSuffix suffix) =>
+        value is Quantity.None ? Quantity.NoneText : Text(value, unit, suffix);
+
+    /// <summary>Formats the value of a parameter so that it is read back to the last bit.</summary>
     public static string Exact(double value, UnitInfo unit)
     {
         ArgumentNullException.ThrowIfNull(unit);
+        if (value is Quantity.None)
+        {
+            return Quantity.NoneText;
+        }
+
         var suffix = unit.Bare ? "" : unit.Accepted.First(a => a.Factor == 1).Suffix;
         return $"{value.ToString("R", CultureInfo.InvariantCulture)} {suffix}".TrimEnd();
     }

@@ -143,8 +143,9 @@ internal sealed class SweepBinder(BoundSystem system, KeyReader keys, ValueReade
         var (levels, written, suffix) = (new List<double>(), new List<string>(), new UnitSuffix("", 1));
         foreach (var item in list.Items)
         {
-            if (values.Read(item, parameter, out suffix) is { } value)
+            if (values.Read(item, parameter, out var itemSuffix) is { } value)
             {
+                suffix = value is Quantity.None ? suffix : itemSuffix;
                 if (levels.Contains(value))
                 {
                     Problems.Add(item, "DUPLICATE_LEVEL",
@@ -197,6 +198,12 @@ internal sealed class SweepBinder(BoundSystem system, KeyReader keys, ValueReade
 
         if (from is null || to is null)
         {
+            return null;
+        }
+
+        if (from is Quantity.None || to is Quantity.None)
+        {
+            Problems.Add(range, "RANGE", $"a range cannot end at none; list the levels of {axis.Name} instead");
             return null;
         }
 

@@ -31,6 +31,17 @@ internal sealed class ValueReader(Problems problems)
             return NumberText.Boolean(scalar.Text).TryGet(scalar, problems, out var isOn) ? isOn ? 1 : 0 : null;
         }
 
+        if (parameter.Unit is { } unit && scalar.Text == Models.Kernel.Quantity.NoneText)
+        {
+            if (parameter.AllowsNone)
+            {
+                return Models.Kernel.Quantity.None;
+            }
+
+            problems.Add(scalar, "RANGE", $"{parameter.Name} cannot be none; it needs {unit.Name} like {unit.Example}");
+            return null;
+        }
+
         return parameter.Choices is not null
             ? Choice(scalar, parameter)
             : Quantity(scalar, parameter.Name, parameter.Unit!, out suffix) is { } value
@@ -115,7 +126,8 @@ internal sealed class ValueReader(Problems problems)
         else
         {
             problems.Add(scalar, "RANGE", $"{parameter.Name} is {scalar.Text}; it must be between "
-                + $"{Bound(parameter.Low, unit, suffix)} and {Bound(parameter.High, unit, suffix)}");
+                + $"{Bound(parameter.Low, unit, suffix)} and {Bound(parameter.High, unit, suffix)}"
+                + (parameter.AllowsNone ? ", or none for no limit" : ""));
         }
 
         return false;

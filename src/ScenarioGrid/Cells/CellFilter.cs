@@ -1,5 +1,6 @@
 using System.Globalization;
 using ScenarioGrid.Campaigns;
+using ScenarioGrid.Models.Kernel;
 
 namespace ScenarioGrid.Cells;
 
@@ -111,6 +112,11 @@ public static class CellFilter
 
     private static double? Read(Axis axis, string text)
     {
+        if (text == Quantity.NoneText)
+        {
+            return Quantity.None;
+        }
+
         var scalar = new SpecScalar(null, "", "--cells", 1, 1, text, true, 0);
         return new ValueReader(new Problems()).Quantity(scalar, axis.Name, axis.Unit!, out _);
     }

@@ -6,10 +6,18 @@ namespace ScenarioGrid.Reports;
 /// <summary>Settings and measures as rows show them.</summary>
 public static class CellValues
 {
+    /// <summary>A limit that is not set.</summary>
+    public static Shown None { get; } = new(Models.Kernel.Quantity.NoneText, Models.Kernel.Quantity.NoneText);
+
     /// <summary>A setting: in base units for programs, as it was written for people; choices and switches by
     /// name.</summary>
     public static Shown Setting(Axis axis, double value)
     {
+        if (value is Models.Kernel.Quantity.None)
+        {
+            return None;
+        }
+
         if (axis is not { Unit: null, Setting: { } parameter })
         {
             return new Shown(value, axis.Label(value));

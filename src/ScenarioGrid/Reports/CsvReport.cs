@@ -52,7 +52,7 @@ public sealed class CsvReport : ReportFormat
             cell is null ? "" : Number(data.Membership(result.Cell)),
             data.Campaign.NameOf(result.Cell) ?? "",
             .. data.Outcome.Grid.Settings(result.Cell)
-                .Select((v, i) => data.Axes[i].Unit is null ? data.Label(i, v) : Number(v)),
+                .Select((v, i) => data.Axes[i].Unit is null || !double.IsFinite(v) ? data.Label(i, v) : Number(v)),
             .. result.Error is null
                 ? result.Estimates.SelectMany(e => new[] { Number(e.Value), Number(e.Low), Number(e.High) })
                 : Enumerable.Repeat("", count * 3),

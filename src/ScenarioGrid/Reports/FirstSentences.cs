@@ -288,5 +288,5 @@ public static class FirstSentences
 
     /// <summary>"15 minutes".</summary>
     internal static string Value(Axis axis, double value) =>
-        axis.Unit?.Symbol == "s" ? Spoken.Time(value) : axis.Label(value);
+        axis.Unit?.Symbol == "s" && double.IsFinite(value) ? Spoken.Time(value) : axis.Label(value);
 }

@@ -130,7 +130,7 @@ public sealed class JsonReport : ReportFormat
     }
 
     private static JsonValue? Setting(ReportData data, Axis axis, int position, double value) =>
-        axis.Unit is null ? JsonValue.Create(data.Label(position, value)) : Number(value);
+        axis.Unit is null || !double.IsFinite(value) ? JsonValue.Create(data.Label(position, value)) : Number(value);
 
     private static JsonObject Estimated(Estimate estimate) => new()
     {

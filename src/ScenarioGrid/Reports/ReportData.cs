@@ -145,10 +145,13 @@ public sealed class ReportData
         axis is { Setting: { } parameter, Unit: null } ? ParameterText(parameter, value) : axis.Label(value);
 
     /// <summary>A parameter value: a quantity with unit, a choice by name, a switch as on or off.</summary>
-    public static string ParameterText(ParameterInfo parameter, double value) =>
-        parameter.Choices is { } choices ? choices[Math.Clamp((int)value, 0, choices.Count - 1)]
-        : parameter.IsSwitch ? (value != 0 ? "on" : "off")
-        : DisplayUnit.Text(value, parameter.Unit);
+    public static string ParameterText(ParameterInfo parameter, double value) => parameter switch
+    {
+        { Choices: { } choices } => choices[Math.Clamp((int)value, 0, choices.Count - 1)],
+        { IsSwitch: true } => value != 0 ? "on" : "off",
+        _ when value is Quantity.None => Quantity.NoneText,
+        _ => DisplayUnit.Text(value, parameter.Unit),
+    };
 
     /// <summary>"1.2M USD" of an objective.</summary>
     public string ObjectiveText(int objective, double value) => DisplayUnit.Text(

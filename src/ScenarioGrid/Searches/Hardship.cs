@@ -4,7 +4,7 @@ using ScenarioGrid.Models.Kernel;
 namespace ScenarioGrid.Searches;
 
 /// <summary>Something that may come harder than the scenario says: one uncertainty to one side, or several that get
-/// worse together. Choices and correlations have no harder.</summary>
+/// worse together. Choices, correlations and steps from or to <c>none</c> cannot be scaled.</summary>
 /// <param name="Name">Name of the world that it is taken from.</param>
 /// <param name="Steps">For each uncertainty of the campaign how far it goes in that world.</param>
 /// <param name="Most">How many times as hard it can be, before a parameter is at the end of its range.</param>
@@ -21,7 +21,7 @@ public sealed record Hardship(string Name, double[] Steps, double Most)
         var worlds = campaign.Worlds;
         var known = worlds.All.Where(w => w.Settings is not null).Select(w => (w.Name, Steps: w.Settings!
             .Zip(worlds.Expected, worlds.Axes).Select(s => s.Third is { Unit: not null, Setting: not null }
-                ? s.First - s.Second : 0).ToArray()));
+                && double.IsFinite(s.First - s.Second) ? s.First - s.Second : 0).ToArray()));
         var found = worlds.IsAsked
             ? known.SelectMany(w => w.Steps.Index().Where(s => s.Item != 0).Select(s => (w.Name, s.Index, s.Item)))
                 .GroupBy(s => (s.Index, s.Item > 0)).Select(side => side.MaxBy(s => Math.Abs(s.Item)))

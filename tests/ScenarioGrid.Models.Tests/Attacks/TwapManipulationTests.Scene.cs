@@ -17,7 +17,7 @@ public partial class TwapManipulationTests
 
         public Scene(
             Parameters parameters, TwapOracle.Average mean, double fee = 0, double onset = 0, double window = 1800,
-            Timing timing = Timing.NextTick, double truncation = 0,
+            Timing timing = Timing.NextTick, double truncation = Quantity.None,
             double seconds = 12)
         {
             Venue = new(new()

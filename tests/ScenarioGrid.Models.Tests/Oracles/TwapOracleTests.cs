@@ -36,7 +36,7 @@ public partial class TwapOracleTests
     [Fact]
     public void Without_a_break_limit_any_jump_is_answered()
     {
-        var (oracle, harness) = Make(Arithmetic with { Window = new(12), BreakLimit = new(0) });
+        var (oracle, harness) = Make(Arithmetic with { Window = new(12), BreakLimit = new(Quantity.None) });
         harness.Step(10).Set(oracle.PoolRecord.VenueSpot, 50 * Price).Step();
         Assert.Equal((1, 50 * Price), (Value(oracle.OracleAnswer.IsFresh),
             Math.Round(Value(oracle.OracleAnswer.Price), 6)));

@@ -11,7 +11,7 @@ public class RiskParityPortfolioTests
 
     private static readonly Parameters Plain = new()
     {
-        Value = new(100), Interval = new(Day), VolatilityGoal = new(0), CorrelationStart = new(0.5),
+        Value = new(100), Interval = new(Day), VolatilityGoal = new(Quantity.None), CorrelationStart = new(0.5),
     };
 
     /// <summary>Volatilities of 20 and 40 %: with one correlation both rules by risk hold two thirds of the calm token,

@@ -25,7 +25,7 @@ public class StalePriceBandsTests
     [Fact]
     public void Without_a_supply_cap_all_of_the_cash_is_lost()
     {
-        var campaign = Band.Read("luna-2022", "venus.supplyCap=0 USD");
+        var campaign = Band.Read("luna-2022", "venus.supplyCap=none");
         var cash = Band.Series(campaign with { Paths = 8 }, ["venus.cash"], ("feed.minAnswer", 0.107))[0][0][0];
         Assert.InRange(Band.Means(campaign, ("feed.minAnswer", 0.107))("venus.badDebt") / cash, 0.9, 1.1);
     }

@@ -9,7 +9,7 @@ scenario:
   instances:
     moo: {kind: gbm-market, spot: 1 USD}
     pool: {kind: constant-product-venue, market: moo, liquidity: 60k USD, arbitrage: false, turnover: 0 /yr}
-    twap: {kind: twap-oracle, venue: pool, window: 10m, breakLimit: 0 %}
+    twap: {kind: twap-oracle, venue: pool, window: 10m, breakLimit: none}
     lender: {kind: cdp-lending, oracle: twap, router: pool, debt: 20M USD}
   stress:
     - {name: pump, at: 30m, attack: twap-manipulation, target: twap, lending: lender, budget: 300k USD,

@@ -17,7 +17,7 @@ scenario:
     ethereum: {kind: proof-of-stake-chain, market: eth}
     pool: {kind: constant-product-venue, chain: ethereum, market: inv, liquidity: 340k USD, fee: 30 bps,
            arbitrageTiming: next-tick, liquiditySpeed: 0 /yr}
-    twap: {kind: twap-oracle, chain: ethereum, venue: pool, mean: arithmetic, window: 30m, cadence: 12s, breakLimit: 0}
+    twap: {kind: twap-oracle, chain: ethereum, venue: pool, mean: arithmetic, window: 30m, cadence: 12s, breakLimit: none}
     anchor: {kind: cdp-lending, chain: ethereum, oracle: twap, router: pool, debt: 1M USD, utilisationStart: 6 %,
              liquidationThreshold: 75 %, positionSize: 10k USD}
   stress:

@@ -13,7 +13,7 @@ scenario:
     sol: {kind: merton-jump-market, spot: 31 USD}
     solana: {kind: proof-of-stake-chain, market: sol}
     pool: {kind: constant-product-venue, chain: solana, market: mngo, liquidity: 2M USD, arbitrageTiming: next-tick}
-    twap: {kind: twap-oracle, chain: solana, venue: pool, window: 5m, breakLimit: 0 %}
+    twap: {kind: twap-oracle, chain: solana, venue: pool, window: 5m, breakLimit: none}
     lender: {kind: cdp-lending, chain: solana, oracle: twap, router: pool, debt: 100M USD, utilisationStart: 40 %,
              liquidationThreshold: 80 %}
   stress:

@@ -62,6 +62,7 @@ public class ComponentLawsTests
             kind.Check([.. kind.Parameters.Select(p => p.Default)])
                 .Select(b => $"{kind.Name}.{b.Parameter}: {b.Message}")
                 .Concat(kind.Parameters.Where(p => p.Default < p.Low || p.Default > p.High)
+                    .Where(p => !(p.AllowsNone && p.Default is Quantity.None))
                     .Select(p => $"{kind.Name}.{p.Name}: its default is out of bounds")));
         Assert.Empty(broken);
     }

@@ -73,10 +73,16 @@ internal static class ParameterDraw
         }
 
         var high = Cap(kind, parameter);
-        var value = random.Next(10) switch
+        var choice = random.Next(10);
+        if (p.AllowsNone && (choice == 0 || (choice < 3 && p.Default is Quantity.None)))
+        {
+            return Quantity.None;
+        }
+
+        var value = choice switch
         {
             < 3 => p.Default,
-            < 7 => Near(p.Default, p.Low, high, random),
+            < 7 => Near(p.Default is Quantity.None ? 0 : p.Default, p.Low, high, random),
             < 9 => Anywhere(p.Low, high, random),
             _ => random.Next(2) == 0 ? p.Low : high,
         };

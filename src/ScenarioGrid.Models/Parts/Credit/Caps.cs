@@ -15,11 +15,15 @@ public sealed class Caps(Caps.Parameters p) : Part
 
     public sealed record Parameters : PartParameters
     {
-        /// <summary>Most collateral that the market takes, at its oracle's price; 0 is no cap.</summary>
-        [Bounds(0, 1e12)] public Quantity<Usd> SupplyCap { get; init; } = new(0);
+        /// <summary>Maximum collateral that the market accepts, valued at its oracle's price. With 0 it accepts no new
+        /// collateral; none is no cap. Aave's contracts store no cap as 0: write none for that.</summary>
+        [Bounds(0, 1e12, AllowsNone = true)]
+        public Quantity<Usd> SupplyCap { get; init; } = new(Quantity.None);
 
-        /// <summary>Debt above which nothing is lent; 0 is no cap.</summary>
-        [Bounds(0, 1e12)] public Quantity<Usd> BorrowCap { get; init; } = new(0);
+        /// <summary>Debt above which nothing is lent. With 0 the market makes no new loans; none is no cap. Aave's
+        /// contracts store no cap as 0: write none for that.</summary>
+        [Bounds(0, 1e12, AllowsNone = true)]
+        public Quantity<Usd> BorrowCap { get; init; } = new(Quantity.None);
     }
 
     /// <summary>Multiple of the supply cap.</summary>
@@ -35,14 +39,14 @@ public sealed class Caps(Caps.Parameters p) : Part
     [Bounds(0)] public Lane<Usd> Lendable { get; } = Lane.Output<Usd>();
 
     /// <summary>Cash that may be lent beside a debt, both in a unit that is worth so many dollars.</summary>
-    public Vec Lend(Vec cash, Vec debt, Vec worth, int i) => p.BorrowCap > 0
-        ? Vec.Min(cash, Vec.Max(p.BorrowCap * BorrowCapMultiple[i] / worth - debt, 0))
-        : cash;
+    public Vec Lend(Vec cash, Vec debt, Vec worth, int i) => p.BorrowCap.IsNone
+        ? cash
+        : Vec.Min(cash, Vec.Max(p.BorrowCap * BorrowCapMultiple[i] / worth - debt, 0));
 
     /// <summary>Tells what room is left.</summary>
     public void Publish(Vec collateral, Vec lendable, int i)
     {
-        SupplyRoom[i] = p.SupplyCap > 0 ? Vec.Max(p.SupplyCap * SupplyCapMultiple[i] - collateral, 0) : Unlimited;
+        SupplyRoom[i] = p.SupplyCap.IsNone ? Unlimited : Vec.Max(p.SupplyCap * SupplyCapMultiple[i] - collateral, 0);
         Lendable[i] = lendable;
     }
 }

@@ -22,8 +22,10 @@ public enum Averaging
 /// <summary>Parameters of <see cref="PoolRecord"/>.</summary>
 public sealed record PoolRecordParameters : PartParameters
 {
-    /// <summary>Most ticks of 1.0001 that the recorded price moves in a block; 0 is no limit (v4 hook: 9116).</summary>
-    [Bounds(0, 100_000)] public Quantity<Count> Truncation { get; init; } = new(0);
+    /// <summary>Maximum number of ticks of 1.0001 that the recorded price moves in a block (v4 hook: 9116); none is no
+    /// limit.</summary>
+    [Bounds(1, 100_000, AllowsNone = true)]
+    public Quantity<Count> Truncation { get; init; } = new(Quantity.None);
 
     /// <summary>Mean time between two touches of the pool; 0 is a touch every tick.</summary>
     [Bounds(0, 86_400)] public Quantity<Second> TouchInterval { get; init; } = new(0);
@@ -31,8 +33,9 @@ public sealed record PoolRecordParameters : PartParameters
     /// <summary>Time without a touch after which the price is frozen, 14,400 s (Liquity).</summary>
     [Bounds(1, 2_592_000)] public Quantity<Second> FreezeAge { get; init; } = new(14_400);
 
-    /// <summary>Distance |ln mean/spot| above which the price is frozen; 0 is no limit.</summary>
-    [Bounds(0, 10)] public Quantity<Number> DeviationLimit { get; init; } = new(0);
+    /// <summary>Distance |ln mean/spot| above which the price is frozen; none is no limit.</summary>
+    [Bounds(0.0001, 10, AllowsNone = true)]
+    public Quantity<Number> DeviationLimit { get; init; } = new(Quantity.None);
 }
 
 /// <summary>What a venue records of its spot for an oracle that averages it, and what that tells those who would move
@@ -78,10 +81,11 @@ public sealed class PoolRecord(PoolRecordParameters p) : Part
     /// <summary>How it averages, for those who attack it: the number of an <see cref="Prices.Averaging"/>.</summary>
     [Bounds(0, 4)] public Lane<Count> Averaging { get; } = Lane.Output<Count>();
 
-    /// <summary>Most that ln of the recorded price moves in a tick; 0 is no limit.</summary>
+    /// <summary>Largest move of the recorded log-price in a tick. Lanes are finite, so it is 0 where truncation is
+    /// none; a truncation of 0 is rejected.</summary>
     [Bounds(0)] public Lane<Number> MoveLimit { get; } = Lane.Output<Number>();
 
-    /// <summary>Ticks of 1.0001 that the record moves at most in a tick of the clock; 0 is no limit.</summary>
+    /// <summary>Ticks of 1.0001 that the record moves at most in a tick of the clock; may be infinite.</summary>
     public double LimitOf(in Tick tick) => p.Truncation * Math.Max(1, tick.Seconds / BlockSeconds);
 
     /// <summary>Blocks with a touch per second while the chain is up: blocks are of 12 s, or a tick where that is
@@ -102,14 +106,14 @@ public sealed class PoolRecord(PoolRecordParameters p) : Part
         SpotStart[i] = VenueSpot[i];
         Window[i] = window;
         Averaging[i] = (double)averaging;
-        MoveLimit[i] = moveLimit;
+        MoveLimit[i] = p.Truncation.IsNone ? 0 : moveLimit;
     }
 
     /// <summary>Works out what is the same on every path.</summary>
     public void Begin(in Tick tick)
     {
         _chance = TouchChance(tick.Seconds);
-        _deviation = p.DeviationLimit > 0 ? LaneMath.Exp(p.DeviationLimit) : double.PositiveInfinity;
+        _deviation = LaneMath.Exp(p.DeviationLimit);
     }
 
     /// <summary>Where the pool is touched in this tick.</summary>

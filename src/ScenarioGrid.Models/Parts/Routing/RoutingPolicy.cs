@@ -12,9 +12,10 @@ public abstract record RoutingParameters
     /// <summary>Time between two refreshes of the quotes; 0 is every tick.</summary>
     [Bounds(0, 86_400)] public Quantity<Second> QuoteInterval { get; init; } = new(0);
 
-    /// <summary>Most value of sales, and of purchases, that a venue takes from this router in a tick, times the share
-    /// of bids that its chain includes; 0 is no limit.</summary>
-    [Bounds(0, 1e12)] public Quantity<Usd> Capacity { get; init; } = new(0);
+    /// <summary>Maximum value of sales, and of purchases, that a venue takes from this router in a tick. It is
+    /// multiplied by the share of bids that the venue's chain includes; none is no limit.</summary>
+    [Bounds(0, 1e12, AllowsNone = true)]
+    public Quantity<Usd> Capacity { get; init; } = new(Quantity.None);
 
     /// <summary>Gas of one leg, 120k (swap).</summary>
     [Bounds(0, 1e7)] public Quantity<Gas> LegGas { get; init; } = new(120_000);

@@ -109,7 +109,7 @@ public sealed class VenueQuotes(RoutingParameters p) : Part
                 TellLadder(split, v, i, isSell, isLatest, isLadder & usable);
             }
 
-            if (p.Capacity > 0)
+            if (!p.Capacity.IsNone)
             {
                 var most = p.Capacity * Vec.Clamp(Inclusion[v][i], 0, 1);
                 split.SetLimit(v, isSell ? most / Vec.Max(Spot[v][i], 1e-12) : most);

@@ -21,8 +21,10 @@ public sealed record AdmissionParameters : PartParameters
     /// <summary>Time that the breaker stays open; doubled each time that the probe fails.</summary>
     [Bounds(0.1, 3600)] public Quantity<Second> BreakerPause { get; init; } = new(5);
 
-    /// <summary>Requests per second that the token bucket lets in; 0 is no limit.</summary>
-    [Bounds(0, 1e7)] public Quantity<PerSecond> RateLimit { get; init; } = new(0);
+    /// <summary>Requests per second with which the token bucket refills. With 0 it never refills; none is no
+    /// limit.</summary>
+    [Bounds(0, 1e7, AllowsNone = true)]
+    public Quantity<PerSecond> RateLimit { get; init; } = new(Quantity.None);
 
     /// <summary>Requests that the token bucket lets in at once.</summary>
     [Bounds(1, 1e7)] public Quantity<Count> BucketSize { get; init; } = new(1000);
@@ -69,7 +71,7 @@ public sealed class AdmissionGate(AdmissionParameters p, double exempt) : Part
         var gate = !p.Breaker ? 1
             : Vec.Select(Breaking[0, i] > 0, 0, Vec.Select(Breaking[1, i] > 0, ProbeShare, 1));
         var shared = !p.Throttle ? 1 : 1 - Throttled(Counted[0, i], Counted[1, i], p.ThrottleMultiple);
-        if (p.RateLimit > 0)
+        if (!p.RateLimit.IsNone)
         {
             // What a step brings may be used within it; the bucket holds its size from one step to the next.
             Bucket[i] += p.RateLimit * _seconds;

@@ -12,7 +12,7 @@ public sealed record RetryParameters : PartParameters
     /// <summary>Pause before the first try again, doubled for each further one.</summary>
     [Bounds(0.001, 3600)] public Quantity<Second> Backoff { get; init; } = new(0.1);
 
-    /// <summary>Tries again allowed as a share of fresh requests; 10 is no limit.</summary>
+    /// <summary>Tries again allowed as a share of fresh requests.</summary>
     [Bounds(0, 10)] public Quantity<Fraction> RetryBudget { get; init; } = new(0.1);
 
     /// <summary>Requests in flight at a server that fails are tried again; otherwise they are gone.</summary>

@@ -5,8 +5,9 @@ namespace ScenarioGrid.Models.Parts.Trading;
 /// <summary>When trading halts.</summary>
 public sealed record BreakerParameters : PartParameters
 {
-    /// <summary>Log-move of the spot over the breaker's window that halts the venue; 0 is no breaker.</summary>
-    [Bounds(0, 5)] public Quantity<Number> BreakerThreshold { get; init; } = new(0);
+    /// <summary>Log-move of the spot over the breaker's window that halts the venue; none is no breaker.</summary>
+    [Bounds(0.0001, 5, AllowsNone = true)]
+    public Quantity<Number> BreakerThreshold { get; init; } = new(Quantity.None);
 
     /// <summary>Window of the breaker.</summary>
     [Bounds(1, 604_800)] public Quantity<Second> BreakerWindow { get; init; } = new(300);
@@ -33,7 +34,7 @@ public sealed class Breaker(BreakerParameters p) : Part
     public Lane<Second> HaltLeft { get; } = Lane.State<Second>();
 
     /// <summary>Spot at the last times of the grid.</summary>
-    public Ring<UsdPerToken> Reference { get; } = new(p.BreakerThreshold > 0 ? References : 1, 1);
+    public Ring<UsdPerToken> Reference { get; } = new(p.BreakerThreshold.IsNone ? 1 : References, 1);
 
     /// <summary>Paths on which nothing is halted.</summary>
     public Mask IsOpen(int i) => HaltLeft[i] <= 0;
@@ -44,7 +45,7 @@ public sealed class Breaker(BreakerParameters p) : Part
     /// <summary>Works out which ends of the grid the tick passes.</summary>
     public void Begin(in Tick tick)
     {
-        if (p.BreakerThreshold == 0)
+        if (p.BreakerThreshold.IsNone)
         {
             return;
         }
@@ -59,7 +60,7 @@ public sealed class Breaker(BreakerParameters p) : Part
     /// <summary>Looks at the price at the end of a tick.</summary>
     public void Watch(in Tick tick, int i, Vec price, Vec market, Mask isUp)
     {
-        if (p.BreakerThreshold == 0)
+        if (p.BreakerThreshold.IsNone)
         {
             return;
         }

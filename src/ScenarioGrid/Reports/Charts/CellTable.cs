@@ -89,7 +89,7 @@ public sealed record CellTable(
             double[] levels = [.. cells.Select(c => c.Settings[axis]).Distinct().Order()];
             var info = data.Axes[axis];
             var unit = DisplayUnit.Of(info.Unit, levels);
-            return levels.Length <= LevelsMax || info.Unit is null
+            return levels.Length <= LevelsMax || info.Unit is null || levels.Any(double.IsInfinity)
                 ? new Column(
                     new SettingColumn(info.Name, "", [.. levels.Select(l => data.Label(axis, l))]), levels, unit)
                 : new Column(new SettingColumn(info.Name, unit.Name, null), null, unit);

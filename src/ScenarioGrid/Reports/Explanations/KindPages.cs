@@ -116,7 +116,7 @@ public static class KindPages
             facts.Add(new Fact("low", Value(parameter, parameter.Low)));
             facts.Add(new Fact("high", Value(parameter, parameter.High)));
             facts.Add(Fact.Of("write", $"{unit.Name} such as {unit.Example}"
-                + (parameter.Whole ? ", whole numbers only" : "")));
+                + (parameter.Whole ? ", whole numbers only" : "") + (parameter.AllowsNone ? ", or none" : "")));
         }
 
         if (parameter.Chance is { } chance)
@@ -174,10 +174,13 @@ public static class KindPages
         : parameter.IsSwitch ? "true or false"
         : Symbol(parameter.Unit!) is { Length: > 0 } symbol ? symbol : parameter.Unit!.Name;
 
-    private static Shown Value(ParameterInfo parameter, double value) =>
-        parameter.Choices is { } choices ? Words(choices[(int)value])
-        : parameter.IsSwitch ? new Shown(value != 0, value != 0 ? "true" : "false")
-        : CellValues.Quantity(value, parameter.Unit!);
+    private static Shown Value(ParameterInfo parameter, double value) => parameter switch
+    {
+        { Choices: { } choices } => Words(choices[(int)value]),
+        { IsSwitch: true } => new Shown(value != 0, value != 0 ? "true" : "false"),
+        _ when value is Quantity.None => CellValues.None,
+        _ => CellValues.Quantity(value, parameter.Unit!),
+    };
 
     private static Shown Words(string text) => new(text, text);
 

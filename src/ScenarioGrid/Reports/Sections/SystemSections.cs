@@ -137,7 +137,8 @@ internal static class SystemSections
     private static string Allowed(ParameterInfo parameter) =>
         parameter.Choices is { } choices ? string.Join(", ", choices)
         : parameter.IsSwitch ? "on, off"
-        : $"{DisplayUnit.Text(parameter.Low, parameter.Unit)} to {DisplayUnit.Text(parameter.High, parameter.Unit)}";
+        : $"{DisplayUnit.Text(parameter.Low, parameter.Unit)} to {DisplayUnit.Text(parameter.High, parameter.Unit)}"
+            + (parameter.AllowsNone ? ", or none" : "");
 
     private static Row Shock(ReportData data, ShockSpec shock, Dictionary<string, int> number) => new(
     [

@@ -49,7 +49,7 @@ internal static class TradeOffSections
     {
         // The step is told as it was run: between two settings there may be a cliff, and no slope.
         var (unit, apart) = (data.Axes[axis].Unit, step.Neighbour!.Settings[axis] - from);
-        return unit is null || step.Changes.All(c => c.Change == Change.WithinNoise) ? null
+        return unit is null || !double.IsFinite(apart) || step.Changes.All(c => c.Change == Change.WithinNoise) ? null
             : $"{Amount(Math.Abs(apart), unit, data.Axes[axis].Suffix)} {(apart > 0 ? "more" : "less")} brings "
                 + Wording.List(step.Changes.Index().Where(c => c.Item.Change != Change.WithinNoise).Select(c =>
                 {

@@ -1,3 +1,4 @@
+using ScenarioGrid.Models.Kernel;
 using ScenarioGrid.Models.Lending;
 using ScenarioGrid.Models.Parts.Credit;
 using ScenarioGrid.Models.Tests.Kernel;
@@ -15,6 +16,15 @@ public class CapsTests
         harness.Set(lender.Loans.AttackCollateral, 10_000).Set(lender.Loans.AttackDebt, 10e6).Step();
         Assert.Equal(1e6, lender.Loans.AttackBorrowed.Span[0], 10.0);
         Assert.Equal(0, lender.Loans.Caps.Lendable.Span[0], 1.0);
+    }
+
+    [Fact]
+    public void A_cap_of_zero_stops_new_loans_and_new_collateral()
+    {
+        var (lender, harness) = Lend(new() { BorrowCap = new(0), SupplyCap = new(0) });
+        harness.Set(lender.Loans.AttackCollateral, 10_000).Set(lender.Loans.AttackDebt, 10e6).Step();
+        Assert.Equal(0, lender.Loans.AttackBorrowed.Span[0]);
+        Assert.Equal(0, lender.Loans.Caps.SupplyRoom.Span[0]);
     }
 
     [Fact]
@@ -39,7 +49,8 @@ public class CapsTests
 
     /// <summary>Borrowers who would add collateral in a fall cannot, where the market takes no more.</summary>
     [Theory]
-    [InlineData(0, true)]
+    [InlineData(Quantity.None, true)]
+    [InlineData(0, false)]
     [InlineData(1, false)]
     public void A_full_market_takes_no_collateral_of_borrowers_either(double cap, bool defends)
     {

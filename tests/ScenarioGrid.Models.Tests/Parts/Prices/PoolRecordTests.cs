@@ -44,7 +44,7 @@ public class PoolRecordTests
     [MemberData(nameof(Kinds))]
     public void Nothing_is_recorded_while_the_chain_is_down(string kind)
     {
-        var (oracle, _, harness) = Make(kind, touchInterval: 0, truncation: 0);
+        var (oracle, _, harness) = Make(kind, touchInterval: 0, truncation: Quantity.None);
         harness.Set(oracle.VenueSpot, 2 * Price).Set(oracle.ChainIsUp, 0).Step(5);
         Assert.Equal((0.0, 60.0), (oracle.Recorded.Span[0], oracle.Untouched.Span[0]));
         harness.Set(oracle.ChainIsUp, 1).Step();
@@ -57,7 +57,7 @@ public class PoolRecordTests
     public void A_pool_is_touched_with_the_probability_of_its_interval(string kind)
     {
         const int Paths = 20_000;
-        var (oracle, _, harness) = Make(kind, touchInterval: 60, truncation: 0, Paths);
+        var (oracle, _, harness) = Make(kind, touchInterval: 60, truncation: Quantity.None, Paths);
         harness.Set(oracle.VenueSpot, 2 * Price).Step();
         var expected = 1 - Math.Exp(-0.2);
         var share = (double)oracle.Recorded.Span.ToArray().Count(z => z > 0) / Paths;

@@ -1,0 +1,83 @@
+using ScenarioGrid.Campaigns;
+using ScenarioGrid.Cells;
+using ScenarioGrid.Models.Kernel;
+using ScenarioGrid.Searches;
+
+namespace ScenarioGrid.Tests.Campaigns;
+
+/// <summary>Limits that are written as <c>none</c>, in campaign files and sweeps.</summary>
+public class NoLimitTests
+{
+    /// <summary>Returns a small lending campaign with more top-level keys.</summary>
+    internal static string Text(string more) => $$"""
+        version: 1
+        campaign: caps
+        seed: 1
+        paths: 16
+        scenario:
+          horizon: 2h
+          tick: 10m
+          instances:
+            eth: {kind: gbm-market}
+            chain: {kind: proof-of-stake-chain, market: eth}
+            pool: {kind: constant-product-venue, market: eth}
+            twap: {kind: twap-oracle, venue: pool}
+            vaults: {kind: cdp-lending, chain: chain, oracle: twap, router: pool}
+        {{more}}
+        """;
+
+    [Fact]
+    public void None_and_zero_are_different_levels()
+    {
+        var grid = Grid("sweep: {vaults.borrowCap: [0 USD, 50M USD, none]}");
+        Assert.Equal([0, 50e6, Quantity.None], Enumerable.Range(0, 3).Select(cell => grid.Settings(cell)[0]));
+        Assert.Equal("none", grid.Axes[0].Label(Quantity.None));
+    }
+
+    [Theory]
+    [InlineData("[1M USD, none, 2M USD]", 1)]
+    [InlineData("[1M USD, 2M USD]", 2)]
+    [InlineData("{from: 1M USD, to: 3M USD, steps: 3}", 3)]
+    public void A_current_setting_of_none_is_never_taken_for_a_number(string levels, long cell)
+    {
+        var campaign = Written.Campaign(
+            Text($"sweep: {{vaults.borrowCap: {levels}}}\ncurrent: {{vaults.borrowCap: none}}"));
+        Assert.Equal(cell, campaign.Current);
+        Assert.Equal(Quantity.None, new CellGrid(campaign.Sweep, 1).Settings(cell)[0]);
+    }
+
+    [Fact]
+    public void A_sampled_design_does_not_interpolate_towards_none()
+    {
+        var grid = Grid("sweep: {vaults.borrowCap: [1M USD, none], sample: {design: sobol, points: 8}}");
+        var values = Enumerable.Range(0, 8).Select(cell => grid.Settings(cell)[0]);
+        Assert.Equal([1e6, Quantity.None], values.Distinct().Order());
+    }
+
+    [Theory]
+    [InlineData("vaults.borrowCap: {from: 1M USD, to: none, steps: 3}")]
+    [InlineData("twap.window: [none]")]
+    [InlineData("twap.truncation: [0]")]
+    [InlineData("twap.breakLimit: [0 %]")]
+    public void A_misplaced_none_or_zero_is_rejected_with_one_message(string axis)
+    {
+        var problems = new Problems();
+        CampaignFile.Read(Text($"sweep: {{{axis}}}"), ComponentCatalog.Default, problems);
+        var problem = Assert.Single(problems.Sorted());
+        Assert.Equal("RANGE", problem.Code);
+        Assert.Contains("none", problem.Message, StringComparison.Ordinal);
+    }
+
+    [Fact]
+    public void A_reverse_stress_test_does_not_scale_a_step_from_none()
+    {
+        var campaign = Written.Campaign(Text("""
+            across: {twap.truncation: [100], eth.volatility: [200 %/yr]}
+            thresholds: [vaults.badDebt.mean < 1M USD]
+            """));
+        var hardship = Assert.Single(Hardship.Of(campaign));
+        Assert.Equal("eth.volatility", campaign.Worlds.Axes[hardship.Axis].Name);
+    }
+
+    private static CellGrid Grid(string more) => new(Written.Campaign(Text(more)).Sweep, 1);
+}
