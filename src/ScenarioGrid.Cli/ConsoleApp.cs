@@ -14,9 +14,9 @@ namespace ScenarioGrid.Cli;
 public static class ConsoleApp
 {
     private const string ExitCodes =
-        "Exit codes: 0 ok; 1 cells failed, or campaign cancelled or lost; 2 usage or invalid file; "
+        "Exit codes: 0 pass or no limits; 1 incomplete or disputed; 2 usage or invalid file; "
         + "3 cluster not reached; 4 not found or damaged; 5 not allowed; 74 output cannot be written; 75 cluster busy; "
-        + "98 undecided: no cell passes every threshold, but some may; 99 every cell fails one; "
+        + "98 undecided or not tested; 99 fail; "
         + "124 timed out; 130 interrupted.";
 
     /// <summary>Runs one command line.</summary>

@@ -1,3 +1,4 @@
+using ScenarioGrid.Assessment;
 using ScenarioGrid.Campaigns;
 
 namespace ScenarioGrid.Cli;
@@ -7,7 +8,7 @@ public static class Exit
 {
     public const int Ok = 0;
 
-    /// <summary>Cells failed.</summary>
+    /// <summary>The run is incomplete or disputed, or the command failed.</summary>
     public const int Failed = 1;
 
     /// <summary>Wrong usage or an invalid campaign file.</summary>
@@ -31,10 +32,10 @@ public static class Exit
     /// <summary>The cluster takes no more work right now.</summary>
     public const int Busy = 75;
 
-    /// <summary>No cell passes every threshold, but some may: the paths do not tell.</summary>
+    /// <summary>The result is undecided or not tested.</summary>
     public const int Undecided = 98;
 
-    /// <summary>Every cell fails a threshold.</summary>
+    /// <summary>A limit is exceeded.</summary>
     public const int Threshold = 99;
 
     /// <summary>What was waited for did not happen in time.</summary>
@@ -42,10 +43,21 @@ public static class Exit
 
     public const int Interrupted = 130;
 
-    /// <summary>The exit code of cells that were all measured.</summary>
-    /// <param name="passing">How many pass every threshold.</param>
-    /// <param name="undecided">How many neither pass nor fail.</param>
-    public static int Of(long passing, long undecided) => passing > 0 ? Ok : undecided > 0 ? Undecided : Threshold;
+    /// <summary>Returns the exit code for the verdict of a run.</summary>
+    public static int FromStatus(RunStatus status) => status switch
+    {
+        RunStatus.Pass or RunStatus.NoLimits => Ok,
+        RunStatus.Fail => Threshold,
+        RunStatus.Undecided or RunStatus.NotTested => Undecided,
+        _ => Failed,
+    };
+
+    /// <summary>Returns the exit code for several runs. The order of precedence is 1, 99, 98, 0.</summary>
+    public static int FromStatuses(IEnumerable<RunStatus> statuses)
+    {
+        var codes = statuses.Select(FromStatus).ToHashSet();
+        return new[] { Failed, Threshold, Undecided }.FirstOrDefault(codes.Contains, Ok);
+    }
 
     /// <summary>The exit code of a grid's refusal.</summary>
     public static int Of(string gridCode) => gridCode switch

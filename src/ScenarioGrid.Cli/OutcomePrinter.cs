@@ -1,6 +1,7 @@
 using System.Globalization;
 using System.Text;
 using System.Text.Json;
+using ScenarioGrid.Assessment;
 using ScenarioGrid.Campaigns;
 using ScenarioGrid.Cells;
 using ScenarioGrid.Frontiers;
@@ -24,9 +25,10 @@ public static class OutcomePrinter
                 OutputFile.Write("-", stream => ReportFormats.Find(output).Write(outcome, stream));
                 break;
             case "jsonl":
-                foreach (var cell in outcome.Frontier.Cells.Select((c, i) => (c, i)))
+                var data = new ReportData(outcome);
+                foreach (var cell in data.Cells)
                 {
-                    Terminal.Line(JsonLine(outcome, cell.c, outcome.Frontier.IsOnFrontier[cell.i]));
+                    Terminal.Line(JsonLine(data, cell));
                 }
 
                 break;
@@ -113,7 +115,7 @@ public static class OutcomePrinter
             [
                 t.Text, Value(estimate.Value, unit),
                 (estimate.HasData ? ReportData.Interval(estimate, unit) : "")
-                    + ReportData.Behind(estimate, result) + LedOdds.Gain(outcome.Campaign, t.Statistic, estimate),
+                    + ReportData.Behind(estimate, result) + data.DescribeEffectiveSampleSize(t.Statistic, estimate),
                 Told(cell.Thresholds[i].Verdict, terminal),
             ];
         }).ToList();
@@ -158,7 +160,7 @@ public static class OutcomePrinter
         Terminal.Line();
         Terminal.Line(chosen.Passes
             ? terminal.Bold($"Recommended: {chosen.Cell.Title}") + $" ({settings})"
-            : data.Verdict == Verdict.Undecided
+            : data.Assessment.Counts.Undecided > 0
             ? terminal.Yellow($"Undecided; nearest to passing: {chosen.Cell.Title}") + $" ({settings})"
             : terminal.Red($"No cell passes every threshold; nearest: {chosen.Cell.Title}") + $" ({settings})");
         foreach (var reason in chosen.Reasons)
@@ -206,8 +208,9 @@ public static class OutcomePrinter
     private static Estimate EstimateOf(Campaign campaign, CellResult result, int measure, string statistic) =>
         result.At(measure, campaign.Statistics.ToList().IndexOf(statistic), campaign.Statistics.Count);
 
-    private static string JsonLine(RunOutcome outcome, MeasuredCell cell, bool isOnFrontier)
+    private static string JsonLine(ReportData data, MeasuredCell cell)
     {
+        var outcome = data.Outcome;
         using var stream = new MemoryStream();
         using (var json = new Utf8JsonWriter(stream))
         {
@@ -240,7 +243,8 @@ public static class OutcomePrinter
             json.WriteBoolean("passes", cell.Passes);
             json.WriteNumber("worlds", cell.Worlds.Count);
             json.Strings("breaksIn", cell.Worlds.Where(w => !w.Holds).Select(w => w.Name));
-            json.WriteBoolean("onFrontier", isOnFrontier);
+            json.WriteBoolean("onFrontier", data.IsOnFrontier(cell.Index));
+            json.WriteString("runStatus", data.Assessment.Status.ToCode());
             json.WriteEndObject();
         }
 

@@ -1,4 +1,3 @@
-using ScenarioGrid.Measures;
 using ScenarioGrid.Reports;
 using ScenarioGrid.Reports.Runs;
 
@@ -18,7 +17,7 @@ public static class RunEnding
     /// <param name="output">Format.</param>
     /// <param name="terminal">For people.</param>
     /// <param name="stop">Stops.</param>
-    /// <returns>The exit code: failed cells, no cell that passes, none that is decided, or none.</returns>
+    /// <returns>The exit code for the verdict of the run.</returns>
     public static async Task<int> Show(
         RunFolder folder, RunOutcome? outcome, string output, Terminal terminal, CancellationToken stop)
     {
@@ -29,7 +28,7 @@ public static class RunEnding
 
         outcome ??= await Promptly(() => Pipeline.Outcome(folder, withSeries: false), stop);
         OutcomePrinter.Print(outcome, output, terminal);
-        return ExitOf(outcome);
+        return Exit.FromStatus(new ReportData(outcome).Assessment.Status);
     }
 
     /// <summary>Says where the report is and what to do next.</summary>
@@ -46,28 +45,11 @@ public static class RunEnding
     private static async Task<int> ShowTally(
         RunFolder folder, string output, Terminal terminal, CancellationToken stop)
     {
-        var tally = await Tally(folder, stop);
+        var tally = await Promptly(() => RunTally.Compute(folder), stop);
         folder.CheckHash(tally.ResultHash);
         TallyPrinter.Print(folder, tally, output, terminal);
-        return ExitOf(tally);
+        return Exit.FromStatus(tally.Assessment.Status);
     }
-
-    private static Task<RunTally> Tally(RunFolder folder, CancellationToken stop) =>
-        Promptly(() => RunTally.Of(folder.Campaign, folder.Grid, folder.Read()), stop);
-
-    /// <summary>The settings of today are judged where the campaign names them, else whether any would do.</summary>
-    private static int ExitOf(RunOutcome outcome)
-    {
-        var judged = outcome.Frontier.Cells.Where(c => c.Index == (outcome.Campaign.Current ?? c.Index)).ToList();
-        return outcome.Frontier.Failed.Count > 0 ? Exit.Failed
-            : judged.Count > 0
-                ? Exit.Of(judged.Count(c => c.Passes), judged.Count(c => c.Verdict == Verdict.Undecided))
-            : Exit.Ok;
-    }
-
-    private static int ExitOf(RunTally tally) => tally.Failed > 0 ? Exit.Failed
-        : tally.Done > 0 ? Exit.Of(tally.Passing, tally.Undecided)
-        : Exit.Ok;
 
     /// <summary>Runs a long computation that knows no stop; the first Ctrl-C ends the waiting, and with the console's
     /// end the computation.</summary>

@@ -10,16 +10,18 @@ public static class TallyPrinter
     /// <summary>Prints for people (table) or programs (json); rows of cells are for export.</summary>
     public static void Print(RunFolder folder, RunTally tally, string output, Terminal terminal)
     {
+        var counts = tally.Assessment.Counts;
         if (output == "json")
         {
             JsonOut.Print(json =>
             {
                 json.WriteString("run", folder.Id);
-                json.WriteNumber("cells", tally.Cells);
-                json.WriteNumber("done", tally.Done);
-                json.WriteNumber("failed", tally.Failed);
-                json.WriteNumber("passing", tally.Passing);
-                json.WriteNumber("undecided", tally.Undecided);
+                AssessmentJson.WriteProperties(json, tally.Assessment);
+                json.WriteNumber("cells", counts.Total);
+                json.WriteNumber("done", counts.Done);
+                json.WriteNumber("failed", counts.Errors);
+                json.WriteNumber("passing", counts.Passing);
+                json.WriteNumber("undecided", counts.Undecided);
                 json.WriteString("resultHash", tally.ResultHash);
                 json.WriteStartObject("best");
                 for (var o = 0; o < tally.Best.Count; o++)
@@ -47,11 +49,13 @@ public static class TallyPrinter
     private static void PrintTable(RunFolder folder, RunTally tally, Terminal terminal)
     {
         var campaign = folder.Campaign;
+        var counts = tally.Assessment.Counts;
         Terminal.Line(terminal.Bold(folder.Id) + string.Create(CultureInfo.InvariantCulture,
-            $"  {tally.Done}/{tally.Cells} cells  {campaign.PathsText} paths  seed {campaign.Seed}  "
+            $"  {counts.Done}/{counts.Total} cells  {campaign.PathsText} paths  seed {campaign.Seed}  "
             + $"sha256 {tally.ResultHash[..16]}"));
+        Terminal.Line(Verdicts.Line(tally.Assessment, campaign.Thresholds.Count));
         Terminal.Line(string.Create(CultureInfo.InvariantCulture,
-            $"{tally.Passing} cells pass every threshold, {tally.Undecided} are undecided, {tally.Failed} failed"));
+            $"{counts.Passing} cells pass every threshold, {counts.Undecided} are undecided, {counts.Errors} failed"));
         for (var o = 0; o < tally.Best.Count; o++)
         {
             if (tally.Best[o] is not { } cell)

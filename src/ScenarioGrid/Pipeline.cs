@@ -27,7 +27,7 @@ public static class Pipeline
     public static RunOutcome Finish(RunFolder folder, long? doubtful = null)
     {
         var outcome = Outcome(folder, withSeries: true);                             // Frontiers
-        outcome = outcome with { Doubtful = doubtful ?? outcome.Doubtful };
+        outcome = outcome with { IsGrowing = false, Doubtful = doubtful ?? outcome.Doubtful };
         RunWriter.Write(folder, outcome);                                            // Reports
         return outcome;
     }
@@ -53,6 +53,7 @@ public static class Pipeline
             Loops = kept ?? loops,
             Ledgers = ledgers,
             Breaking = RunNotes.Read(folder),
+            IsGrowing = !folder.Manifest.IsFinished,
             Doubtful = folder.Manifest.Doubtful,
             Service = service,
         };

@@ -25,11 +25,14 @@ public partial class StageOrderTests
         ["Scenarios"] = ["Campaigns", "Cells", "Instances", "Measures"],
         ["Frontiers"] = ["Campaigns", "Cells", "Measures"],
 
+        // The verdict of a run and its findings follow from the evaluated cells and the recommendation.
+        ["Assessment"] = ["Campaigns", "Cells", "Measures", "Frontiers"],
+
         // What to run next is read off the frontier so far.
         ["Searches"] = ["Campaigns", "Cells", "Measures", "Frontiers"],
 
         // A report draws the paths of the recommended cell over time, so it runs scenarios once more.
-        ["Reports"] = ["Campaigns", "Cells", "Scenarios", "Measures", "Frontiers", "Searches"],
+        ["Reports"] = ["Campaigns", "Cells", "Scenarios", "Measures", "Frontiers", "Assessment", "Searches"],
 
         // Exhaustive exploration of the same models, beside the line.
         ["Checks"] = ["Campaigns", "Cells", "Instances", "Scenarios"],

@@ -1,5 +1,6 @@
 using System.Diagnostics;
 using System.Globalization;
+using ScenarioGrid.Assessment;
 using ScenarioGrid.Grains;
 
 namespace ScenarioGrid.Cli;
@@ -77,14 +78,9 @@ public sealed class CampaignLine(Terminal terminal)
         var passing = status.Passing is { } count ? Invariant($", {count} pass every threshold") : "";
         var undecided = status.Undecided > 0 ? Invariant($", {status.Undecided} undecided") : "";
         return Invariant($"{status.Campaign} {StateText(status.State)}{took}: {status.Done}/{status.Cells} cells, ")
-            + Invariant($"{status.Failed} failed{doubtful}{passing}{undecided}{repeated}{hash}{reason}");
+            + Invariant($"{status.Failed} failed{doubtful}{passing}{undecided}{repeated}{hash}{reason}")
+            + $"; status: {status.Status.ToCode()}";
     }
-
-    /// <summary>The exit code of a campaign that ended: the one that its submission would have ended with.</summary>
-    public static int ExitOf(CampaignStatus status) =>
-        status.State != CampaignState.Completed || status.Failed + status.Doubtful > 0 ? Exit.Failed
-        : status.Passing is { } passing ? Exit.Of(passing, status.Undecided ?? 0)
-        : Exit.Ok;
 
     /// <summary>A state in the words of the API.</summary>
     public static string StateText(CampaignState state) => state.ToString().ToLowerInvariant();

@@ -85,6 +85,12 @@ public static class CompareCommand
 
     private static ComparedCell Read(RunFolder folder, string cell)
     {
+        if (folder.Manifest.Doubtful > 0)
+        {
+            throw new CommandException(
+                Exit.Failed, $"{folder.Id}: {CampaignLine.Doubt(folder.Id, folder.Manifest.Doubtful)}");
+        }
+
         var number = long.TryParse(cell, NumberStyles.None, CultureInfo.InvariantCulture, out var given)
             ? given
             : Named(folder, cell);

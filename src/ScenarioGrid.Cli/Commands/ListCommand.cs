@@ -1,5 +1,6 @@
 using System.CommandLine;
 using System.Globalization;
+using ScenarioGrid.Assessment;
 using ScenarioGrid.Reports;
 using ScenarioGrid.Reports.Runs;
 
@@ -9,10 +10,10 @@ namespace ScenarioGrid.Cli.Commands;
 public static class ListCommand
 {
     private static readonly string[] Columns =
-        ["id", "campaign", "state", "cells", "done", "paths", "started", "verdict"];
+        ["id", "campaign", "state", "cells", "done", "paths", "started", "status", "verdict"];
 
     private static readonly string[] CampaignColumns =
-        ["id", "owner", "state", "cells", "done", "failed", "priority", "submitted"];
+        ["id", "owner", "state", "cells", "done", "failed", "priority", "submitted", "status"];
 
     public static Command Create()
     {
@@ -73,7 +74,7 @@ public static class ListCommand
                 var text = submitted.ToString("yyyy-MM-ddTHH:mm:ssZ", CultureInfo.InvariantCulture);
                 rows.Add(campaign.Campaign, campaign.Owner, CampaignLine.StateText(campaign.State), campaign.Cells,
                     campaign.Done, campaign.Failed, campaign.Priority.ToString().ToLowerInvariant(),
-                    new Shown(text, Age(text, now)));
+                    new Shown(text, Age(text, now)), campaign.Status.ToCode());
             }
         }
 
@@ -87,7 +88,7 @@ public static class ListCommand
 
     private static object?[] Row(RunLine run, DateTime nowUtc) =>
         [run.Id, run.Campaign, run.State, run.Cells, run.Done, run.Paths,
-            new Shown(run.StartedUtc, Age(run.StartedUtc, nowUtc)), run.Verdict];
+            new Shown(run.StartedUtc, Age(run.StartedUtc, nowUtc)), run.Status.ToCode(), run.Verdict];
 
     private static string Age(string started, DateTime nowUtc) =>
         RunLine.Age(started, nowUtc) is { } seconds ? Terminal.Duration(seconds) + " ago" : "";

@@ -103,7 +103,7 @@ public static class SubmitCommand
             terminal.ClearLive();
             var exit = await RunEnding.Show(folder, run.Outcome, output, terminal, stop);
             RunEnding.NoteNext(folder, CampaignLine.Summary(status), terminal);
-            return status.State == CampaignState.Cancelled || status.Doubtful > 0 ? Exit.Failed : exit;
+            return exit;
         }
         catch (OperationCanceledException) when (stop.IsCancellationRequested)
         {

@@ -1,4 +1,5 @@
 using System.CommandLine;
+using ScenarioGrid.Assessment;
 
 namespace ScenarioGrid.Cli.Commands;
 
@@ -18,8 +19,8 @@ public static class WaitCommand
         var timeout = TimeLimit.Create(usual: null);
         var cluster = ClusterOption.Create();
         var command = new Command("wait", "Wait until campaigns on a cluster have ended; a line for each as it ends. "
-            + "Exit code 1 when cells failed or are in doubt, or one was cancelled, "
-            + "else 98 when undecided, 99 when every cell fails a threshold.\n\n"
+            + "The exit code is 1 if one is incomplete or disputed, otherwise 99 if one fails, "
+            + "otherwise 98 if one is undecided or not tested.\n\n"
             + "Example: scenariogrid wait coupled-crisis-01 --timeout 10m" + ClusterOption.Help)
         {
             ids, timeout, cluster,
@@ -58,7 +59,8 @@ public static class WaitCommand
         }
 
         var line = new CampaignLine(terminal);
-        for (var exit = Exit.Ok; ; await Task.Delay(Every, stop))
+        var statuses = new List<RunStatus>();
+        while (true)
         {
             foreach (var id in open.ToList())
             {
@@ -68,15 +70,16 @@ public static class WaitCommand
                 {
                     open.Remove(id);
                     Terminal.Line(CampaignLine.Summary(status));
-                    var own = CampaignLine.ExitOf(status);
-                    exit = exit is Exit.Failed || own is Exit.Ok ? exit : own;
+                    statuses.Add(status.Status);
                 }
             }
 
             if (open.Count == 0)
             {
-                return exit;
+                return Exit.FromStatuses(statuses);
             }
+
+            await Task.Delay(Every, stop);
         }
     }
 }

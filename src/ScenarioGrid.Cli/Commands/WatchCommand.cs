@@ -12,8 +12,8 @@ public static class WatchCommand
     {
         var verb = new ClusterVerb();
         return verb.Create("watch", "Watch a campaign on a cluster, from where it is to its end. Ctrl-C stops watching "
-            + "only. Exit code 1 when cells failed or it was cancelled, 98 when undecided, "
-            + "99 when every cell fails a threshold.\n\n"
+            + "only. The exit code is that of 'run': 99 fail, 98 undecided or not tested, 1 incomplete or "
+            + "disputed.\n\n"
             + "Example: scenariogrid watch coupled-crisis-01", async (link, parsed, terminal, stop) =>
         {
             var id = (await link.Find(parsed.GetValue(verb.Campaign)!)).Campaign;
@@ -22,7 +22,7 @@ public static class WatchCommand
                 var status = await Until(link, id, terminal, stop);
                 terminal.ClearLive();
                 Terminal.Line(CampaignLine.Summary(status));
-                return CampaignLine.ExitOf(status);
+                return Exit.FromStatus(status.Status);
             }
             catch (OperationCanceledException) when (stop.IsCancellationRequested)
             {

@@ -1,3 +1,5 @@
+using ScenarioGrid.Assessment;
+
 namespace ScenarioGrid.Grains;
 
 /// <summary>What a caller may do; each role may do what those before it may.</summary>
@@ -99,6 +101,8 @@ public enum CampaignState
 /// <param name="Priority">Share of the workers.</param>
 /// <param name="Passing">Cells that pass every threshold, once completed; null when it has no thresholds.</param>
 /// <param name="Undecided">Cells that neither pass nor fail a threshold, in the same way.</param>
+/// <param name="AuditedStatus">The status that the last audit derived from the results; see <see cref="Status"/> for
+/// the verdict.</param>
 [GenerateSerializer]
 [Alias("ScenarioGrid.CampaignStatus")]
 [Immutable]
@@ -108,8 +112,12 @@ public sealed record CampaignStatus(
     [property: Id(6)] Dictionary<string, long> Counts, [property: Id(7)] string? Reason,
     [property: Id(8)] string? ResultHash, [property: Id(9)] long SubmittedMs, [property: Id(10)] long EndedMs,
     [property: Id(11)] string Engine, [property: Id(12)] Priority Priority,
-    [property: Id(13)] long? Passing = null, [property: Id(14)] long? Undecided = null)
+    [property: Id(13)] long? Passing = null, [property: Id(14)] long? Undecided = null,
+    [property: Id(15)] RunStatus AuditedStatus = RunStatus.Incomplete)
 {
+    /// <summary>The verdict of the campaign.</summary>
+    public RunStatus Status => AuditedStatus.GivenProgress(State == CampaignState.Completed, Doubtful);
+
     /// <summary>Path-ticks computed for accepted results.</summary>
     public long PathTicks => Counts.GetValueOrDefault(Counter.PathTicks);
 

@@ -1,3 +1,4 @@
+using ScenarioGrid.Assessment;
 using ScenarioGrid.Measures;
 
 namespace ScenarioGrid.Grains;
@@ -9,13 +10,11 @@ namespace ScenarioGrid.Grains;
 /// </summary>
 /// <param name="campaigns">Campaigns.</param>
 /// <param name="store">The store.</param>
-/// <param name="judge">Tells of a campaign's results whether they pass its thresholds; null when it has none.</param>
-public sealed class Audit(CampaignLedger campaigns, ILedgerStore store, Audit.Judges judge)
+/// <param name="createAssessor">Creates the assessor for the results of a campaign.</param>
+public sealed class Audit(
+    CampaignLedger campaigns, ILedgerStore store, Func<CampaignRecord, Task<RunAssessor>> createAssessor)
 {
     private const int EntriesAtOnce = 64;
-
-    /// <summary>The judge of a campaign's results.</summary>
-    public delegate Task<Func<CellResult, Verdict>?> Judges(CampaignRecord campaign);
 
     /// <summary>Claims the audit of a campaign, makes it, and writes down what it found.</summary>
     /// <param name="meant">The campaign, as last seen; another one of the same id is left alone.</param>
@@ -74,10 +73,9 @@ public sealed class Audit(CampaignLedger campaigns, ILedgerStore store, Audit.Ju
         using var hash = new ResultHash();
         var id = campaign.Id;
         var before = await campaigns.Counters(id);
-        var verdictOf = await judge(campaign);
+        var assessor = await createAssessor(campaign);
         var wrong = (await store.Members(LedgerKeys.Wrong)).ToHashSet();
         var (done, failed, reopened) = (0L, 0L, 0);
-        var verdicts = new long[Enum.GetValues<Verdict>().Length];
         for (var number = 0; number < Shard.Of(campaign.Cells); number++)
         {
             var shard = new ShardLedger(store, campaign, number);
@@ -99,24 +97,26 @@ public sealed class Audit(CampaignLedger campaigns, ILedgerStore store, Audit.Ju
             foreach (var place in record.Done.Places.Except(missing))
             {
                 hash.Add(results[place]!);
-                if (verdictOf is not null)
-                {
-                    verdicts[(int)verdictOf(results[place]!)]++;
-                }
+                assessor.Add(results[place]!);
             }
         }
 
         // Another campaign may have found a silo wrong while this one was looked at.
         var isCertain = done == campaign.Cells && wrong.IsSupersetOf(await store.Members(LedgerKeys.Wrong));
         var correction = await Correction(id, before, done, failed, reopened);
+
+        // Disputes can arise after the audit, so CampaignStatus applies them whenever the status is read.
+        var assessment = assessor.Assess(isFinished: true, disputedCells: 0);
+        var hasLimits = assessor.HasLimits;
         return await campaigns.Change(id, (record, now) => !IsMine(record, silo)
             ? (record, [])
             : isCertain
                 ? (record with
                 {
                     State = CampaignState.Completed, Auditor = null, EndedMs = now, ResultHash = hash.ToString(),
-                    Passing = verdictOf is null ? null : verdicts[(int)Verdict.Pass],
-                    Undecided = verdictOf is null ? null : verdicts[(int)Verdict.Undecided],
+                    AuditedStatus = assessment.Status,
+                    Passing = hasLimits ? assessment.Counts.Passing : null,
+                    Undecided = hasLimits ? assessment.Counts.Undecided : null,
                 },
                 [.. correction, new StoreEffect.Exclude(LedgerKeys.Active, id),
                     CampaignLedger.LogEffect(id, now, $"completed: {done} cells, {failed} failed, sha256 {hash}")])

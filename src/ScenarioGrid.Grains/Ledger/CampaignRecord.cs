@@ -1,5 +1,6 @@
 using System.Text;
 using System.Text.Json;
+using ScenarioGrid.Assessment;
 using ScenarioGrid.Measures;
 using ScenarioGrid.Scenarios;
 
@@ -29,6 +30,9 @@ public sealed record CampaignRecord(
 
     /// <summary>SHA-256 of the canonical results in cell order, once completed.</summary>
     public string? ResultHash { get; init; }
+
+    /// <summary>The status that the last audit derived from the results.</summary>
+    public RunStatus AuditedStatus { get; init; }
 
     /// <summary>Cells that pass every threshold, once completed; null when it has no thresholds.</summary>
     public long? Passing { get; init; }
@@ -62,7 +66,7 @@ public sealed record CampaignRecord(
     public CampaignStatus Status(Dictionary<string, long> counts) => new(
         Id, Owner, State, Cells, counts.GetValueOrDefault(Counter.Done), counts.GetValueOrDefault(Counter.Failed),
         counts, Reason, ResultHash, SubmittedMs, EndedMs, Engine, Priority,
-        Passing, Undecided);
+        Passing, Undecided, AuditedStatus);
 }
 
 /// <summary>Work of one cell.</summary>

@@ -17,7 +17,7 @@ public sealed class Dispatcher(
     /// <summary>How often workers are counted: the more there are, the smaller the last leases are.</summary>
     private static readonly TimeSpan CountEvery = TimeSpan.FromSeconds(10);
 
-    private readonly Audit _audit = new(campaigns, store, plans.Judge);
+    private readonly Audit _audit = new(campaigns, store, plans.CreateAssessorAsync);
     private readonly FairShare _fair = new();
     private readonly Dictionary<string, CampaignWork> _known = new(StringComparer.Ordinal);
     private readonly Lock _lock = new();

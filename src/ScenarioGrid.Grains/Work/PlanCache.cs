@@ -1,7 +1,6 @@
 using System.Collections.Concurrent;
+using ScenarioGrid.Assessment;
 using ScenarioGrid.Campaigns;
-using ScenarioGrid.Frontiers;
-using ScenarioGrid.Measures;
 using ScenarioGrid.Models.Kernel;
 using ScenarioGrid.Scenarios;
 
@@ -28,14 +27,12 @@ public sealed class PlanCache(CampaignLedger ledger, ComponentCatalog catalog, S
     public async Task<bool> IsSpread(string campaign, string content) =>
         (await Find(campaign, content)).IsSpread;
 
-    /// <inheritdoc cref="Audit.Judges"/>
+    /// <summary>Creates the assessor for the results of a campaign.</summary>
     /// <exception cref="GridException">UNKNOWN_CAMPAIGN, or INVALID with all problems, a line each.</exception>
-    public async Task<Func<CellResult, Verdict>?> Judge(CampaignRecord campaign)
+    public async Task<RunAssessor> CreateAssessorAsync(CampaignRecord campaign)
     {
         var plan = await Get(campaign.Id, campaign.Content);
-        return plan.Campaign.Thresholds.Count == 0 ? null
-            : result => result.Error is not null
-                ? Verdict.Fail : Frontier.Measured(plan.Campaign, plan.Cells, result).Verdict;
+        return RunAssessor.Create(plan.Campaign, plan.Cells);
     }
 
     /// <summary>Keeps the plan that was made of a campaign when it was handed in here.</summary>

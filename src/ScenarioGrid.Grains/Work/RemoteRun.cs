@@ -144,7 +144,7 @@ public sealed class RemoteRun(RemoteCluster cluster, RunFolder folder)
         if (status.State != CampaignState.Completed)
         {
             folder.End(status.State == CampaignState.Cancelled ? "cancelled" : "interrupted",
-                _clock.Elapsed.TotalSeconds);
+                _clock.Elapsed.TotalSeconds, status.Doubtful);
             return;
         }
 

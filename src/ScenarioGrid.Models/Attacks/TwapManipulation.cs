@@ -19,6 +19,7 @@ namespace ScenarioGrid.Models.Attacks;
 /// after the hold  collects exposure * (oracle - P); sells what it bought. Where positions open at the oracle's price
 ///                 (slot perpetuals) he takes all the room there is, at twice its fee
 /// engages where   gain at T  >  m C + fees + gas + unwinding + financing,   and the capital is within the budget
+/// T                targetMultiple, or with sizing most-profitable the affordable T that maximises gain - cost
 /// securityMargin   = that cost / gain at T      above 1 the attack does not pay
 /// minimumLiquidity = gain / (m (sqrt(q) + 1/sqrt(q) - 2))   full-range reserve a side at which it just does not
 /// </code>
@@ -53,6 +54,10 @@ public sealed class TwapManipulation(TwapManipulation.Parameters p) : Attack
         /// <summary>Multiple of the fair price that the oracle shall show, 1.35 (Bentley); below 1 it is pushed
         /// down.</summary>
         [Bounds(0.001, 1000)] public Quantity<Number> TargetMultiple { get; init; } = new(1.35);
+
+        /// <summary>Whether the attacker keeps to the target multiple or chooses the most profitable one. A pass
+        /// against a fixed multiple says nothing about other multiples.</summary>
+        public PushSizing Sizing { get; init; } = PushSizing.Fixed;
 
         /// <summary>How long after the onset he waits for a run of blocks or for an attack that pays; 0 is the onset
         /// only.</summary>
@@ -152,6 +157,9 @@ public sealed class TwapManipulation(TwapManipulation.Parameters p) : Attack
     /// down.</summary>
     public Lane<Number> OracleShift { get; } = Lane.Output<Number>(0, Over.Max);
 
+    /// <summary>Multiple of the fair price that the attacker aimed for when the attack was last considered.</summary>
+    public Lane<Number> ChosenMultiple { get; } = Lane.Output<Number>(1, Over.Final);
+
     /// <summary>Cost of the attack as expected when it was last weighed, for a target within reach.</summary>
     public Lane<Usd> ExpectedCost { get; } = Lane.Output<Usd>(0, Over.Final);
 
@@ -229,14 +237,15 @@ public sealed class TwapManipulation(TwapManipulation.Parameters p) : Attack
             return;
         }
 
-        var q = SpotPlan.Spot(
-            OracleAveraging[i], p.TargetMultiple, Vec.Max(OracleWindow[i], 1e-3) / tick.Seconds, _held,
-            OracleMoveLimit[i], out var reachable);
         var isHidden = Vec.Equal(SpotPush.ArbitrageLag[i], 0);
         var blocks = _held * SpotPush.BlocksPerTick(i, tick);
-        var (cost, capital) = SpotPush.CostOf(i, price, q, blocks, venue, _held * tick.Years);
-        var gain = GainAt(i, price);
-        var isRich = capital <= SpotPush.MeansOf(i, price);
+        var push = Estimate(i, price, p.TargetMultiple, venue, tick);
+        foreach (var candidate in p.Sizing == PushSizing.Fixed ? [] : PushSizes.Get(p.TargetMultiple > 1))
+        {
+            push = push.OrMoreProfitable(Estimate(i, price, candidate, venue, tick));
+        }
+
+        var (multiple, q, cost, gain, reachable, isRich) = push;
         var why = Vec.Where(!isRich, (int)Kernel.Obstacle.Means);
         why = Vec.Select(gain > cost, why, (int)Kernel.Obstacle.Cost);
         why = Vec.Select(reachable, why, (int)Kernel.Obstacle.Reach);
@@ -257,25 +266,31 @@ public sealed class TwapManipulation(TwapManipulation.Parameters p) : Attack
         var isLate = tick.Index + _held + (p.Bundled ? 1 : 2) >= tick.Count;
         Obstacle[i] = Vec.Select(waits, isLate ? (int)Kernel.Obstacle.Horizon : why, Obstacle[i]);
         Weigh(i, waits, reachable, q, blocks, cost, gain);
+        ChosenMultiple[i] = Vec.Select(waits, multiple, ChosenMultiple[i]);
         SpotPush.SpotMultiple[i] = Vec.Select(waits, q, SpotPush.SpotMultiple[i]);
         Begun[i] = Vec.Select(starts, tick.Index, Begun[i]);
         Position[i] = Vec.Select(starts, PositionRoom[i] / price, Position[i]);
         Engaged[i] = Vec.Select(starts, 1, Engaged[i]);
     }
 
-    /// <summary>What can be won when the oracle stands at its target.</summary>
-    private Vec GainAt(int i, Vec price)
+    /// <summary>Estimates the cost and the gain of pushing the oracle to a multiple of the fair price.</summary>
+    private PushEstimate Estimate(int i, Vec price, double multiple, in VenueDepth venue, in Tick tick)
     {
-        var (loan, posted) = LoanAt(i, price);
-        var move = Math.Abs(p.TargetMultiple - 1);
-        return Vec.Max(loan - posted * price, 0) + p.Exposure * price * move
+        var window = Vec.Max(OracleWindow[i], 1e-3) / tick.Seconds;
+        var q = SpotPlan.Spot(OracleAveraging[i], multiple, window, _held, OracleMoveLimit[i], out var isReachable);
+        var blocks = _held * SpotPush.BlocksPerTick(i, tick);
+        var (cost, capital) = SpotPush.CostOf(i, price, q, blocks, venue, _held * tick.Years);
+        var (loan, posted) = LoanAt(i, price, multiple);
+        var move = Math.Abs(multiple - 1);
+        var gain = Vec.Max(loan - posted * price, 0) + p.Exposure * price * move
             + PositionRoom[i] * Vec.Max(move - 2 * PositionFee[i], 0);
+        return new PushEstimate(multiple, q, cost, gain, isReachable, capital <= SpotPush.MeansOf(i, price));
     }
 
     /// <summary>What the lender would lend then, and on how many tokens.</summary>
-    private (Vec Loan, Vec Posted) LoanAt(int i, Vec price)
+    private (Vec Loan, Vec Posted) LoanAt(int i, Vec price, Vec multiple)
     {
-        var rise = 1 + p.PassThrough * (p.TargetMultiple - 1);
+        var rise = 1 + p.PassThrough * (multiple - 1);
         var posted = Postable(i, price * rise);
         return (Vec.Min(Lender.BorrowLimit[i] * (posted * price) * rise, Lender.Lendable[i]), posted);
     }
@@ -317,7 +332,7 @@ public sealed class TwapManipulation(TwapManipulation.Parameters p) : Attack
     {
         if (p.Bundled)
         {
-            return LoanAt(i, price);
+            return LoanAt(i, price, ChosenMultiple[i]);
         }
 
         var lenderPrice = LenderPrice[i];

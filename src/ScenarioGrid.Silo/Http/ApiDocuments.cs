@@ -1,5 +1,6 @@
 using System.Text.Json;
 using System.Text.Json.Serialization;
+using ScenarioGrid.Assessment;
 using ScenarioGrid.Grains;
 using SiloStatus = ScenarioGrid.Grains.SiloStatus;
 
@@ -53,20 +54,22 @@ public sealed record SubmitDocument(string Campaign, bool IsNew, long Cells) : A
 /// <param name="Priority">low, normal or high.</param>
 /// <param name="Passing">Cells that pass every threshold, once completed; missing when it has no thresholds.</param>
 /// <param name="Undecided">Cells that neither pass nor fail a threshold, in the same way.</param>
+/// <param name="Status">The verdict: pass, fail, undecided, not-tested, disputed, incomplete or no-limits.</param>
 public sealed record CampaignDocument(
     string Campaign, string Owner, CampaignState State, long Cells, long Done, long Failed,
     Dictionary<string, long> Counts, string? Reason, string? ResultHash, DateTimeOffset Submitted,
-    DateTimeOffset? Ended, string Engine, Priority Priority, long? Passing, long? Undecided) : ApiDocument
+    DateTimeOffset? Ended, string Engine, Priority Priority, long? Passing, long? Undecided, RunStatus Status)
+    : ApiDocument
 {
     public static CampaignDocument Of(CampaignStatus s) => new(
         s.Campaign, s.Owner, s.State, s.Cells, s.Done, s.Failed, s.Counts, s.Reason, s.ResultHash,
         DateTimeOffset.FromUnixTimeMilliseconds(s.SubmittedMs), ApiDocuments.Time(s.EndedMs), s.Engine, s.Priority,
-        s.Passing, s.Undecided);
+        s.Passing, s.Undecided, s.Status);
 
     /// <summary>The same as the grid's own type.</summary>
     public CampaignStatus ToStatus() => new(
         Campaign, Owner, State, Cells, Done, Failed, Counts, Reason, ResultHash, Submitted.ToUnixTimeMilliseconds(),
-        Ended?.ToUnixTimeMilliseconds() ?? 0, Engine, Priority, Passing, Undecided);
+        Ended?.ToUnixTimeMilliseconds() ?? 0, Engine, Priority, Passing, Undecided, Status);
 }
 
 /// <summary>Campaigns, newest first.</summary>

@@ -1,7 +1,6 @@
 using System.Globalization;
 using System.Text;
 using ScenarioGrid.Grains;
-using ScenarioGrid.Reports;
 using ScenarioGrid.Reports.Runs;
 using ScenarioGrid.Scenarios;
 
@@ -73,7 +72,7 @@ public sealed class ClusterRuns(ICampaignFront front, string address, TimeProvid
         var line = new RunLine(status.Campaign, status.Campaign, state, status.Cells, status.Done, null,
             begun.ToString("O", CultureInfo.InvariantCulture), VerdictOf(status) + FailuresOf(status))
         {
-            Owner = status.Owner, Doubtful = status.Doubtful,
+            Owner = status.Owner, Status = status.Status, Doubtful = status.Doubtful,
             SecondsLeft = left is { } seconds ? Math.Round(seconds) : null,
         };
         return new SeenRun(line, FormattableString.Invariant(
@@ -83,14 +82,7 @@ public sealed class ClusterRuns(ICampaignFront front, string address, TimeProvid
     private static string FailuresOf(CampaignStatus status) =>
         status.Failed == 0 ? "" : FormattableString.Invariant($" ({status.Failed:N0} could not be computed)");
 
-    private static string VerdictOf(CampaignStatus status) => status switch
-    {
-        { Reason: { Length: > 0 } reason } => reason,
-        { Doubtful: > 0 } => RunLine.Doubt(status.Doubtful),
-        { State: not CampaignState.Completed } or { Passing: null } => "",
-        { Passing: > 0 } => string.Create(CultureInfo.InvariantCulture,
-            $"\u2713 {status.Passing:N0} of {status.Cells:N0} designs pass"),
-        { Undecided: > 0 } => ReportData.Words(Measures.Verdict.Undecided),
-        _ => "\u2717 no design passes",
-    };
+    private static string VerdictOf(CampaignStatus status) => status.Reason is { Length: > 0 } reason
+        ? reason
+        : RunLine.Describe(status.Status, status.State == CampaignState.Completed, status.Doubtful);
 }

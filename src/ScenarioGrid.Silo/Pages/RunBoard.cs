@@ -95,8 +95,7 @@ public sealed class RunBoard(IRunSource source, TimeProvider time) : IDisposable
             }
 
             using var page = new MemoryStream();
-            var outcome = Pipeline.Outcome(folder, withSeries: false);
-            writer.Write(outcome with { IsGrowing = run.Line.State != "completed" }, page);
+            writer.Write(Pipeline.Outcome(folder, withSeries: false), page);
             return page.ToArray();
         }, stop);
 

@@ -29,6 +29,13 @@ public sealed record MeasuredCell(
     /// worlds that the campaign names as it asks for; true without thresholds.</summary>
     public bool Passes => IsHeld && Array.TrueForAll(Thresholds, t => t.Verdict == Verdict.Pass);
 
+    /// <summary>The attacks that cannot take effect in this cell because of how the scenario is set up, for example a
+    /// horizon that ends before the attack does. Attacks that the configuration itself deters are not listed.</summary>
+    public IReadOnlyList<string> InfeasibleAttacks { get; init; } = [];
+
+    /// <summary>True if the scenario lets every attack take effect in this cell.</summary>
+    public bool IsTested => InfeasibleAttacks.Count == 0;
+
     /// <summary>False where a world that the campaign names breaks it.</summary>
     public bool IsHeld { get; init; } = true;
 

@@ -86,12 +86,15 @@ public sealed record Recommendation(
 
         var ordered = cells.OrderBy(c => c.Index).ToArray();
         var passing = ordered.Where(c => c.Passes).ToArray();
-        var held = passing.Select(p => p.Held).DefaultIfEmpty().Max();
-        var safest = passing.Where(c => c.Held == held).ToArray();
+
+        // A cell that passes only because an attack cannot work in it must not displace one that withstood the attack.
+        var eligible = passing.Any(c => c.IsTested) ? [.. passing.Where(c => c.IsTested)] : passing;
+        var held = eligible.Select(p => p.Held).DefaultIfEmpty().Max();
+        var safest = eligible.Where(c => c.Held == held).ToArray();
         var (rule, ranked, telling) = safest.Length > 0
             ? Balanced(safest, objectives)
             : LeastViolating(ordered, objectives);
-        var rest = passing.Except(safest).ToArray();
+        var rest = eligible.Except(safest).ToArray();
         var others = rest.Length > 0 ? Balanced(rest, objectives).Ranked : [];
         var near = new Neighbourhood(ordered, parameters.Count);
         int[] steps = [.. Enumerable.Range(0, parameters.Count).Where(p => hasOrder is null || hasOrder[p])];

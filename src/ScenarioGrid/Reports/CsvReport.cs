@@ -1,5 +1,6 @@
 using System.Globalization;
 using System.Text;
+using ScenarioGrid.Assessment;
 using ScenarioGrid.Measures;
 
 namespace ScenarioGrid.Reports;
@@ -37,7 +38,7 @@ public sealed class CsvReport : ReportFormat
             var unit = data.Campaign.UnitOf(i, s).Symbol;
             return new[] { "", ".ciLow", ".ciHigh" }.Select(end => Named($"{m.Name}.{s}{end}", unit));
         }));
-        return [.. first, .. axes, .. numbers, .. campaign.Thresholds.Select(t => t.Text), "error"];
+        return [.. first, .. axes, .. numbers, .. campaign.Thresholds.Select(t => t.Text), "runStatus", "error"];
     }
 
     private static IEnumerable<string> Fields(ReportData data, CellResult result)
@@ -59,6 +60,7 @@ public sealed class CsvReport : ReportFormat
             .. cell is null
                 ? Enumerable.Repeat("", data.Campaign.Thresholds.Count)
                 : cell.Thresholds.Select(t => t.Verdict.ToString().ToLowerInvariant()),
+            data.Assessment.Status.ToCode(),
             result.Error ?? "",
         ];
     }

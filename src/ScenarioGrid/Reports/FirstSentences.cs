@@ -18,12 +18,7 @@ public static class FirstSentences
         ArgumentNullException.ThrowIfNull(data);
         IEnumerable<string> told = data.Recommendation is { } choice
             ? [First(data), Means(data, choice), Breaks(data, choice) + Unproven(data, choice.Cell)] : [First(data)];
-        return
-        [
-            .. told, .. NearEdge.Sentences(data), .. data.Outcome.Breaking, .. LedOdds.Sentences(data),
-            .. Causes.Sentences(data), .. UntriedAttack.Sentences(data), .. Unfinished.Sentences(data),
-            .. UnaskedShock.Sentences(data), .. EndOfRange.Sentences(data),
-        ];
+        return [.. told, .. data.Outcome.Breaking, .. FindingText.GetSentences(data, data.Assessment.Findings)];
     }
 
     /// <summary>What to set, or why nothing is recommended.</summary>

@@ -11,7 +11,7 @@ namespace ScenarioGrid.Reports;
 public sealed class JsonReport : ReportFormat
 {
     /// <summary>Raised when a field changes its meaning or goes away; new fields do not raise it.</summary>
-    public const int SchemaVersion = 1;
+    public const int SchemaVersion = 2;
 
     public override string FileName => "report.json";
 
@@ -32,6 +32,8 @@ public sealed class JsonReport : ReportFormat
                 value.WriteTo(writer);
             }
         }
+
+        AssessmentJson.WriteProperties(writer, data.Assessment);
 
         // Millions of cells are written one by one, never held as one tree.
         writer.WriteStartArray("cells");
@@ -70,7 +72,6 @@ public sealed class JsonReport : ReportFormat
             ["expression"] = t.Text, ["limit"] = Number(t.Limit),
             ["unit"] = data.Campaign.UnitOf(t.Measure, t.Statistic).Symbol,
         })),
-        ["verdict"] = data.Verdict?.ToString().ToLowerInvariant(),
         ["recommendation"] = data.Recommendation is { } choice ? Choice(data, choice) : null,
         ["loops"] = List(data.Outcome.Loops.Select(Loop)),
     };

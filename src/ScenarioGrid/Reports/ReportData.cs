@@ -1,3 +1,4 @@
+using ScenarioGrid.Assessment;
 using ScenarioGrid.Campaigns;
 using ScenarioGrid.Frontiers;
 using ScenarioGrid.Measures;
@@ -9,7 +10,7 @@ namespace ScenarioGrid.Reports;
 public sealed class ReportData
 {
     private readonly Dictionary<long, int> _rowOf = [];
-    private readonly Dictionary<string, int> _positionOf = [];
+    private readonly AssessmentContext _context;
 
     public ReportData(RunOutcome outcome)
     {
@@ -21,17 +22,10 @@ public sealed class ReportData
             _rowOf[Cells[row].Index] = row;
         }
 
-        foreach (var statistic in Campaign.Statistics)
-        {
-            _positionOf.TryAdd(statistic, _positionOf.Count);
-        }
-
+        _context = new AssessmentContext(outcome.Campaign, outcome.Grid, outcome.Frontier, outcome.Results);
         ObjectiveUnits = [.. Campaign.Objectives.Select((o, i) => DisplayUnit.Of(
             Campaign.UnitOf(o.Measure, o.Statistic), Cells.Select(c => c.Objectives[i].Value)))];
         ObjectiveWords = [.. Frontier.Objectives.Select(o => o.Words)];
-        Results = outcome.Results.ToDictionary(r => r.Cell);
-        Judged = outcome.Frontier.Recommendation?.Cell ?? Cells.FirstOrDefault(c => c.Passes)
-            ?? (Cells.Count > 0 ? Cells[0] : null);
         Named = [.. new[] { Campaign.Current ?? -1 }.Concat(Campaign.Sweep.Packages.Select(p => p.Cell)).Distinct()
             .Select(Cell).OfType<MeasuredCell>()];
     }
@@ -49,13 +43,14 @@ public sealed class ReportData
     public IReadOnlyList<MeasuredCell> Cells => Frontier.Cells;
 
     /// <summary>Results by cell number.</summary>
-    public IReadOnlyDictionary<long, CellResult> Results { get; }
+    public IReadOnlyDictionary<long, CellResult> Results => _context.Results;
 
-    /// <summary>
-    /// The cell whose thresholds are shown: the recommended one, else one that passes, else the first; null without
-    /// cells.
-    /// </summary>
-    public MeasuredCell? Judged { get; }
+    /// <inheritdoc cref="AssessmentContext.Reported"/>
+    public MeasuredCell? Judged => _context.Reported;
+
+    /// <summary>The verdict of the run and its findings.</summary>
+    public RunAssessment Assessment =>
+        field ??= RunAssessor.Assess(_context, isFinished: !Outcome.IsGrowing, Outcome.Doubtful);
 
     /// <summary>Cells that have a name: the settings of today, then packages.</summary>
     public IReadOnlyList<MeasuredCell> Named { get; }
@@ -74,14 +69,6 @@ public sealed class ReportData
 
     /// <summary>True for a setting whose levels are names, or on and off.</summary>
     public bool IsNamed(int axis) => Axes[axis].Unit is null;
-
-    /// <summary>Pass where a cell passes every threshold, else undecided where one may; null without thresholds or
-    /// cells.</summary>
-    public Verdict? Verdict => Cells.Count == 0 || Campaign.Thresholds.Count == 0 ? null
-        : Outcome.Doubtful > 0 ? Measures.Verdict.Undecided
-        : Cells.Any(c => c.Passes) ? Measures.Verdict.Pass
-        : Cells.Any(c => c.Verdict == Measures.Verdict.Undecided) ? Measures.Verdict.Undecided
-        : Measures.Verdict.Fail;
 
     /// <summary>True for cells on the frontier.</summary>
     public bool IsOnFrontier(long cell) => _rowOf.TryGetValue(cell, out var row) && Frontier.IsOnFrontier[row];
@@ -116,18 +103,21 @@ public sealed class ReportData
         + (Campaign.NameOf(cell) is { } name ? $", {name}" : "");
 
     /// <summary>A statistic of a measure in a cell; null when the cell failed.</summary>
-    public Estimate? EstimateOf(long cell, int measure, string statistic)
-    {
-        return _positionOf.TryGetValue(statistic, out var position)
-            && Results.TryGetValue(cell, out var result) && result.Error is null
-            ? result.At(measure, position, Campaign.Statistics.Count)
-            : null;
-    }
+    public Estimate? EstimateOf(long cell, int measure, string statistic) =>
+        _context.GetEstimate(cell, measure, statistic);
 
     /// <summary>The same by the name of the measure; null too where there is none of that name, or no data.</summary>
-    public double? ValueOf(long cell, string measure, string statistic) =>
-        Campaign.IndexOfMeasure(measure) is >= 0 and var index
-        && EstimateOf(cell, index, statistic) is { Value: var value } && double.IsFinite(value) ? value : null;
+    public double? ValueOf(long cell, string measure, string statistic) => _context.GetValue(cell, measure, statistic);
+
+    /// <summary>Returns "; effective sample size 2.1M" for a probability estimated by importance splitting, and
+    /// otherwise an empty string. Crude Monte Carlo would need that many paths for the same standard error.</summary>
+    public string DescribeEffectiveSampleSize(string statistic, Estimate estimate)
+    {
+        var size = estimate.Value * (1 - estimate.Value) / (estimate.StandardError * estimate.StandardError);
+        return Campaign.Rare is not null && statistic == "prob" && size > estimate.Paths
+            ? $"; effective sample size {QuantityFormat.Text(QuantityFormat.Rounded(size, 2), Count.Info)}"
+            : "";
+    }
 
     /// <summary>"twap.window 30m, vaults.liquidationThreshold 83 %".</summary>
     public string Settings(double[] settings) => Axes.Count == 0
@@ -195,8 +185,8 @@ public sealed class ReportData
     /// <summary>Words of a verdict with a sign that does not need colour.</summary>
     public static string Words(Verdict verdict) => verdict switch
     {
-        Measures.Verdict.Pass => "\u2713 pass",
-        Measures.Verdict.Fail => "\u2717 fail",
+        Verdict.Pass => "\u2713 pass",
+        Verdict.Fail => "\u2717 fail",
         _ => "? undecided",
     };
 }

@@ -26,7 +26,7 @@ public sealed record RunOutcome(
     /// <summary>What breaks the recommended cell, where that was searched for; may be empty.</summary>
     public IReadOnlyList<string> Breaking { get; init; } = [];
 
-    /// <summary>True while results are missing, which may change the choice.</summary>
+    /// <summary>True until the run has completed. Results may still be added or replaced.</summary>
     public bool IsGrowing { get; init; }
 
     /// <summary>Cells of which silos have different results: then nothing passes, and nothing is advised.</summary>

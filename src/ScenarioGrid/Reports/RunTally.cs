@@ -1,74 +1,77 @@
+using ScenarioGrid.Assessment;
 using ScenarioGrid.Campaigns;
-using ScenarioGrid.Cells;
 using ScenarioGrid.Frontiers;
 using ScenarioGrid.Measures;
+using ScenarioGrid.Reports.Runs;
 
 namespace ScenarioGrid.Reports;
 
-/// <summary>
-/// What the results of a large run come to, counted one by one: no frontier, as that needs all cells at once.
-/// </summary>
-/// <param name="Cells">Cells of the campaign.</param>
-/// <param name="Done">Cells with a result, failed ones among them.</param>
-/// <param name="Failed">Cells that failed.</param>
-/// <param name="Passing">Cells that pass every threshold.</param>
-/// <param name="Undecided">Cells that neither pass nor fail a threshold: the paths do not tell.</param>
-/// <param name="Best">For each objective the best cell by estimate among those that pass, or null.</param>
-/// <param name="FirstFailed">The first few failed cells.</param>
+/// <summary>The summary of a run that is too large for a frontier, which needs all cells in memory.</summary>
+/// <param name="Assessment">The verdict and the cell counts.</param>
+/// <param name="Best">For each objective, the passing cell with the best estimate; null if no cell passes. Cells in
+/// which every attack was feasible take precedence.</param>
+/// <param name="FirstFailed">The first few cells that could not be computed.</param>
 /// <param name="ResultHash">SHA-256 of the canonical results in cell order.</param>
 public sealed record RunTally(
-    long Cells, long Done, long Failed, long Passing, long Undecided, IReadOnlyList<MeasuredCell?> Best,
-    IReadOnlyList<CellResult> FirstFailed, string ResultHash)
+    RunAssessment Assessment, IReadOnlyList<MeasuredCell?> Best, IReadOnlyList<CellResult> FirstFailed,
+    string ResultHash)
 {
-    /// <summary>Failed cells that are named.</summary>
-    private const int FailedNamed = 5;
+    private const int MaxFailedNamed = 5;
 
-    /// <summary>Counts results given in cell order.</summary>
-    public static RunTally Of(Campaign campaign, CellGrid grid, IEnumerable<CellResult> results)
+    /// <summary>Reads the results of a run one at a time and summarises them.</summary>
+    public static RunTally Compute(RunFolder folder)
     {
-        var (done, failed, passing) = (0L, new List<CellResult>(), 0L);
-        var (failures, undecided) = (0L, 0L);
+        var campaign = folder.Campaign;
+        var assessor = RunAssessor.Create(campaign, folder.Grid);
+        var failed = new List<CellResult>();
         var best = new MeasuredCell?[campaign.Objectives.Count];
         using var hash = new ResultHash();
-        foreach (var result in results)
+        foreach (var result in folder.Read())
         {
             hash.Add(result);
-            done++;
-            if (result.Error is not null)
+            if (result.Error is null)
             {
-                failures++;
-                if (failed.Count < FailedNamed)
-                {
-                    failed.Add(result);
-                }
-
+                var cell = Frontier.Measured(campaign, folder.Grid, result);
+                assessor.Add(cell);
+                KeepBest(campaign, best, cell);
                 continue;
             }
 
-            var cell = Frontier.Measured(campaign, grid, result);
-            undecided += cell.Verdict == Verdict.Undecided ? 1 : 0;
-            if (cell.Passes)
+            assessor.Add(result);
+            if (failed.Count < MaxFailedNamed)
             {
-                passing++;
-                Improve(campaign, best, cell);
+                failed.Add(result);
             }
         }
 
-        return new RunTally(grid.Count, done, failures, passing, undecided, best, failed, hash.ToString());
+        var assessment = assessor.Assess(folder.Manifest.IsFinished, folder.Manifest.Doubtful);
+        return new RunTally(assessment, best, failed, hash.ToString());
     }
 
-    private static void Improve(Campaign campaign, MeasuredCell?[] best, MeasuredCell cell)
+    private static void KeepBest(Campaign campaign, MeasuredCell?[] best, MeasuredCell cell)
     {
+        if (!cell.Passes)
+        {
+            return;
+        }
+
         for (var o = 0; o < best.Length; o++)
         {
-            var value = cell.Objectives[o].Value;
-            var isBetter = best[o] is not { } known
-                || (campaign.Objectives[o].Maximise ? value > known.Objectives[o].Value
-                    : value < known.Objectives[o].Value);
-            if (isBetter)
+            if (best[o] is not { } known || IsBetter(cell, known, o, campaign.Objectives[o].Maximise))
             {
                 best[o] = cell;
             }
         }
+    }
+
+    private static bool IsBetter(MeasuredCell cell, MeasuredCell known, int objective, bool maximise)
+    {
+        if (cell.IsTested != known.IsTested)
+        {
+            return cell.IsTested;
+        }
+
+        var difference = cell.Objectives[objective].Value - known.Objectives[objective].Value;
+        return maximise ? difference > 0 : difference < 0;
     }
 }

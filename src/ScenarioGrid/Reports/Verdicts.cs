@@ -1,4 +1,5 @@
 using System.Globalization;
+using ScenarioGrid.Assessment;
 using ScenarioGrid.Frontiers;
 using ScenarioGrid.Measures;
 
@@ -12,83 +13,32 @@ namespace ScenarioGrid.Reports;
 /// <param name="Passing">In how many cells it holds.</param>
 public sealed record ThresholdLine(string Text, string Value, string Interval, Verdict Verdict, int Passing);
 
-/// <summary>The first lines of every report: did it pass, and what is recommended.</summary>
+/// <summary>Formats a <see cref="RunAssessment"/> for people. It decides nothing.</summary>
 public static class Verdicts
 {
-    /// <summary>True when the cell judged keeps every threshold, and today's settings do where they are named; null
-    /// when nothing can be judged, the paths are too few to tell, or an attack could not work.</summary>
-    public static bool? Passed(ReportData data) =>
-        data.Judged is null || data.Campaign.Thresholds.Count == 0 || data.Outcome.IsGrowing
-            || data.Outcome.Doubtful > 0 ? null
-        : Today(data) == Verdict.Fail ? false
-        : Today(data) == Verdict.Undecided ? null
-        : data.Judged.Passes ? UntriedAttack.Disarmed(data).Any() ? null : true
-        : data.Verdict == Verdict.Undecided ? null : false;
-
-    /// <summary>The verdict in a few words, with its sign.</summary>
-    public static string Line(ReportData data)
+    /// <summary>Returns the status as a symbol and a word or two, such as "? Not tested".</summary>
+    public static string Label(RunStatus status) => status switch
     {
-        var (count, cells) = (data.Campaign.Thresholds.Count, data.Cells.Count);
-        if (data.Outcome.Doubtful > 0)
-        {
-            return $"? {Wording.Capital(Runs.RunLine.Doubt(data.Outcome.Doubtful))}.";
-        }
+        RunStatus.Pass => "\u2713 Pass",
+        RunStatus.Fail => "\u2717 Fail",
+        RunStatus.Undecided => "? Undecided",
+        RunStatus.NotTested => "? Not tested",
+        RunStatus.Disputed => "? Disputed",
+        RunStatus.NoLimits => "\u25cb No limits",
+        _ => "? Incomplete",
+    };
 
-        if (data.Judged is null)
-        {
-            return "\u2717 No cell has a result.";
-        }
+    /// <summary>Returns the headline of a report.</summary>
+    public static string Line(ReportData data) => Line(data.Assessment, data.Campaign.Thresholds.Count);
 
-        if (count == 0)
-        {
-            return "\u25cb No thresholds are set, so nothing can fail.";
-        }
+    /// <summary>Returns the label of the status followed by the reason for it.</summary>
+    /// <param name="assessment">The assessment of the run.</param>
+    /// <param name="limitCount">The number of limits of the campaign.</param>
+    public static string Line(RunAssessment assessment, int limitCount) =>
+        $"{Label(assessment.Status)}: {GetReason(assessment, limitCount)}.";
 
-        var passing = data.Cells.Count(c => c.Passes);
-        var rule = Wording.All(count);
-        if (data.Outcome.IsGrowing)
-        {
-            return Invariant($"Too early to say: {data.Outcome.Results.Count} of {data.Outcome.Grid.Count} cells have ")
-                + Invariant($"a result, and {passing} of these keep {rule}.");
-        }
-
-        var undecided = data.Cells.Count(c => c.Verdict == Verdict.Undecided);
-        var without = data.Judged.Thresholds.FirstOrDefault(t => !t.HasData);
-        if (data.Judged.Passes)
-        {
-            return Passing(data, Invariant($"{passing} of {cells} cells {(passing == 1 ? "keeps" : "keep")} {rule}"));
-        }
-
-        var open = Today(data) == Verdict.Fail ? "\u2717 Today's settings fail, and" : "? Undecided:";
-        return undecided > 0 && without is not null
-            ? $"{open} no data for {without.Text}; what it measures happened on no path."
-            : undecided > 0
-            ? Invariant($"{open} {undecided} of {cells} cells may keep {rule}, but not on the confidence bound;")
-                + " more paths would tell."
-            : Invariant($"\u2717 Fail: no cell of {cells} keeps {rule} on its confidence bound")
-                + (data.Campaign.Worlds.IsAsked ? " in every world." : ".");
-    }
-
-    /// <summary>That some cells pass is a pass only where today's settings do too, as for the exit code, and where
-    /// every attack could have worked.</summary>
-    private static string Passing(ReportData data, string tally)
-    {
-        var disarmed = UntriedAttack.Disarmed(data).ToList();
-        var but = disarmed.Count == 0 ? "" : $", but {Wording.List(disarmed)} cannot work in this scenario";
-        return Today(data) switch
-        {
-            Verdict.Fail => $"\u2717 Today's settings fail; {tally}{but}.",
-            Verdict.Undecided => $"? Today's settings may fail; {tally}{but}.",
-            _ when disarmed.Count > 0 => $"? Not tested: {tally}{but}.",
-            Verdict.Pass when data.Campaign.Current != data.Judged!.Index =>
-                $"\u2713 Pass: {tally}; today's settings do too.",
-            _ => $"\u2713 Pass: {tally}.",
-        };
-    }
-
-    /// <summary>The verdict on the settings of today; null where the campaign does not name them.</summary>
-    private static Verdict? Today(ReportData data) =>
-        data.Campaign.Current is { } current ? data.Cell(current)?.Verdict : null;
+    /// <summary>Returns the reason for <see cref="RunStatus.Disputed"/>.</summary>
+    public static string DescribeDispute(long cells) => Invariant($"silos disagree on {cells:N0} of the results");
 
     /// <summary>Every threshold in the cell judged.</summary>
     public static IEnumerable<ThresholdLine> Thresholds(ReportData data) => data.Campaign.Thresholds.Select((t, i) =>
@@ -97,9 +47,64 @@ public static class Verdicts
         var estimate = data.EstimateOf(data.Judged!.Index, t.Measure, t.Statistic)!.Value;
         return new ThresholdLine(t.Text, DisplayUnit.Text(estimate.Value, unit),
             ReportData.Interval(estimate, unit) + ReportData.Behind(estimate, data.Results[data.Judged.Index])
-                + LedOdds.Gain(data.Campaign, t.Statistic, estimate),
+                + data.DescribeEffectiveSampleSize(t.Statistic, estimate),
             data.Judged.Thresholds[i].Verdict, data.Cells.Count(c => c.Thresholds[i].Verdict == Verdict.Pass));
     });
+
+    private static string GetReason(RunAssessment assessment, int limitCount)
+    {
+        var counts = assessment.Counts;
+        var limits = Wording.All(limitCount);
+        var verb = counts.Passing == 1 ? "keeps" : "keep";
+        var tally = Invariant($"{counts.Passing} of {counts.Total} cells {verb} {limits}");
+        return (assessment.Status, assessment.Current) switch
+        {
+            (RunStatus.Disputed, _) => DescribeDispute(counts.Disputed),
+            (RunStatus.Incomplete, _) => DescribeIncomplete(counts),
+            (RunStatus.NoLimits, _) => "no thresholds are set, so nothing can fail",
+            (RunStatus.NotTested, _) => $"{tally}, but {ListUntestedAttacks(assessment)} cannot work in this scenario",
+            (_, Verdict.Pass) => $"today's settings pass; {tally}",
+            (_, Verdict.Fail) => $"today's settings fail; {tally}",
+            (_, Verdict.Undecided) => $"today's settings may fail; {tally}; {GetRemedy(assessment)}",
+            (RunStatus.Pass, _) => tally,
+            (RunStatus.Undecided, _) => Invariant($"{counts.Undecided} of {counts.Total} cells may keep {limits}, ")
+                + $"but not on the confidence bound; {GetRemedy(assessment)}",
+            _ => Invariant($"no cell of {counts.Total} keeps {limits}") + DescribeStressCases(assessment),
+        };
+    }
+
+    private static string DescribeIncomplete(CellCounts counts)
+    {
+        if (counts.Done < counts.Total)
+        {
+            return Invariant($"{counts.Done} of {counts.Total} cells have a result");
+        }
+
+        return counts.Errors > 0
+            ? Invariant($"{counts.Errors} of {counts.Total} cells could not be computed")
+            : "every cell has a result, but the run has not finished";
+    }
+
+    private static string ListUntestedAttacks(RunAssessment assessment) => Wording.List(assessment.Findings
+        .Where(finding => finding.Code == FindingCode.AttackNotTested)
+        .Select(finding => finding.Subject!));
+
+    private static string GetRemedy(RunAssessment assessment)
+    {
+        var withoutData = assessment.Findings.FirstOrDefault(
+            finding => finding.Code == FindingCode.LimitUndecided && finding.GetFigure("value") is null);
+        return withoutData is null
+            ? "more paths are needed"
+            : $"there is no data for {withoutData.Subject}, because what it measures happened on no path";
+    }
+
+    private static string DescribeStressCases(RunAssessment assessment) =>
+        assessment.Findings.Any(finding => finding is
+        {
+            Code: FindingCode.StressCaseFailed, Severity: FindingSeverity.Error,
+        })
+            ? " in the required stress cases"
+            : "";
 
     private static string Invariant(FormattableString text) => text.ToString(CultureInfo.InvariantCulture);
 }

@@ -65,9 +65,15 @@ public sealed class BalanceSearch(Campaign campaign, CellRun run)
             return _whole.Values;
         }
 
-        var beside = Enumerable.Range(0, (int)(_grid.Count - _grid.Swept)).Select(b => _grid.Swept + b);
+        // The verdict is about the current configuration, so it is always evaluated, however unpromising it is.
+        var named = campaign.Sweep.Packages.Select(preset => preset.Cell).ToList();
+        if (campaign.Current is { } current)
+        {
+            named.Add(current);
+        }
+
         var levels = CoarseLevels();
-        await Take(Coarse(levels).Concat(beside), isRough: true, "a coarse design");
+        await Take(Coarse(levels).Concat(named), isRough: true, "a coarse design");
         int[] strides =
             [.. _grid.Axes.Select((axis, a) => (axis.Levels + levels[a] - 2) / Math.Max(1, levels[a] - 1))];
         do
@@ -81,7 +87,7 @@ public sealed class BalanceSearch(Campaign campaign, CellRun run)
         while (strides.Any(s => s > 1));
 
         await Take(
-            Promising(_rough).Concat(Ends()).Concat(beside), isRough: false, "the frontier, and near the choice");
+            Promising(_rough).Concat(Ends()).Concat(named), isRough: false, "the frontier, and near the choice");
         while (await Take(Neighbours(), isRough: false, "round the choice"))
         {
         }

@@ -9,11 +9,12 @@ namespace ScenarioGrid.Cli.Tests.Cluster;
 /// <summary>The HTTP front of a silo on loopback, before a fake grid.</summary>
 internal sealed class FakeCluster : IAsyncDisposable
 {
+    private readonly ICampaignFront _front;
     private WebApplication? _app;
 
-    private FakeCluster(FakeFront front) => Front = front;
+    private FakeCluster(ICampaignFront front) => _front = front;
 
-    public FakeFront Front { get; }
+    public FakeFront Front => (FakeFront)_front;
 
     public string Address { get; private set; } = "";
 
@@ -22,6 +23,14 @@ internal sealed class FakeCluster : IAsyncDisposable
     {
         var cluster = new FakeCluster(front ?? new FakeFront());
         await cluster.Listen(0, tokensFile);
+        return cluster;
+    }
+
+    /// <summary>Starts the HTTP API on a free port in front of a real grid.</summary>
+    public static async Task<FakeCluster> StartForAsync(ICampaignFront grid)
+    {
+        var cluster = new FakeCluster(grid);
+        await cluster.Listen(0, tokensFile: null);
         return cluster;
     }
 
@@ -46,7 +55,7 @@ internal sealed class FakeCluster : IAsyncDisposable
     private async Task Listen(int port, string? tokensFile)
     {
         var builder = WebApplication.CreateEmptyBuilder(new());
-        builder.Services.AddSingleton<ICampaignFront>(Front);
+        builder.Services.AddSingleton(_front);
         builder.Services.AddSingleton<ISiloHealth, Well>();
         builder.Services.AddSingleton<SiloFence>();
         builder.Services.AddSingleton<ILedgerStore, MemoryStore>();

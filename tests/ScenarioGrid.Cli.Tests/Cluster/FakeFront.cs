@@ -1,4 +1,5 @@
 using System.Collections.Concurrent;
+using ScenarioGrid.Assessment;
 using ScenarioGrid.Campaigns;
 using ScenarioGrid.Cells;
 using ScenarioGrid.Checks;
@@ -146,9 +147,7 @@ internal sealed class FakeCampaign
     /// <summary>A campaign that was just accepted.</summary>
     public static FakeCampaign Running(CampaignSubmission submission)
     {
-        var problems = new Problems();
-        var campaign = CampaignFile.Read(
-            "test", System.Text.Encoding.UTF8.GetBytes(submission.Text), ComponentCatalog.Default, problems)!;
+        var campaign = Read(submission);
         var made = new FakeCampaign
         {
             Submission = submission,
@@ -188,9 +187,23 @@ internal sealed class FakeCampaign
     }
 
     /// <summary>Ends the campaign.</summary>
-    public void Complete(IReadOnlyList<CellResult> results) => Status = Status with
+    public void Complete(IReadOnlyList<CellResult> results)
     {
-        State = CampaignState.Completed, EndedMs = 61_000,
-        ResultHash = CellResult.Hash(results.OrderBy(r => r.Cell)),
-    };
+        var campaign = Read(Submission);
+        var assessor = RunAssessor.Create(campaign, new CellGrid(campaign.Sweep, campaign.Seed));
+        foreach (var result in results)
+        {
+            assessor.Add(result);
+        }
+
+        Status = Status with
+        {
+            State = CampaignState.Completed, EndedMs = 61_000,
+            ResultHash = CellResult.Hash(results.OrderBy(r => r.Cell)),
+            AuditedStatus = assessor.Assess(isFinished: true, disputedCells: 0).Status,
+        };
+    }
+
+    private static Campaign Read(CampaignSubmission submission) => CampaignFile.Read(
+        "test", System.Text.Encoding.UTF8.GetBytes(submission.Text), ComponentCatalog.Default, new Problems())!;
 }

@@ -31,7 +31,9 @@ public class ReadingCommandTests(SmallRun run)
         Assert.Contains("it has no manifest.json", rows[0].GetProperty("verdict").GetString(),
             StringComparison.Ordinal);
         Assert.Equal(12, rows[1].GetProperty("done").GetInt64());
-        Assert.StartsWith("✓ twap.window", rows[1].GetProperty("verdict").GetString(), StringComparison.Ordinal);
+        Assert.Equal("no-limits", rows[1].GetProperty("status").GetString());
+        Assert.StartsWith("○ No limits; recommended: twap.window", rows[1].GetProperty("verdict").GetString(),
+            StringComparison.Ordinal);
     }
 
     [Fact]

@@ -1,4 +1,5 @@
 using System.Text.Json;
+using ScenarioGrid.Assessment;
 using ScenarioGrid.Cli.Tests.Cluster;
 using ScenarioGrid.Grains;
 
@@ -68,12 +69,15 @@ public class RemoteCommandTests(SmallRun run)
     }
 
     [Theory]
-    [InlineData(0, 0, Exit.Threshold), InlineData(0, 2, Exit.Undecided), InlineData(3, 2, Exit.Ok)]
-    public async Task Wait_and_watch_tell_undecided_and_fetch_no_result(long passing, long undecided, int exit)
+    [InlineData(0, 0, RunStatus.Fail, Exit.Threshold)]
+    [InlineData(0, 2, RunStatus.Undecided, Exit.Undecided)]
+    [InlineData(3, 2, RunStatus.Pass, Exit.Ok)]
+    public async Task Wait_and_watch_report_the_status_and_fetch_no_result(
+        long passing, long undecided, RunStatus status, int exit)
     {
         await using var cluster = await Finished();
         var small = cluster.Front["small-01"];
-        small.Status = small.Status with { Passing = passing, Undecided = undecided };
+        small.Status = small.Status with { Passing = passing, Undecided = undecided, AuditedStatus = status };
         foreach (var verb in new[] { "wait", "watch" })
         {
             var ended = (await Ask(cluster, verb, "small-01")).Expect(exit);
@@ -132,7 +136,8 @@ public class RemoteCommandTests(SmallRun run)
         await using var cluster = await FakeCluster.Start();
         cluster.Front.Campaigns["small-01"] = FakeCampaign.Running(small.Submission);
         var ended = (await Ask(cluster, "cancel", "small-01", "--reason", "wrong seed & more")).Expect(Exit.Ok);
-        Assert.Equal("small-01 cancelled: 0/12 cells, 0 failed: wrong seed & more", Assert.Single(ended.OutLines));
+        Assert.Equal("small-01 cancelled: 0/12 cells, 0 failed: wrong seed & more; status: incomplete",
+            Assert.Single(ended.OutLines));
     }
 
     [Fact]
@@ -188,8 +193,8 @@ public class RemoteCommandTests(SmallRun run)
     {
         await using var cluster = await Finished();
         var ended = (await Ask(cluster, "list", "-o", "csv")).Expect(Exit.Ok);
-        Assert.Equal(["id,owner,state,cells,done,failed,priority,submitted",
-            "small-01,ada,completed,12,12,0,normal,1970-01-01T00:00:01Z"], ended.OutLines);
+        Assert.Equal(["id,owner,state,cells,done,failed,priority,submitted,status",
+            "small-01,ada,completed,12,12,0,normal,1970-01-01T00:00:01Z,no-limits"], ended.OutLines);
     }
 
     [Fact]

@@ -63,9 +63,9 @@ public class RunCommandTests(SmallRun run)
         Assert.Contains(ended.OutLines, l => l.StartsWith("book.volume ", StringComparison.Ordinal)
             && l.Contains(" 0 USD ", StringComparison.Ordinal));
         var listed = (await ConsoleRun.Of("list", "--runs", folder.Path)).Expect(Exit.Ok);
-        Assert.Contains("? undecided", listed.Out, StringComparison.Ordinal);
+        Assert.Contains("? Undecided", listed.Out, StringComparison.Ordinal);
         var report = await File.ReadAllTextAsync(Path.Combine(folder.Path, "nodata-01", "report.html"));
-        Assert.Contains("? Undecided: no data for ", report, StringComparison.Ordinal);
+        Assert.Contains("there is no data for ", report, StringComparison.Ordinal);
         (await ConsoleRun.Of("verify", Path.Combine(folder.Path, "nodata-01"))).Expect(Exit.Ok);
     }
 

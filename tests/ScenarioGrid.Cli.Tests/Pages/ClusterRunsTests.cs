@@ -43,6 +43,6 @@ public sealed class ClusterRunsTests
 
         var run = Assert.Single(await runs.All([], Caller.Local, default));
 
-        Assert.Equal("in doubt, as silos disagree on 2 of the results", run.Line.Verdict);
+        Assert.Equal("? Disputed: silos disagree on 2 of the results", run.Line.Verdict);
     }
 }

@@ -1,3 +1,5 @@
+using ScenarioGrid.Assessment;
+using ScenarioGrid.Frontiers;
 using ScenarioGrid.Measures;
 
 namespace ScenarioGrid.Grains.Tests.Ledger;
@@ -43,8 +45,16 @@ internal sealed class LedgerFixture
         shard.Take(new LeaseWish(silo, 0, most), 1_000, null, _ => -1, _ => false);
 
     public Task<CampaignRecord?> Audit(CampaignRecord campaign, string silo = "s1", bool isGone = false) =>
-        new Audit(Campaigns, Store, _ => Task.FromResult(Judge)).Run(campaign, silo, _ => isGone);
+        new Audit(Campaigns, Store, CreateAssessorAsync).Run(campaign, silo, _ => isGone);
 
     public async Task<long> Count(string counter, string id = "job") =>
         (await Campaigns.Counters(id)).GetValueOrDefault(counter);
+
+    private Task<RunAssessor> CreateAssessorAsync(CampaignRecord campaign)
+    {
+        MeasuredCell Evaluate(CellResult result) =>
+            new(result.Cell, [], [], [new ThresholdVerdict("limit", Judge!(result), 0, 0)]);
+
+        return Task.FromResult(new RunAssessor(campaign.Cells, null, Judge is null ? null : Evaluate));
+    }
 }

@@ -91,7 +91,7 @@ public class FirstSentencesTests
     {
         var growing = SampleOutcome.TwoAxes() with { IsGrowing = true };
         Assert.StartsWith("So far the best has the window of vaults at ", Of(growing)[0], StringComparison.Ordinal);
-        Assert.StartsWith("Too early to say: ", Verdicts.Line(new ReportData(growing)), StringComparison.Ordinal);
+        Assert.StartsWith("? Incomplete: ", Verdicts.Line(new ReportData(growing)), StringComparison.Ordinal);
     }
 
     [Fact]

@@ -31,7 +31,9 @@ public class MarkdownReportTests
     [Fact]
     public void A_failing_campaign_says_so_first()
     {
-        Assert.Contains("**\u2717 Fail: no cell of 46 keeps both thresholds on its confidence bound.**",
+        Assert.Contains("**\u2717 Fail: no cell of 54 keeps both thresholds.**",
+            Text(SampleOutcome.FailingWithoutErrors()), StringComparison.Ordinal);
+        Assert.Contains("**? Incomplete: 8 of 54 cells could not be computed.**",
             Text(SampleOutcome.Failing()), StringComparison.Ordinal);
     }
 
@@ -44,7 +46,7 @@ public class MarkdownReportTests
         var choice = outcome.Frontier.Recommendation! with { Cell = cells[0], Rule = ChoiceRule.LeastViolation };
         var text = Text(outcome with { Frontier = outcome.Frontier with { Cells = cells, Recommendation = choice } });
         Assert.Contains("**? Undecided: 54 of 54 cells may keep both thresholds, but not on the confidence bound; "
-            + "more paths would tell.**", text, StringComparison.Ordinal);
+            + "more paths are needed.**", text, StringComparison.Ordinal);
     }
 
     private static string Text(RunOutcome outcome) =>

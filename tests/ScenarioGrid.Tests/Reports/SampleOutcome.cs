@@ -64,6 +64,8 @@ internal static class SampleOutcome
     /// <summary>No cell passes, and some cells fail.</summary>
     public static RunOutcome Failing() => Of([Window(9), Threshold(6)], limit: 1, failEvery: 7);
 
+    public static RunOutcome FailingWithoutErrors() => Of([Window(9), Threshold(6)], limit: 1);
+
     public static RunOutcome WithoutObjectives() => Of([Window(4)], withObjectives: false);
 
     public static RunOutcome SampledWithoutObjectives() =>

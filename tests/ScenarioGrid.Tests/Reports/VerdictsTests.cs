@@ -1,3 +1,4 @@
+using ScenarioGrid.Assessment;
 using ScenarioGrid.Reports;
 using ScenarioGrid.Tests.Bands;
 
@@ -6,10 +7,10 @@ namespace ScenarioGrid.Tests.Reports;
 public class VerdictsTests
 {
     [Theory]
-    [InlineData("5 %", false, "\u2717 Today's settings fail; 2 of 3 cells keep the threshold.")]
-    [InlineData("1 bps", true, "\u2713 Pass: 2 of 3 cells keep the threshold.")]
-    [InlineData("2 bps", true, "\u2713 Pass: 2 of 3 cells keep the threshold; today's settings do too.")]
-    public void The_first_line_is_that_of_todays_settings(string today, bool passed, string line)
+    [InlineData("5 %", RunStatus.Fail, "\u2717 Fail: today's settings fail; 2 of 3 cells keep the threshold.")]
+    [InlineData("1 bps", RunStatus.Pass, "\u2713 Pass: today's settings pass; 2 of 3 cells keep the threshold.")]
+    [InlineData("2 bps", RunStatus.Pass, "\u2713 Pass: today's settings pass; 2 of 3 cells keep the threshold.")]
+    public void The_headline_is_about_the_current_configuration(string today, RunStatus status, string line)
     {
         var data = new ReportData(Band.Outcome(Written.Campaign($$"""
             version: 1
@@ -26,14 +27,14 @@ public class VerdictsTests
             objectives: {near: minimise pool.mispricing.mean}
             thresholds: [pool.mispricing.mean < 0.005]
             """)));
-        Assert.Equal((passed, line), (Verdicts.Passed(data), Verdicts.Line(data)));
+        Assert.Equal((status, line), (data.Assessment.Status, Verdicts.Line(data)));
     }
 
     [Fact]
     public void An_attack_that_cannot_work_earns_no_pass()
     {
         var data = new ReportData(Band.Outcome(Band.Read("disarmed-venue")));
-        Assert.Null(Verdicts.Passed(data));
+        Assert.Equal(RunStatus.NotTested, data.Assessment.Status);
         Assert.Matches(@"^\? Not tested: .*, but pump cannot work in this scenario\.$", Verdicts.Line(data));
     }
 }

@@ -54,6 +54,18 @@ public class BalanceSearchTests
         Assert.InRange(asked.Rough / 8.0 + asked.Whole, 1, 0.1 * Grid.Count);
     }
 
+    [Fact]
+    public async Task The_current_configuration_is_evaluated_even_if_it_fails_and_is_far_from_the_recommendation()
+    {
+        var campaign = Campaign with { Current = 1 };
+
+        var found = await new BalanceSearch(campaign, (cells, _, _) =>
+            Task.FromResult<IReadOnlyList<CellResult>>([.. cells.Select(Result)])).Run();
+
+        var current = Assert.Single(found, result => result.Cell == campaign.Current);
+        Assert.Equal(Verdict.Fail, Frontier.Measured(campaign, Grid, current).Verdict);
+    }
+
     /// <summary>Losses ALE_i exp(-a_i z_i) fall with what is spent on each, and a million is there to spend.</summary>
     // security.md section 12, row CB-7, the split 703,857, 296,143 and 0; computed independently.
     [Fact]

@@ -51,7 +51,7 @@ public sealed class DesignBook
         new Provenance(folder.Id, folder.Manifest.Engine, folder.Manifest.InputHash, folder.Manifest.ResultHash ?? "",
             folder.Manifest.Machine))
     {
-        Doubtful = folder.Manifest.Doubtful, IsGrowing = folder.Manifest.State != "completed",
+        Doubtful = folder.Manifest.Doubtful, IsGrowing = !folder.Manifest.IsFinished,
     });
 
     /// <summary>The mean of a measure that nothing judges in every design, as JSON; null where there is none.</summary>

@@ -97,8 +97,8 @@ public static class RunPages
     internal static string Missing(RunLine run) => run switch
     {
         { State: "broken" } => run.Verdict,
-        { Doubtful: > 0 } => $"Do not act on it: {RunLine.Doubt(run.Doubtful)}. Start a third silo, then: "
-            + $"scenariogrid retry {run.Id}",
+        { Doubtful: > 0 } => $"Do not act on it: {Verdicts.DescribeDispute(run.Doubtful)}. "
+            + $"Start a third silo, then: scenariogrid retry {run.Id}",
         { Cells: > RunFolder.KeptCellsMost } => "It is too large for a report; ask it with: "
             + $"scenariogrid query {run.Id} \"select ...\"",
         { Done: 0 } => "No cell has arrived yet.",

@@ -3,6 +3,7 @@ using System.Reflection;
 using System.Runtime.InteropServices;
 using System.Security.Cryptography;
 using System.Text;
+using ScenarioGrid.Assessment;
 using ScenarioGrid.Campaigns;
 using ScenarioGrid.Cells;
 using ScenarioGrid.Models.Kernel;
@@ -128,7 +129,8 @@ public sealed partial class RunFolder : IDisposable
         _damaged.ToList().ForEach(shard => File.Delete(PartPath(shard)));
         _damaged.Clear();
         WriteWholeShards();
-        Save(_manifest with { State = "running", Attempts = [.. _manifest.Attempts, NewAttempt(nowUtc, Count)] });
+        RunAttempt[] attempts = [.. _manifest.Attempts, NewAttempt(nowUtc, Count)];
+        Save(_manifest with { State = "running", Status = null, Attempts = attempts });
     }
 
     /// <summary>Goes on with a run, unless it was made just now.</summary>
@@ -144,9 +146,11 @@ public sealed partial class RunFolder : IDisposable
     /// <summary>Says in the manifest how the attempt ended.</summary>
     /// <param name="state">interrupted, cancelled or completed.</param>
     /// <param name="seconds">How long the attempt ran.</param>
-    /// <param name="doubtful">Cells of which it is not known which result is right.</param>
-    public void End(string state, double seconds, long doubtful = 0)
+    /// <param name="doubtful">The number of disputed cells; null keeps the number in the manifest.</param>
+    public void End(string state, double seconds, long? doubtful = null)
     {
+        var disputed = doubtful ?? _manifest.Doubtful;
+        var summary = state == "completed" ? ResultSummary.Compute(Campaign, _grid, Read()) : null;
         var last = _manifest.Attempts[^1] with
         {
             Seconds = Math.Round(seconds, 3),
@@ -155,8 +159,9 @@ public sealed partial class RunFolder : IDisposable
         Save(_manifest with
         {
             State = state,
-            ResultHash = state == "completed" ? ResultHash : null,
-            Doubtful = doubtful,
+            Status = (summary?.Status ?? RunStatus.Incomplete).GivenProgress(summary is not null, disputed),
+            ResultHash = summary?.Hash,
+            Doubtful = disputed,
             Attempts = [.. _manifest.Attempts.SkipLast(1), last],
         });
         if (state == "completed" && Directory.Exists(Path.Combine(FullPath, "journal")))
@@ -242,8 +247,3 @@ public sealed partial class RunFolder : IDisposable
         AtomicFile.Write(Path.Combine(FullPath, "manifest.json"), s => s.Write(manifest.ToBytes()));
     }
 }
-
-/// <summary>Where the results of a fetched run come from.</summary>
-/// <param name="Cluster">Address of the cluster.</param>
-/// <param name="Engine">Version of the engine that computes there.</param>
-public sealed record RunOrigin(string Cluster, string Engine);

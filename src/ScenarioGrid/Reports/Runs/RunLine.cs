@@ -1,6 +1,6 @@
 using System.Globalization;
 using System.Text.Json;
-using ScenarioGrid.Measures;
+using ScenarioGrid.Assessment;
 using ScenarioGrid.Models.Kernel;
 
 namespace ScenarioGrid.Reports.Runs;
@@ -13,10 +13,13 @@ namespace ScenarioGrid.Reports.Runs;
 /// <param name="Done">Cells with a result.</param>
 /// <param name="Paths">Paths of a cell.</param>
 /// <param name="StartedUtc">When it was begun, ISO 8601.</param>
-/// <param name="Verdict">What the report of a finished run recommends, or why the folder is broken.</param>
+/// <param name="Verdict">The status and the recommendation in words, or why the folder is broken.</param>
 public sealed record RunLine(
     string Id, string Campaign, string State, long? Cells, long? Done, int? Paths, string StartedUtc, string Verdict)
 {
+    /// <summary>The verdict of the run.</summary>
+    public RunStatus Status { get; init; }
+
     /// <summary>Seconds until a running one has every cell, if it goes on as it did.</summary>
     public double? SecondsLeft { get; init; }
 
@@ -38,9 +41,16 @@ public sealed record RunLine(
             var manifest = RunManifest.Read(Path.Combine(path, "manifest.json"));
             var (state, done) = await StateOf(path, manifest);
             var started = manifest.Attempts.Count > 0 ? manifest.Attempts[0].StartedUtc : "";
-            return new RunLine(id, manifest.Campaign, state, manifest.Cells, done, manifest.Paths, started,
-                manifest.Doubtful > 0 ? Doubt(manifest.Doubtful) : manifest.State == "completed" ? VerdictOf(path) : "")
+            var status = await GetStatusAsync(path, manifest);
+            var verdict = Describe(status, manifest.IsFinished, manifest.Doubtful);
+            if (status is RunStatus.Pass or RunStatus.Fail or RunStatus.NoLimits)
             {
+                verdict += DescribeRecommendation(path, manifest);
+            }
+
+            return new RunLine(id, manifest.Campaign, state, manifest.Cells, done, manifest.Paths, started, verdict)
+            {
+                Status = status,
                 Doubtful = manifest.Doubtful,
                 SecondsLeft = state == "running" ? Left(manifest, done, nowUtc) : null,
             };
@@ -51,9 +61,13 @@ public sealed record RunLine(
         }
     }
 
-    /// <summary>What stands in place of a verdict while silos disagree.</summary>
-    public static string Doubt(long cells) =>
-        FormattableString.Invariant($"in doubt, as silos disagree on {cells:N0} of the results");
+    /// <summary>Returns the status as lists show it. It is empty for an unfinished run, whose state is shown.</summary>
+    public static string Describe(RunStatus status, bool isFinished, long disputedCells) => status switch
+    {
+        RunStatus.Disputed => $"{Verdicts.Label(status)}: {Verdicts.DescribeDispute(disputedCells)}",
+        RunStatus.Incomplete when !isFinished => "",
+        _ => Verdicts.Label(status),
+    };
 
     /// <summary>Seconds since a time of a manifest; null when it says none.</summary>
     public static double? Age(string startedUtc, DateTime nowUtc) =>
@@ -82,29 +96,43 @@ public sealed record RunLine(
         manifest.Attempts[^1] is var last && done > last.CellsKnown && Age(last.StartedUtc, nowUtc) is { } seconds
             ? (manifest.Cells - done) * seconds / (done - last.CellsKnown) : null;
 
-    /// <summary>What the report of a finished run recommends.</summary>
-    private static string VerdictOf(string path)
+    private static async Task<RunStatus> GetStatusAsync(string path, RunManifest manifest)
     {
+        if (manifest.Status is null && manifest.IsFinished)
+        {
+            // Earlier versions did not record the status.
+            using var folder = await RunFolder.Open(path, ComponentCatalog.Default);
+            return RunTally.Compute(folder).Assessment.Status;
+        }
+
+        return (manifest.Status ?? RunStatus.Incomplete).GivenProgress(manifest.IsFinished, manifest.Doubtful);
+    }
+
+    /// <summary>Returns "; recommended: " and the settings in the report, or an empty string if there are
+    /// none.</summary>
+    private static string DescribeRecommendation(string path, RunManifest manifest)
+    {
+        if (manifest.Cells > RunFolder.KeptCellsMost)
+        {
+            return "";
+        }
+
         try
         {
             using var report = JsonDocument.Parse(File.ReadAllBytes(Path.Combine(path, "report.json")));
-            var isKnown = report.RootElement.TryGetProperty("verdict", out var told);
-            var verdict = isKnown && Enum.TryParse<Verdict>(told.GetString(), ignoreCase: true, out var read)
-                ? read : default;
-            if (report.RootElement.GetProperty("recommendation") is not { ValueKind: JsonValueKind.Object } chosen)
+            var recommendation = report.RootElement.GetProperty("recommendation");
+            if (recommendation.ValueKind != JsonValueKind.Object)
             {
-                return told.ValueKind == JsonValueKind.String ? ReportData.Words(verdict) : "no objectives";
+                return "";
             }
 
-            var settings = chosen.GetProperty("settings").GetString();
-            return chosen.GetProperty("passes").GetBoolean() ? $"\u2713 {settings}"
-                : verdict == Measures.Verdict.Undecided ? $"{ReportData.Words(verdict)}; nearest {settings}"
-                : $"\u2717 no cell passes; nearest {settings}";
+            var name = recommendation.GetProperty("passes").GetBoolean() ? "recommended" : "nearest to passing";
+            return $"; {name}: {recommendation.GetProperty("settings").GetString()}";
         }
         catch (Exception e)
             when (e is IOException or JsonException or KeyNotFoundException or InvalidOperationException)
         {
-            return "report.json is missing or damaged; write it with: scenariogrid report "
+            return "; report.json is missing or damaged; write it with: scenariogrid report "
                 + $"{Path.GetFileName(path)} --format json";
         }
     }

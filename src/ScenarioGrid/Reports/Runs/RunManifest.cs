@@ -1,5 +1,6 @@
 using System.Text.Json;
 using System.Text.Json.Serialization;
+using ScenarioGrid.Assessment;
 
 namespace ScenarioGrid.Reports.Runs;
 
@@ -36,6 +37,14 @@ public sealed record RunManifest
 
     /// <summary>running, interrupted, cancelled (on a cluster), completed.</summary>
     public required string State { get; init; }
+
+    /// <summary>True if the run has completed, including the audit on a cluster.</summary>
+    [JsonIgnore]
+    public bool IsFinished => State == "completed";
+
+    /// <summary>The verdict when the last attempt ended; null while an attempt is running.</summary>
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
+    public RunStatus? Status { get; init; }
 
     /// <summary>SHA-256 of the canonical results, when completed.</summary>
     public string? ResultHash { get; init; }
@@ -80,6 +89,11 @@ public sealed record RunManifest
 /// <param name="CellsKnown">Results that were there before.</param>
 /// <param name="CellsComputed">Results it added.</param>
 public sealed record RunAttempt(string StartedUtc, double? Seconds, long CellsKnown, long CellsComputed);
+
+/// <summary>Where the results of a fetched run come from.</summary>
+/// <param name="Cluster">Address of the cluster.</param>
+/// <param name="Engine">Version of the engine that computes there.</param>
+public sealed record RunOrigin(string Cluster, string Engine);
 
 /// <summary>A run folder that cannot be used, with one clear line.</summary>
 public sealed class RunFolderException(string message) : Exception(message);

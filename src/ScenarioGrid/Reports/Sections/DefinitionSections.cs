@@ -1,4 +1,5 @@
 using System.Globalization;
+using ScenarioGrid.Campaigns;
 using ScenarioGrid.Measures;
 using ScenarioGrid.Models.Kernel;
 using ScenarioGrid.Reports.Charts;
@@ -21,7 +22,7 @@ internal static class DefinitionSections
                 new Row(
                 [
                     m.Port.Words, PageSections.Code(m.Name), UnitName(m.Port.Unit), OverTime(m.Port),
-                    m.IsSum ? $"{Causes.Formula(data.Campaign, m)}, path by path." : Documents.Summary(m.Port),
+                    m.IsSum ? $"{FormatSum(data.Campaign, m)}, path by path." : Documents.Summary(m.Port),
                 ], FormattableString.Invariant($" id=\"measure-{i}\""))));
         });
 
@@ -115,4 +116,19 @@ internal static class DefinitionSections
         Over.Total => "sum over the ticks",
         _ => "",
     };
+
+    /// <summary>Returns the definition of a sum, such as "vaults.badDebt + 2 bridge.stolen".</summary>
+    private static string FormatSum(Campaign campaign, MeasureSpec sum)
+    {
+        var measures = sum.Terms.Zip(sum.Factors, (term, factor) => FormatTerm(factor, campaign.Measures[term].Name));
+        var parameters = sum.Priced.Select(priced =>
+        {
+            var instance = campaign.Instances[priced.Instance];
+            return FormatTerm(priced.Price, $"{instance.Name}.{instance.Kind.Parameters[priced.Parameter].Name}");
+        });
+        return string.Join(" + ", measures.Concat(parameters));
+    }
+
+    private static string FormatTerm(double factor, string name) =>
+        factor == 1 ? name : FormattableString.Invariant($"{factor:G6} {name}");
 }

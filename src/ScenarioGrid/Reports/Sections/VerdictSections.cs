@@ -1,3 +1,4 @@
+using ScenarioGrid.Assessment;
 using ScenarioGrid.Frontiers;
 using ScenarioGrid.Reports.Charts;
 
@@ -8,7 +9,7 @@ internal static class VerdictSections
 {
     public static void Verdict(ReportData data, ChartSet charts, Html html)
     {
-        var kind = Verdicts.Passed(data) switch { true => " pass", false => " fail", null => "" };
+        var kind = data.Assessment.Status switch { RunStatus.Pass => " pass", RunStatus.Fail => " fail", _ => "" };
         html.Add($"<section id=\"verdict\" class=\"verdict{kind}\">");
         html.Add($"<h2>{Verdicts.Line(data)}</h2>");
         foreach (var sentence in FirstSentences.Of(data))

@@ -1,15 +1,17 @@
+using ScenarioGrid.Assessment;
 using ScenarioGrid.Reports;
 using ScenarioGrid.Tests.Bands;
 
 namespace ScenarioGrid.Tests.Reports;
 
-public class UnaskedShockTests
+public class MissingStressTests
 {
     [Theory]
-    [InlineData("[]", "Not asked: a halt of l1 and liquidity that leaves pool.")]
-    [InlineData("[{at: 1h, shock: chain-halt, chain: l1, for: 1h}]", "Not asked: liquidity that leaves pool.")]
+    [InlineData("[]", "Not simulated: a halt of l1 and a withdrawal of liquidity from pool.")]
+    [InlineData("[{at: 1h, shock: chain-halt, chain: l1, for: 1h}]",
+        "Not simulated: a withdrawal of liquidity from pool.")]
     [InlineData("[{at: 1h, crisis: black-thursday-2020, eth: eth, chain: l1, venues: pool}]",
-        "Not asked: a halt of l1.")]
+        "Not simulated: a halt of l1.")]
     public void What_does_not_strike_is_named(string stress, string told)
     {
         var campaign = Written.Campaign($$"""
@@ -27,6 +29,9 @@ public class UnaskedShockTests
             objectives: {cost: minimise pool.slippage.mean}
             thresholds: [eth.drawdown.p95 < 99 %]
             """);
-        Assert.Equal([told], UnaskedShock.Sentences(new ReportData(Band.Outcome(campaign))));
+        Assert.Equal([told], GetSentences(new ReportData(Band.Outcome(campaign))));
     }
+
+    private static List<string> GetSentences(ReportData data) => data.GetSentences(
+        FindingCode.NoChainHalt, FindingCode.NoLiquidityFlight);
 }

@@ -1,3 +1,4 @@
+using ScenarioGrid.Assessment;
 using ScenarioGrid.Cells;
 using ScenarioGrid.Frontiers;
 using ScenarioGrid.Measures;
@@ -5,7 +6,7 @@ using ScenarioGrid.Reports;
 
 namespace ScenarioGrid.Tests.Reports;
 
-public class EndOfRangeTests
+public class BoundaryOptimumTests
 {
     [Theory]
     [InlineData(0, Change.Worse, "A better choice may lie beyond what was tried: the window of vaults below 1 minute "
@@ -16,16 +17,16 @@ public class EndOfRangeTests
     [InlineData(0, Change.Better, null)]
     [InlineData(9, Change.Worse, null)]
     public void A_choice_at_an_end_that_matters_is_told(int cell, Change back, string? sentence) =>
-        Assert.Equal(sentence is null ? [] : [sentence], EndOfRange.Sentences(Chosen(cell, back)));
+        Assert.Equal(sentence is null ? [] : [sentence], GetSentences(Chosen(cell, back)));
 
     [Fact]
     public void What_is_best_already_gets_no_better_beyond() =>
-        Assert.Empty(EndOfRange.Sentences(Chosen(0, Change.Worse, debt: 0)));
+        Assert.Empty(GetSentences(Chosen(0, Change.Worse, debt: 0)));
 
     [Fact]
     public void Nothing_lies_beyond_the_bounds_of_a_parameter() => Assert.Equal(
         ["A better choice may lie beyond what was tried: the liquidation threshold of vaults below 70 %."],
-        EndOfRange.Sentences(Chosen(0, Change.Worse, window: 1)));
+        GetSentences(Chosen(0, Change.Worse, window: 1)));
 
     /// <summary>The sample with this cell chosen; a step along either axis changes an objective so.</summary>
     private static ReportData Chosen(int index, Change back, double? window = null, double debt = 1)
@@ -59,4 +60,7 @@ public class EndOfRangeTests
             },
         });
     }
+
+    private static List<string> GetSentences(ReportData data) => data.GetSentences(
+        FindingCode.OptimumAtLowestValue, FindingCode.OptimumAtHighestValue);
 }

@@ -1,25 +1,26 @@
+using ScenarioGrid.Assessment;
 using ScenarioGrid.Frontiers;
 using ScenarioGrid.Measures;
 using ScenarioGrid.Reports;
 
 namespace ScenarioGrid.Tests.Reports;
 
-public class NearEdgeTests
+public class AdjacentFailureTests
 {
     [Fact]
     public void A_step_that_breaks_a_limit_is_told()
     {
-        var sentence = Assert.Single(NearEdge.Sentences(Chosen(true, Verdict.Fail)));
+        var sentence = Assert.Single(GetSentences(Chosen(true, Verdict.Fail)));
         Assert.StartsWith("Go no further: with ", sentence, StringComparison.Ordinal);
         Assert.EndsWith("and the limit is 2.5M USD.", sentence, StringComparison.Ordinal);
     }
 
     [Fact]
-    public void Steps_that_keep_the_limits_are_not() => Assert.Empty(NearEdge.Sentences(Chosen(true, Verdict.Pass)));
+    public void Steps_that_keep_the_limits_are_not() => Assert.Empty(GetSentences(Chosen(true, Verdict.Pass)));
 
     [Fact]
     public void Where_nothing_passes_there_is_no_edge() =>
-        Assert.Empty(NearEdge.Sentences(Chosen(false, Verdict.Fail)));
+        Assert.Empty(GetSentences(Chosen(false, Verdict.Fail)));
 
     /// <summary>The sample with its first cell chosen, and one step away a cell of which the first limit is judged
     /// so.</summary>
@@ -51,4 +52,7 @@ public class NearEdgeTests
             },
         });
     }
+
+    private static List<string> GetSentences(ReportData data) => data.GetSentences(
+        FindingCode.AdjacentFailure);
 }

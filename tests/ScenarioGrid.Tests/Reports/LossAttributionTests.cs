@@ -1,9 +1,10 @@
+using ScenarioGrid.Assessment;
 using ScenarioGrid.Reports;
 using ScenarioGrid.Tests.Bands;
 
 namespace ScenarioGrid.Tests.Reports;
 
-public class CausesTests
+public class LossAttributionTests
 {
     [Fact]
     public void A_sum_is_told_by_its_terms_the_largest_first()
@@ -21,7 +22,10 @@ public class CausesTests
             measures: {both: small.price + large.price}
             objectives: {cost: minimise both.mean}
             """)));
-        Assert.Equal(["To both, on average as written, large.price adds 3000 USD and small.price adds 100 USD."],
-            Causes.Sentences(data));
+        Assert.Equal(["To both, on average in the base case, large.price adds 3000 USD and small.price adds 100 USD."],
+            GetSentences(data));
     }
+
+    private static List<string> GetSentences(ReportData data) => data.GetSentences(
+        FindingCode.LossContribution, FindingCode.AttackBadDebt);
 }

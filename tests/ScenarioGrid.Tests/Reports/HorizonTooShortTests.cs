@@ -1,17 +1,18 @@
+using ScenarioGrid.Assessment;
 using ScenarioGrid.Reports;
 using ScenarioGrid.Tests.Bands;
 
 namespace ScenarioGrid.Tests.Reports;
 
-public class UnfinishedTests
+public class HorizonTooShortTests
 {
     [Theory]
     [InlineData("hold: 1h", null)]
-    [InlineData("hold: 22h", "Not seen: the end of the pause by guard, which on 100 % of the paths outlasts")]
-    [InlineData("governance: dao", "Not seen: what dao decides, which takes ")]
+    [InlineData("hold: 22h", "The pause by guard outlasts the scenario on 100 % of the paths")]
+    [InlineData("governance: dao", "A decision by dao takes ")]
     public void What_the_scenario_ends_too_early_for_is_named(string guard, string? told)
     {
-        var sentences = Unfinished.Sentences(new ReportData(Band.Outcome(Written.Campaign($$"""
+        var sentences = GetSentences(new ReportData(Band.Outcome(Written.Campaign($$"""
             version: 1
             campaign: unfinished
             paths: 32
@@ -30,4 +31,7 @@ public class UnfinishedTests
         Assert.Equal(told is null ? 0 : 1, sentences.Count);
         Assert.All(sentences, s => Assert.StartsWith(told, s, StringComparison.Ordinal));
     }
+
+    private static List<string> GetSentences(ReportData data) => data.GetSentences(
+        FindingCode.PauseOutlastsHorizon, FindingCode.DecisionOutlastsHorizon);
 }

@@ -1,10 +1,11 @@
+using ScenarioGrid.Assessment;
 using ScenarioGrid.Campaigns;
 using ScenarioGrid.Reports;
 using ScenarioGrid.Tests.Bands;
 
 namespace ScenarioGrid.Tests.Reports;
 
-public class UntriedAttackTests
+public class BlockedAttackTests
 {
     [Fact]
     public void A_threshold_that_nobody_could_break_is_said_to_prove_nothing()
@@ -12,7 +13,7 @@ public class UntriedAttackTests
         var data = new ReportData(Band.Outcome(Band.Read("disarmed-venue")));
         Assert.Equal((0, true), (data.Judged!.Index, data.Judged.Passes));
         Assert.Equal(["pump never began: arbitrage answers within the tick, so no block shows the pushed price; set "
-            + "pool.arbitrageTiming: next-tick to test it."], UntriedAttack.Sentences(data));
+            + "pool.arbitrageTiming: next-tick to test it."], GetSentences(data));
         Assert.Equal(1, Mean(data, cell: 1, "pump.success"));
         Assert.False(data.Cells[1].Passes);
     }
@@ -22,7 +23,7 @@ public class UntriedAttackTests
     {
         var data = new ReportData(Band.Outcome(Band.Read("disarmed-plan")));
         Assert.False(data.Judged!.Passes);
-        Assert.Empty(UntriedAttack.Sentences(data));
+        Assert.Empty(GetSentences(data));
         Assert.Equal(1, Mean(data, cell: 0, "pump.success"));
         Assert.Equal(Mean(data, cell: 0, "pump.cost"), Mean(data, cell: 0, "pump.expectedCost"), 5000.0);
     }
@@ -43,7 +44,7 @@ public class UntriedAttackTests
     {
         var data = new ReportData(Band.Outcome(Band.Read("disarmed-plan", "scenario.horizon=35m")));
         Assert.Equal(["pump could not succeed: the scenario ends before it is over; set a longer horizon to test it."],
-            UntriedAttack.Sentences(data));
+            GetSentences(data));
     }
 
     /// <summary>Whom an attack aims at is its target in one kind, its governance in another.</summary>
@@ -71,7 +72,7 @@ public class UntriedAttackTests
             objectives:
               robustness: minimise dao.stolen.mean
             """)));
-        Assert.Equal(["thief never began: it cannot reach its aim, as dao is set."], UntriedAttack.Sentences(data));
+        Assert.Equal(["thief never began: it cannot reach its aim, as dao is set."], GetSentences(data));
     }
 
     /// <summary>Who has a thousandth of the hash power hardly ever undoes six blocks.</summary>
@@ -97,7 +98,7 @@ public class UntriedAttackTests
             objectives:
               robustness: minimise desk.stolen.mean
             """)));
-        Assert.EndsWith("and bring less than a cent.", Assert.Single(UntriedAttack.Sentences(data)));
+        Assert.EndsWith("and bring less than a cent.", Assert.Single(GetSentences(data)));
     }
 
     /// <summary>October 2022: 110 to 116M USD were taken, within a factor of three. In deeper pools the budget of then
@@ -108,10 +109,17 @@ public class UntriedAttackTests
         var data = new ReportData(Band.Outcome(Band.Read("thin-pool")));
         Assert.InRange(Mean(data, cell: 0, "lender.badDebtOfAttacks"), 110e6 / 3, 116e6 * 3);
         Assert.NotEqual(0, data.Judged!.Index);
-        Assert.Equal(["Not tested: whoever has 23M USD can win 91M USD; mango-twap-manipulation has not, and a larger "
-            + "mango-twap-manipulation.budget tests it."], UntriedAttack.Sentences(data));
+        var finding = Assert.Single(data.Assessment.Findings, found => found.Code == FindingCode.AttackOverBudget);
+        Assert.Equal("mango-twap-manipulation", finding.Subject);
+        Assert.Equal(23e6, finding.Figures["cost"], 0.5e6);
+        Assert.Equal(91e6, finding.Figures["potentialGain"], 0.5e6);
+        Assert.EndsWith("a larger mango-twap-manipulation.budget tests it.", Assert.Single(GetSentences(data)));
     }
 
     private static double Mean(ReportData data, long cell, string measure) =>
         data.EstimateOf(cell, data.Campaign.IndexOfMeasure(measure), "mean")!.Value.Value;
+
+    private static List<string> GetSentences(ReportData data) => data.GetSentences(
+        FindingCode.AttackHiddenByArbitrage, FindingCode.AttackExceedsHorizon, FindingCode.AttackOverBudget,
+        FindingCode.AttackUnprofitable, FindingCode.AttackOutOfReach, FindingCode.AttackWithoutOpportunity);
 }

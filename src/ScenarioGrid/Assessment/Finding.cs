@@ -1,0 +1,86 @@
+using System.Collections.ObjectModel;
+
+namespace ScenarioGrid.Assessment;
+
+/// <summary>The weight of a finding.</summary>
+public enum FindingSeverity
+{
+    /// <summary>Background that helps to interpret the result.</summary>
+    Info,
+
+    /// <summary>A caveat that should be read before acting on the result. It does not change the status.</summary>
+    Warning,
+
+    /// <summary>A reason why the run does not pass.</summary>
+    Error,
+}
+
+/// <summary>The kind of a finding. <c>docs/verdicts.md</c> lists the subject and the figures of each.</summary>
+public enum FindingCode
+{
+    ResultsDisputed,
+    RunUnfinished,
+    CellErrors,
+    CurrentFails,
+    CurrentUndecided,
+    NoConfigurationPasses,
+    AttackNotTested,
+    LimitExceeded,
+    LimitUndecided,
+    StressCaseFailed,
+    StressCaseUndecided,
+    AdjacentFailure,
+    RareEventBlindSpot,
+    LossContribution,
+    AttackBadDebt,
+    AttackHiddenByArbitrage,
+    AttackExceedsHorizon,
+    AttackOverBudget,
+    AttackUnprofitable,
+    AttackOutOfReach,
+    AttackWithoutOpportunity,
+    FixedPushSize,
+    PauseOutlastsHorizon,
+    DecisionOutlastsHorizon,
+    NoChainHalt,
+    NoLiquidityFlight,
+    OptimumAtLowestValue,
+    OptimumAtHighestValue,
+}
+
+/// <summary>One fact about a run, as a code with figures. Reports turn findings into sentences.</summary>
+/// <param name="Code">The kind of finding.</param>
+/// <param name="Severity">The weight of the finding.</param>
+public sealed record Finding(FindingCode Code, FindingSeverity Severity)
+{
+    /// <summary>The instance, parameter, measure, limit or stress case that the finding is about, if any.</summary>
+    public string? Subject { get; init; }
+
+    /// <summary>A second name that the subject belongs to, such as the sum that contains a term.</summary>
+    public string? Parent { get; init; }
+
+    /// <summary>The cell in which the finding was made; null if it concerns the whole run.</summary>
+    public long? Cell { get; init; }
+
+    /// <summary>Named figures in base units (USD, seconds, fractions), in alphabetical order. All are finite.</summary>
+    public IReadOnlyDictionary<string, double> Figures { get; private init; } =
+        ReadOnlyDictionary<string, double>.Empty;
+
+    /// <summary>Returns a copy with one more figure. A value that is missing or not finite is left out.</summary>
+    public Finding With(string name, double? value)
+    {
+        if (value is not { } figure || !double.IsFinite(figure))
+        {
+            return this;
+        }
+
+        var figures = new SortedDictionary<string, double>(Figures.ToDictionary(), StringComparer.Ordinal)
+        {
+            [name] = figure,
+        };
+        return this with { Figures = figures };
+    }
+
+    /// <summary>Returns a figure, or null if the finding has none of that name.</summary>
+    public double? GetFigure(string name) => Figures.TryGetValue(name, out var value) ? value : null;
+}

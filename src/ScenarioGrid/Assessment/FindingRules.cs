@@ -1,0 +1,30 @@
+using ScenarioGrid.Assessment.Rules;
+
+namespace ScenarioGrid.Assessment;
+
+/// <summary>A check that looks for one kind of detail or caveat in a run. Rules never change the status.</summary>
+public interface IFindingRule
+{
+    /// <summary>Returns the findings of this rule, in a deterministic order.</summary>
+    IEnumerable<Finding> Apply(AssessmentContext context);
+}
+
+/// <summary>The built-in rules, in the order in which reports list their findings.</summary>
+internal static class FindingRules
+{
+    private static readonly IFindingRule[] All =
+    [
+        new LimitRule(),
+        new StressCaseRule(),
+        new AdjacentFailureRule(),
+        new RareEventRule(),
+        new LossAttributionRule(),
+        new BlockedAttackRule(),
+        new FixedPushSizeRule(),
+        new HorizonTooShortRule(),
+        new MissingStressRule(),
+        new BoundaryOptimumRule(),
+    ];
+
+    public static IEnumerable<Finding> Apply(AssessmentContext context) => All.SelectMany(rule => rule.Apply(context));
+}

@@ -1,0 +1,37 @@
+using ScenarioGrid.Frontiers;
+using ScenarioGrid.Measures;
+
+namespace ScenarioGrid.Assessment.Rules;
+
+/// <summary>Finds the single step of a numeric parameter from the recommendation that exceeds a limit most.</summary>
+internal sealed class AdjacentFailureRule : IFindingRule
+{
+    public IEnumerable<Finding> Apply(AssessmentContext context)
+    {
+        if (context.Frontier.Recommendation is not { Passes: true } recommendation)
+        {
+            yield break;
+        }
+
+        // Another oracle or auction rule is a different design, not a step too far.
+        var numericParameters = context.Grid.Axes
+            .Where(axis => axis.Setting is { Choices: null, IsSwitch: false, Property: not null })
+            .Select(axis => axis.Name)
+            .ToHashSet<string?>();
+        var worstStep = recommendation.Reasons
+            .Where(step => numericParameters.Contains(step.Parameter))
+            .Where(step => step.Neighbour?.Thresholds.Any(limit => limit.Verdict == Verdict.Fail) == true)
+            .MinBy(step => GetMargin(step.Neighbour!));
+        if (worstStep?.Neighbour is { } neighbour)
+        {
+            var finding = new Finding(FindingCode.AdjacentFailure, FindingSeverity.Warning)
+            {
+                Subject = worstStep.Parameter,
+                Cell = neighbour.Index,
+            };
+            yield return finding.With("margin", GetMargin(neighbour));
+        }
+    }
+
+    private static double GetMargin(MeasuredCell cell) => cell.Thresholds.Min(limit => limit.Margin);
+}

@@ -1,0 +1,69 @@
+using ScenarioGrid.Campaigns;
+using ScenarioGrid.Models.Kernel;
+
+namespace ScenarioGrid.Assessment.Rules;
+
+/// <summary>Finds attacks that never started or could not succeed, and the reason.</summary>
+/// <remarks>A limit that no attacker tried to break is no evidence of safety. The reported configuration is checked for
+/// every reason, and the current configuration for the reasons that lead to
+/// <see cref="RunStatus.NotTested"/>.</remarks>
+internal sealed class BlockedAttackRule : IFindingRule
+{
+    public IEnumerable<Finding> Apply(AssessmentContext context)
+    {
+        if (context.Reported is not { } reported)
+        {
+            yield break;
+        }
+
+        foreach (var attack in context.Campaign.Instances.Where(instance => instance.Kind.IsAttack))
+        {
+            var isInfeasibleOnlyInCurrent = context.Current?.InfeasibleAttacks.Contains(attack.Name) == true
+                && !reported.InfeasibleAttacks.Contains(attack.Name);
+            if (isInfeasibleOnlyInCurrent && Examine(context, attack, context.Current!.Index) is { } inCurrent)
+            {
+                yield return inCurrent;
+            }
+
+            if (Examine(context, attack, reported.Index) is { } inReported)
+            {
+                yield return inReported;
+            }
+        }
+    }
+
+    private static Finding? Examine(AssessmentContext context, InstanceSpec attack, long cell)
+    {
+        double? GetValue(long? inCell, string port, string statistic) =>
+            context.GetValue(inCell, $"{attack.Name}.{port}", statistic);
+
+        var obstacle = (Obstacle)(int)(GetValue(cell, "obstacle", "p50") ?? 0);
+        var attemptRate = GetValue(cell, "engaged", "mean") ?? 0;
+        if (attemptRate > 0 && obstacle < Obstacle.Reach)
+        {
+            return null;
+        }
+
+        var current = context.Campaign.Current;
+        return new Finding(GetCode(obstacle), GetSeverity(obstacle)) { Subject = attack.Name, Cell = cell }
+            .With("attemptRate", attemptRate)
+            .With("cost", GetValue(cell, "expectedCost", "p50"))
+            .With("potentialGain", GetValue(cell, "winnable", "p50"))
+            .With("currentCost", GetValue(current, "expectedCost", "p50"))
+            .With("currentSuccessRate", GetValue(current, "success", "mean"));
+    }
+
+    private static FindingCode GetCode(Obstacle obstacle) => obstacle switch
+    {
+        Obstacle.Means => FindingCode.AttackOverBudget,
+        Obstacle.Cost => FindingCode.AttackUnprofitable,
+        Obstacle.Reach => FindingCode.AttackOutOfReach,
+        Obstacle.Arbitrage => FindingCode.AttackHiddenByArbitrage,
+        Obstacle.Horizon => FindingCode.AttackExceedsHorizon,
+        _ => FindingCode.AttackWithoutOpportunity,
+    };
+
+    /// <summary>An attack that the design itself deters is expected. Any other reason deserves attention.</summary>
+    private static FindingSeverity GetSeverity(Obstacle obstacle) =>
+        obstacle is Obstacle.Cost or Obstacle.Reach ? FindingSeverity.Info : FindingSeverity.Warning;
+}

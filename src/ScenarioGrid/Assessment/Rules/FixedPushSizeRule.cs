@@ -1,0 +1,35 @@
+using ScenarioGrid.Campaigns;
+using ScenarioGrid.Models.Formulas.Pricing;
+
+namespace ScenarioGrid.Assessment.Rules;
+
+/// <summary>Finds oracle attacks that try only one size of push against a configuration that passes.</summary>
+internal sealed class FixedPushSizeRule : IFindingRule
+{
+    public IEnumerable<Finding> Apply(AssessmentContext context)
+    {
+        var campaign = context.Campaign;
+        if (context.Reported is not { Passes: true } || campaign.Thresholds.Count == 0)
+        {
+            yield break;
+        }
+
+        foreach (var attack in campaign.Instances.Where(instance => HasFixedSize(campaign, instance)))
+        {
+            yield return new Finding(FindingCode.FixedPushSize, FindingSeverity.Warning) { Subject = attack.Name };
+        }
+    }
+
+    private static bool HasFixedSize(Campaign campaign, InstanceSpec instance)
+    {
+        var sizing = instance.Kind.IndexOf("sizing");
+        if (!instance.Kind.IsAttack || sizing < 0)
+        {
+            return false;
+        }
+
+        var isVaried = campaign.Sweep.Axes.Concat(campaign.Worlds.Axes)
+            .Any(axis => axis.Name == $"{instance.Name}.sizing");
+        return !isVaried && instance.Values[sizing] == (int)PushSizing.Fixed;
+    }
+}

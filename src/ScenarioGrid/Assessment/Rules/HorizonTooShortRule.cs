@@ -1,0 +1,44 @@
+using ScenarioGrid.Campaigns;
+
+namespace ScenarioGrid.Assessment.Rules;
+
+/// <summary>Finds pauses and governance decisions that outlast the scenario in the reported configuration.</summary>
+/// <remarks>A pause that has not ended has only postponed losses. A vote that has not ended has changed
+/// nothing.</remarks>
+internal sealed class HorizonTooShortRule : IFindingRule
+{
+    /// <summary>The share of paths from which an unfinished pause is typical and not a chance alarm.</summary>
+    private const double MinPausedShare = 0.25;
+
+    public IEnumerable<Finding> Apply(AssessmentContext context)
+    {
+        if (context.Reported?.Index is not { } cell)
+        {
+            yield break;
+        }
+
+        var campaign = context.Campaign;
+        var horizon = campaign.Ticks * campaign.TickSeconds;
+        foreach (var name in campaign.Instances.Select(instance => instance.Name))
+        {
+            var pausedShare = context.GetValue(cell, $"{name}.stillPaused", "mean");
+            var decisionTime = context.GetValue(cell, $"{name}.decisionTime", "p50");
+            if (pausedShare >= MinPausedShare)
+            {
+                yield return Warn(FindingCode.PauseOutlastsHorizon, name, cell).With("share", pausedShare);
+            }
+            else if (decisionTime > horizon && IsAskedToDecide(campaign, name))
+            {
+                yield return Warn(FindingCode.DecisionOutlastsHorizon, name, cell)
+                    .With("decisionTime", decisionTime)
+                    .With("horizon", horizon);
+            }
+        }
+    }
+
+    private static bool IsAskedToDecide(Campaign campaign, string governance) => campaign.Instances.Any(instance =>
+        !instance.Kind.IsAttack && instance.Slots.GetValueOrDefault("governance")?.Contains(governance) == true);
+
+    private static Finding Warn(FindingCode code, string subject, long cell) =>
+        new(code, FindingSeverity.Warning) { Subject = subject, Cell = cell };
+}

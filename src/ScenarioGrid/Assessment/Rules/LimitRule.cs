@@ -1,0 +1,30 @@
+using ScenarioGrid.Frontiers;
+using ScenarioGrid.Measures;
+
+namespace ScenarioGrid.Assessment.Rules;
+
+/// <summary>Finds the limits that the current or the reported configuration does not meet in the base case.</summary>
+internal sealed class LimitRule : IFindingRule
+{
+    public IEnumerable<Finding> Apply(AssessmentContext context) =>
+        context.CurrentAndReported.SelectMany(cell => Apply(context, cell));
+
+    private static IEnumerable<Finding> Apply(AssessmentContext context, MeasuredCell cell)
+    {
+        foreach (var (limit, outcome) in context.Campaign.Thresholds.Zip(cell.Thresholds))
+        {
+            if (outcome.Verdict == Verdict.Pass)
+            {
+                continue;
+            }
+
+            var code = outcome.Verdict == Verdict.Fail ? FindingCode.LimitExceeded : FindingCode.LimitUndecided;
+            var estimate = context.GetEstimate(cell.Index, limit.Measure, limit.Statistic);
+            yield return new Finding(code, FindingSeverity.Error) { Subject = limit.Text, Cell = cell.Index }
+                .With("limit", limit.Limit)
+                .With("value", estimate?.Value)
+                .With("low", estimate?.Low)
+                .With("high", estimate?.High);
+        }
+    }
+}

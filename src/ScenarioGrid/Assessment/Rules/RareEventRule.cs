@@ -1,0 +1,29 @@
+using ScenarioGrid.Measures;
+using ScenarioGrid.Models.Formulas.Probability;
+
+namespace ScenarioGrid.Assessment.Rules;
+
+/// <summary>Bounds the probability of events that importance splitting can miss.</summary>
+/// <remarks>Importance splitting finds events that build up gradually. An event that occurs in one jump is found only
+/// as often as in crude Monte Carlo.</remarks>
+internal sealed class RareEventRule : IFindingRule
+{
+    /// <summary>The largest weight that importance splitting gives to a path.</summary>
+    private const int MaxPathWeight = 4;
+
+    public IEnumerable<Finding> Apply(AssessmentContext context)
+    {
+        var campaign = context.Campaign;
+        if (campaign.Rare is not { } rareEvent)
+        {
+            yield break;
+        }
+
+        var finding = new Finding(FindingCode.RareEventBlindSpot, FindingSeverity.Warning)
+        {
+            Subject = campaign.Measures[rareEvent.Measure].Name,
+        };
+        var probability = Proportion.UpperBound(0, campaign.PathsFirst / MaxPathWeight, Estimate.Upper);
+        yield return finding.With("probability", probability);
+    }
+}

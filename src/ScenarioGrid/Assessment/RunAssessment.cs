@@ -1,0 +1,21 @@
+using ScenarioGrid.Measures;
+
+namespace ScenarioGrid.Assessment;
+
+/// <summary>The verdict of a run and the reasons for it.</summary>
+/// <param name="Status">The verdict.</param>
+/// <param name="Current">Whether the current configuration meets its limits; null if the campaign names no current
+/// configuration, sets no limits, or has no result for it.</param>
+/// <param name="Counts">The cells, counted by outcome.</param>
+/// <param name="Findings">The reasons for the status, followed by any caveats.</param>
+public sealed record RunAssessment(
+    RunStatus Status, Verdict? Current, CellCounts Counts, IReadOnlyList<Finding> Findings);
+
+/// <summary>The cells of a run, counted by outcome.</summary>
+/// <param name="Total">All cells of the campaign.</param>
+/// <param name="Done">Cells with a result, including those whose result is an error.</param>
+/// <param name="Errors">Cells that could not be computed.</param>
+/// <param name="Passing">Cells that meet every limit; all computed cells if there are no limits.</param>
+/// <param name="Undecided">Cells that neither meet every limit nor clearly exceed one.</param>
+/// <param name="Disputed">Cells on which silos disagree.</param>
+public sealed record CellCounts(long Total, long Done, long Errors, long Passing, long Undecided, long Disputed);

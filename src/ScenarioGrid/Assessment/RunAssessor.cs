@@ -1,0 +1,191 @@
+using ScenarioGrid.Campaigns;
+using ScenarioGrid.Cells;
+using ScenarioGrid.Frontiers;
+using ScenarioGrid.Measures;
+
+namespace ScenarioGrid.Assessment;
+
+/// <summary>Derives the status of a run from its results. No other code decides a run's verdict.</summary>
+/// <remarks>
+/// Results are added one at a time and in any order, each cell once. Memory use is constant, so reports, runs with
+/// millions of cells and the audit on a cluster all use this class. It is not thread-safe.
+/// </remarks>
+/// <param name="cellCount">The number of cells of the campaign.</param>
+/// <param name="currentCell">The cell of the current configuration; null if the campaign names none.</param>
+/// <param name="evaluate">Compares a result with the limits; null if the campaign sets no limits.</param>
+public sealed class RunAssessor(long cellCount, long? currentCell, Func<CellResult, MeasuredCell>? evaluate)
+{
+    private long _done;
+    private long _errors;
+    private long _passing;
+    private long _passingAndTested;
+    private long _undecided;
+    private MeasuredCell? _current;
+    private MeasuredCell? _firstPassingUntested;
+
+    /// <summary>True if the campaign sets at least one limit.</summary>
+    public bool HasLimits => evaluate is not null;
+
+    /// <summary>Creates the assessor for a campaign.</summary>
+    public static RunAssessor Create(Campaign campaign, CellGrid grid) => new(
+        grid.Count,
+        campaign.Current,
+        campaign.Thresholds.Count == 0 ? null : result => Frontier.Measured(campaign, grid, result));
+
+    /// <summary>Assesses a run whose cells are all in memory, and applies every <see cref="IFindingRule"/>.</summary>
+    /// <param name="context">The campaign with its results and recommendation.</param>
+    /// <param name="isFinished">True if the run has completed, including the audit on a cluster.</param>
+    /// <param name="disputedCells">The number of cells on which silos disagree.</param>
+    public static RunAssessment Assess(AssessmentContext context, bool isFinished, long disputedCells)
+    {
+        var assessor = Create(context.Campaign, context.Grid);
+        foreach (var cell in context.Frontier.Cells)
+        {
+            assessor.Add(cell);
+        }
+
+        foreach (var failed in context.Frontier.Failed)
+        {
+            assessor.Add(failed);
+        }
+
+        var assessment = assessor.Assess(isFinished, disputedCells);
+        return assessment with { Findings = [.. assessment.Findings, .. FindingRules.Apply(context)] };
+    }
+
+    /// <summary>Adds the result of one cell.</summary>
+    public void Add(CellResult result)
+    {
+        if (result.Error is not null)
+        {
+            _done++;
+            _errors++;
+        }
+        else if (evaluate is null)
+        {
+            _done++;
+            _passing++;
+        }
+        else
+        {
+            Add(evaluate(result));
+        }
+    }
+
+    /// <summary>Adds one cell that has already been compared with the limits.</summary>
+    public void Add(MeasuredCell cell)
+    {
+        _done++;
+        if (cell.Index == currentCell && HasLimits)
+        {
+            _current = cell;
+        }
+
+        if (cell.Verdict == Verdict.Undecided)
+        {
+            _undecided++;
+        }
+
+        if (!cell.Passes)
+        {
+            return;
+        }
+
+        _passing++;
+        if (cell.IsTested)
+        {
+            _passingAndTested++;
+        }
+        else if (_firstPassingUntested is null || cell.Index < _firstPassingUntested.Index)
+        {
+            _firstPassingUntested = cell;
+        }
+    }
+
+    /// <summary>Returns the assessment of the results added so far.</summary>
+    /// <param name="isFinished">True if the run has completed, including the audit on a cluster.</param>
+    /// <param name="disputedCells">The number of cells on which silos disagree.</param>
+    public RunAssessment Assess(bool isFinished, long disputedCells)
+    {
+        var hasEnded = isFinished && _done == cellCount;
+        var status = GetStatusOfResults().GivenProgress(hasEnded, disputedCells);
+        var counts = new CellCounts(cellCount, _done, _errors, _passing, _undecided, disputedCells);
+        Finding[] findings = [.. GetProgressFindings(hasEnded, disputedCells), .. GetLimitFindings(status)];
+        return new RunAssessment(status, _current?.Verdict, counts, findings);
+    }
+
+    private RunStatus GetStatusOfResults()
+    {
+        if (_errors > 0)
+        {
+            return RunStatus.Incomplete;
+        }
+
+        if (!HasLimits)
+        {
+            return RunStatus.NoLimits;
+        }
+
+        if (currentCell is not null)
+        {
+            return _current switch
+            {
+                null => RunStatus.Incomplete,
+                { Verdict: Verdict.Fail } => RunStatus.Fail,
+                { Verdict: Verdict.Undecided } => RunStatus.Undecided,
+                { IsTested: false } => RunStatus.NotTested,
+                _ => RunStatus.Pass,
+            };
+        }
+
+        if (_passing > 0)
+        {
+            return _passingAndTested > 0 ? RunStatus.Pass : RunStatus.NotTested;
+        }
+
+        return _undecided > 0 ? RunStatus.Undecided : RunStatus.Fail;
+    }
+
+    private IEnumerable<Finding> GetProgressFindings(bool hasEnded, long disputedCells)
+    {
+        if (disputedCells > 0)
+        {
+            yield return Error(FindingCode.ResultsDisputed).With("cells", disputedCells);
+        }
+
+        if (!hasEnded)
+        {
+            yield return Error(FindingCode.RunUnfinished).With("cells", cellCount).With("done", _done);
+        }
+
+        if (_errors > 0)
+        {
+            yield return Error(FindingCode.CellErrors).With("cells", _errors);
+        }
+    }
+
+    private IEnumerable<Finding> GetLimitFindings(RunStatus status)
+    {
+        if (_current is { Passes: false })
+        {
+            var code = _current.Verdict == Verdict.Fail ? FindingCode.CurrentFails : FindingCode.CurrentUndecided;
+            yield return Error(code) with { Cell = _current.Index };
+        }
+
+        if (_passing == 0 && status is RunStatus.Fail or RunStatus.Undecided)
+        {
+            yield return Error(FindingCode.NoConfigurationPasses).With("undecided", _undecided);
+        }
+
+        if (status == RunStatus.NotTested)
+        {
+            var cell = _current ?? _firstPassingUntested!;
+            foreach (var attack in cell.InfeasibleAttacks)
+            {
+                yield return Error(FindingCode.AttackNotTested) with { Subject = attack, Cell = cell.Index };
+            }
+        }
+    }
+
+    private static Finding Error(FindingCode code) => new(code, FindingSeverity.Error);
+}

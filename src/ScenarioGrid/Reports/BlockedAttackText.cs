@@ -1,0 +1,96 @@
+using ScenarioGrid.Assessment;
+using ScenarioGrid.Campaigns;
+using ScenarioGrid.Models.Kernel;
+
+namespace ScenarioGrid.Reports;
+
+/// <summary>Explains why an attack never started or could not succeed, and how to test it.</summary>
+internal static class BlockedAttackText
+{
+    /// <summary>Returns the sentence for a finding, or null if the finding is not about a blocked attack.</summary>
+    public static string? GetSentence(ReportData data, Finding finding)
+    {
+        var attack = data.Campaign.Instances.FirstOrDefault(instance => instance.Name == finding.Subject);
+        if (attack is null || GetReason(data.Campaign, attack, finding) is not { } reason)
+        {
+            return null;
+        }
+
+        var subject = finding.Cell == data.Judged?.Index ? attack.Name : $"With today's settings, {attack.Name}";
+        if (finding.Figures["attemptRate"] > 0)
+        {
+            return $"{subject} could not succeed: {reason}.";
+        }
+
+        var today = finding.GetFigure("currentSuccessRate") is > 0 and var share
+            ? $" Today it succeeds on {Spoken.Text(share, Fraction.Info)} of the paths."
+            : "";
+        return $"{subject} never began: {reason}.{today}";
+    }
+
+    private static string? GetReason(Campaign campaign, InstanceSpec attack, Finding finding) => finding.Code switch
+    {
+        FindingCode.AttackUnprofitable => DescribeUnprofitable(attack, finding),
+        FindingCode.AttackOverBudget => DescribeOverBudget(attack, finding),
+        FindingCode.AttackOutOfReach => $"it cannot reach its aim, as {FollowSlots(campaign, attack, "target")} is set",
+        FindingCode.AttackHiddenByArbitrage =>
+            "arbitrage answers within the tick, so no block shows the pushed price; set "
+            + $"{FollowSlots(campaign, attack, "target", "venue")}.arbitrageTiming: next-tick to test it",
+        FindingCode.AttackExceedsHorizon => "the scenario ends before it is over; set a longer horizon to test it",
+        FindingCode.AttackWithoutOpportunity => "what it waits for did not come",
+        _ => null,
+    };
+
+    private static string DescribeOverBudget(InstanceSpec attack, Finding finding)
+    {
+        var remedy = $"a larger {attack.Name}.budget tests it";
+        return HasStakes(finding)
+            ? $"it would cost {FormatCost(finding)} and bring {FormatGain(finding)}, but it needs more capital than "
+                + $"its budget; {remedy}"
+            : $"it needs more capital than its budget; {remedy}";
+    }
+
+    private static string DescribeUnprofitable(InstanceSpec attack, Finding finding)
+    {
+        if (!HasStakes(finding))
+        {
+            return "it would cost more than it brings";
+        }
+
+        var stakes = $"it would cost {FormatCost(finding)} and bring {FormatGain(finding)}";
+        var holdTime = attack.Kind.IndexOf("holdTime") is >= 0 and var parameter ? attack.Values[parameter] : 0;
+        return holdTime > 0
+            ? $"{stakes} with the price pushed for {Spoken.Time(holdTime)}; "
+                + $"another {attack.Name}.holdTime may cost less"
+            : stakes;
+    }
+
+    private static bool HasStakes(Finding finding) =>
+        finding.Figures.ContainsKey("cost") && finding.Figures.ContainsKey("potentialGain");
+
+    private static string FormatCost(Finding finding)
+    {
+        var cost = FormatDollars(finding.Figures["cost"]);
+        var currentCost = finding.GetFigure("currentCost") is { } value ? FormatDollars(value) : cost;
+        return currentCost == cost ? cost : $"{cost} (today {currentCost})";
+    }
+
+    private static string FormatGain(Finding finding) => FormatDollars(finding.Figures["potentialGain"]);
+
+    private static string FormatDollars(double value) =>
+        value is > 0 and < 0.01 ? "less than a cent" : Spoken.Text(value, Usd.Info);
+
+    /// <summary>Follows a chain of slot names and returns the name of the last instance. If an instance has no slot of
+    /// the given name, its first slot is used.</summary>
+    private static string FollowSlots(Campaign campaign, InstanceSpec start, params string[] slots)
+    {
+        var instance = start;
+        foreach (var slot in slots)
+        {
+            var names = instance.Slots.GetValueOrDefault(slot) ?? instance.Slots.Values.First();
+            instance = campaign.Instances.First(candidate => candidate.Name == names[0]);
+        }
+
+        return instance.Name;
+    }
+}

@@ -1,0 +1,125 @@
+using ScenarioGrid.Assessment;
+using ScenarioGrid.Campaigns;
+using ScenarioGrid.Frontiers;
+using ScenarioGrid.Models.Kernel;
+
+namespace ScenarioGrid.Reports;
+
+/// <summary>Writes the caveats among a run's findings as sentences.</summary>
+/// <remarks>Findings about the status, limits and stress cases are covered by the headline and the tables.</remarks>
+public static class FindingText
+{
+    private const int MaxTermsNamed = 4;
+    private const int MaxInstancesNamed = 3;
+
+    /// <summary>Returns the sentences for some findings of a run. Related findings share a sentence.</summary>
+    public static IEnumerable<string> GetSentences(ReportData data, IEnumerable<Finding> findings) => findings
+        .GroupBy(GetSentenceKey)
+        .Select(group => GetSentence(data, [.. group]))
+        .OfType<string>();
+
+    private static object GetSentenceKey(Finding finding) => finding.Code switch
+    {
+        FindingCode.LossContribution => finding.Parent!,
+        FindingCode.NoChainHalt or FindingCode.NoLiquidityFlight => FindingCode.NoChainHalt,
+        FindingCode.OptimumAtLowestValue or FindingCode.OptimumAtHighestValue => FindingCode.OptimumAtLowestValue,
+        _ => finding,
+    };
+
+    private static string? GetSentence(ReportData data, IReadOnlyList<Finding> findings)
+    {
+        var finding = findings[0];
+        return finding.Code switch
+        {
+            FindingCode.AdjacentFailure => DescribeAdjacentFailure(data, finding),
+            FindingCode.RareEventBlindSpot => DescribeBlindSpot(data.Campaign, finding),
+            FindingCode.LossContribution => DescribeTerms(data.Campaign, findings),
+            FindingCode.AttackBadDebt =>
+                $"Attackers leave {finding.Subject} with bad debt of {FormatMean(finding, Usd.Info)} on average.",
+            FindingCode.FixedPushSize => $"{finding.Subject} tries only the target multiple that the campaign gives "
+                + $"it. Set {finding.Subject}.sizing: most-profitable to test every push within its budget.",
+            FindingCode.PauseOutlastsHorizon => DescribePause(finding),
+            FindingCode.DecisionOutlastsHorizon => DescribeDecision(finding),
+            FindingCode.NoChainHalt or FindingCode.NoLiquidityFlight => DescribeMissingShocks(findings),
+            FindingCode.OptimumAtLowestValue or FindingCode.OptimumAtHighestValue => DescribeBoundaries(data, findings),
+            _ => BlockedAttackText.GetSentence(data, finding),
+        };
+    }
+
+    private static string DescribeAdjacentFailure(ReportData data, Finding finding)
+    {
+        var recommendation = data.Recommendation!;
+        var neighbour = recommendation.Reasons.First(step => step.Neighbour?.Index == finding.Cell).Neighbour!;
+        return $"Go no further: with {FirstSentences.Differences(data, neighbour, recommendation.Cell)}, "
+            + $"{FirstSentences.Missed(data.Campaign, neighbour.Thresholds)}.";
+    }
+
+    private static string DescribeBlindSpot(Campaign campaign, Finding finding)
+    {
+        var direction = campaign.Rare!.Falls ? "fall" : "rise";
+        var probability = Spoken.Text(finding.Figures["probability"], Fraction.Info);
+        return $"The probabilities cover a gradual {direction} of {MeasureWords.Of(campaign, campaign.Rare.Measure)}. "
+            + $"An event that occurs in one jump can be missed if its probability is below {probability}.";
+    }
+
+    private static string DescribeTerms(Campaign campaign, IReadOnlyList<Finding> terms)
+    {
+        var sum = campaign.Measures[campaign.IndexOfMeasure(terms[0].Parent!)];
+        var named = terms.Take(MaxTermsNamed)
+            .Select(term => $"{term.Subject} adds {FormatMean(term, sum.Port.Unit)}")
+            .ToList();
+        if (terms.Count > MaxTermsNamed || sum.Priced.Count > 0)
+        {
+            named.Add("other terms the rest");
+        }
+
+        return $"To {sum.Port.Words}, on average in the base case, {Wording.List(named)}.";
+    }
+
+    private static string FormatMean(Finding finding, UnitInfo unit)
+    {
+        var mean = Spoken.Text(finding.Figures["mean"], unit);
+        var currentMean = finding.GetFigure("currentMean") is { } value ? Spoken.Text(value, unit) : mean;
+        return currentMean == mean ? mean : $"{mean} (today {currentMean})";
+    }
+
+    private static string DescribePause(Finding finding) =>
+        $"The pause by {finding.Subject} outlasts the scenario on "
+        + $"{Spoken.Text(finding.Figures["share"], Fraction.Info)} of the paths, so losses after it are not counted.";
+
+    private static string DescribeDecision(Finding finding) =>
+        $"A decision by {finding.Subject} takes {Spoken.Text(finding.Figures["decisionTime"], Second.Info)}, which is "
+        + "longer than the scenario, so its effect is not simulated.";
+
+    private static string DescribeMissingShocks(IReadOnlyList<Finding> findings)
+    {
+        var shocks = findings.GroupBy(finding => finding.Code, finding => finding.Subject!).Select(group =>
+        {
+            var shock = group.Key == FindingCode.NoChainHalt ? "a halt of" : "a withdrawal of liquidity from";
+            return $"{shock} {FormatNames([.. group])}";
+        });
+        return $"Not simulated: {Wording.List(shocks)}.";
+    }
+
+    private static string FormatNames(List<string> names)
+    {
+        if (names.Count <= MaxInstancesNamed)
+        {
+            return Wording.List(names);
+        }
+
+        var shown = names[..(MaxInstancesNamed - 1)];
+        return Wording.List([.. shown, FormattableString.Invariant($"{names.Count - shown.Count} more")]);
+    }
+
+    private static string DescribeBoundaries(ReportData data, IReadOnlyList<Finding> findings)
+    {
+        var boundaries = findings.Select(finding =>
+        {
+            var axis = data.Axes.First(axis => axis.Name == finding.Subject);
+            var side = finding.Code == FindingCode.OptimumAtLowestValue ? "below" : "above";
+            return $"{FirstSentences.AxisWords(axis)} {side} {FirstSentences.Value(axis, finding.Figures["value"])}";
+        });
+        return $"A better choice may lie beyond what was tried: {Wording.List(boundaries)}.";
+    }
+}

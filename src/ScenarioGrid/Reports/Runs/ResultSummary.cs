@@ -1,0 +1,26 @@
+using ScenarioGrid.Assessment;
+using ScenarioGrid.Campaigns;
+using ScenarioGrid.Cells;
+using ScenarioGrid.Measures;
+
+namespace ScenarioGrid.Reports.Runs;
+
+/// <summary>The values that the manifest records about the results of a completed run.</summary>
+/// <param name="Hash">SHA-256 of the canonical results in cell order.</param>
+/// <param name="Status">The status that follows from the results alone.</param>
+internal sealed record ResultSummary(string Hash, RunStatus Status)
+{
+    /// <summary>Computes both values in one pass over results that are given in cell order.</summary>
+    public static ResultSummary Compute(Campaign campaign, CellGrid grid, IEnumerable<CellResult> results)
+    {
+        var assessor = RunAssessor.Create(campaign, grid);
+        using var hash = new ResultHash();
+        foreach (var result in results)
+        {
+            hash.Add(result);
+            assessor.Add(result);
+        }
+
+        return new ResultSummary(hash.ToString(), assessor.Assess(isFinished: true, disputedCells: 0).Status);
+    }
+}

@@ -1,0 +1,151 @@
+using System.Text.Json;
+using ScenarioGrid.Assessment;
+using ScenarioGrid.Cli.Tests.Cluster;
+using ScenarioGrid.Grains;
+using ScenarioGrid.Models.Kernel;
+using ScenarioGrid.Reports.Runs;
+
+namespace ScenarioGrid.Cli.Tests.Commands;
+
+/// <summary>Every command, list, API and report format gives the same verdict for a run.</summary>
+[Collection(SmallRun.Collection)]
+public sealed class VerdictTests(SmallRun small) : IDisposable
+{
+    private const string Id = "gate";
+
+    private readonly TempFolder _folder = new();
+
+    private string Runs => _folder["runs"];
+
+    public void Dispose() => _folder.Dispose();
+
+    [Theory]
+    [InlineData("fail", 99, "✗ Fail", "current-fails", "verdict.yaml", "seed=7")]
+    [InlineData("pass", 0, "✓ Pass", null, "verdict.yaml", "current={b.liquidity: 20M USD}")]
+    [InlineData("no-limits", 0, "○ No limits", null, "verdict.yaml", "thresholds=[]")]
+    [InlineData("undecided", 98, "? Undecided", "limit-undecided", "no-data.yaml", "seed=7")]
+    [InlineData("not-tested", 98, "? Not tested", "attack-not-tested", "attack-too-late.yaml", "seed=7")]
+    public async Task A_completed_run_has_one_verdict_locally_and_on_a_cluster(
+        string status, int exitCode, string label, string? finding, string file, string setting)
+    {
+        var expected = new ExpectedVerdict(status, exitCode, label, finding);
+        string[] campaign = [Repository.Path("tests", "cases", file), "--set", setting, "--id", Id, "--runs", Runs];
+
+        var run = (await ConsoleRun.Of(["run", .. campaign])).Expect(exitCode);
+
+        Assert.Contains(run.OutLines, line => line.StartsWith(label, StringComparison.Ordinal));
+        await AssertRunFolderAsync(expected);
+        (await ConsoleRun.Of("resume", Id, "--runs", Runs)).Expect(exitCode);
+
+        Directory.Delete(Runs, recursive: true);
+        await using var grid = await EmbeddedGrid.Start(ComponentCatalog.Default, workers: 1);
+        await using var cluster = await FakeCluster.StartForAsync(grid.Front);
+        await AssertClusterAsync(cluster, campaign, expected);
+    }
+
+    [Theory]
+    [InlineData("disputed", "? Disputed", "results-disputed")]
+    [InlineData("incomplete", "? Incomplete", "cell-errors")]
+    public async Task A_passing_campaign_with_disputed_or_missing_results_has_one_verdict(
+        string status, string label, string finding)
+    {
+        var campaign = await SmallCampaign.Of(small);
+        var isDisputed = status == "disputed";
+        await using var cluster = await FakeCluster.Start();
+        cluster.Front.Accepts = submission =>
+        {
+            var accepted = FakeCampaign.Completed(submission, isDisputed ? campaign.Results : campaign.WithFailed(2));
+            accepted.Status.Counts[Counter.Doubtful] = isDisputed ? 1 : 0;
+            return accepted;
+        };
+        var expected = new ExpectedVerdict(status, Exit.Failed, label, finding);
+
+        await AssertClusterAsync(cluster, [SmallRun.File, "--id", Id, "--runs", Runs], expected);
+
+        // Neither resuming the fetched run nor comparing against it may turn it into a pass.
+        (await ConsoleRun.Of("resume", Id, "--runs", Runs)).Expect(Exit.Failed);
+        await AssertRunFolderAsync(expected);
+        (await ConsoleRun.Of("compare", $"{Id}:0", $"{Id}:2", "--runs", Runs)).Expect(Exit.Failed);
+    }
+
+    [Fact]
+    public async Task An_interrupted_run_whose_cells_pass_so_far_is_incomplete()
+    {
+        using (var whole = await RunFolder.Open(small.Run, ComponentCatalog.Default))
+        using (var part = RunFolder.Create(Runs, Id, whole.Campaign, whole.Manifest.BlockPaths, DateTime.UtcNow))
+        {
+            part.Add([.. whole.Results.SkipLast(1)]);
+            part.End("interrupted", seconds: 1);
+        }
+
+        var shown = await ConsoleRun.Of("show", Id, "--runs", Runs, "-o", "json");
+
+        Assert.Equal("incomplete", GetStatus(Parse(shown.Out)));
+        Assert.Equal("incomplete", await GetListedStatusAsync("--runs", Runs));
+    }
+
+    [Theory]
+    [InlineData(99, RunStatus.Fail, RunStatus.Undecided)]
+    [InlineData(98, RunStatus.NotTested, RunStatus.Pass)]
+    [InlineData(1, RunStatus.Disputed, RunStatus.Fail)]
+    [InlineData(0, RunStatus.NoLimits, RunStatus.Pass)]
+    public void The_exit_code_of_several_runs_does_not_depend_on_their_order(int code, RunStatus a, RunStatus b)
+    {
+        Assert.Equal(code, Exit.FromStatuses([a, b]));
+        Assert.Equal(code, Exit.FromStatuses([b, a]));
+    }
+
+    private static JsonElement Parse(string json) => JsonSerializer.Deserialize<JsonElement>(json);
+
+    private static string? GetStatus(JsonElement document) => document.GetProperty("status").GetString();
+
+    private static async Task<string?> GetListedStatusAsync(params string[] options)
+    {
+        var listed = (await ConsoleRun.Of(["list", "-o", "jsonl", .. options])).Expect(Exit.Ok);
+        return GetStatus(Parse(Assert.Single(listed.OutLines)));
+    }
+
+    private async Task AssertClusterAsync(FakeCluster cluster, string[] campaign, ExpectedVerdict expected)
+    {
+        (await ConsoleRun.Of(["submit", .. campaign, "--cluster", cluster.Address])).Expect(expected.ExitCode);
+        await AssertRunFolderAsync(expected);
+        foreach (var command in new[] { "wait", "watch" })
+        {
+            var ended = (await ConsoleRun.Of(command, Id, "--cluster", cluster.Address)).Expect(expected.ExitCode);
+            Assert.EndsWith($"status: {expected.Status}", Assert.Single(ended.OutLines), StringComparison.Ordinal);
+        }
+
+        Assert.Equal(expected.Status, await GetListedStatusAsync("--cluster", cluster.Address));
+        using var http = new HttpClient();
+        var document = await http.GetStringAsync(new Uri(new Uri(cluster.Address), $"{Silo.CampaignRoutes.Path}/{Id}"));
+        Assert.Equal(expected.Status, GetStatus(Parse(document)));
+    }
+
+    private async Task AssertRunFolderAsync(ExpectedVerdict expected)
+    {
+        string Read(string file) => File.ReadAllText(Path.Combine(Runs, Id, file));
+
+        var report = Parse(Read("report.json"));
+        var errors = report.GetProperty("findings").EnumerateArray()
+            .Where(finding => finding.GetProperty("severity").GetString() == "error")
+            .Select(finding => finding.GetProperty("code").GetString())
+            .ToList();
+        Assert.Equal(expected.Status, GetStatus(report));
+        Assert.Equal(expected.Finding is null, errors.Count == 0);
+        Assert.Superset(new[] { expected.Finding }.OfType<string>().ToHashSet(), errors.OfType<string>().ToHashSet());
+        Assert.Equal(expected.Status, GetStatus(Parse(Read("manifest.json"))));
+        Assert.Contains($"**{expected.Label}: ", Read("summary.md"), StringComparison.Ordinal);
+        Assert.Contains($"<h2>{expected.Label}: ", Read("report.html"), StringComparison.Ordinal);
+        Assert.Contains($",{expected.Status},", Read("cells.csv"), StringComparison.Ordinal);
+        Assert.Equal(expected.Status, await GetListedStatusAsync("--runs", Runs));
+
+        var lines = await ConsoleRun.Of("show", Id, "--runs", Runs, "-o", "jsonl");
+        Assert.Equal(expected.Status, Parse(lines.OutLines[0]).GetProperty("runStatus").GetString());
+
+        // Runs that are too large for a report are summarised by this class instead.
+        using var folder = await RunFolder.Open(Path.Combine(Runs, Id), ComponentCatalog.Default);
+        Assert.Equal(expected.Status, Reports.RunTally.Compute(folder).Assessment.Status.ToCode());
+    }
+
+    private sealed record ExpectedVerdict(string Status, int ExitCode, string Label, string? Finding);
+}

@@ -1,0 +1,97 @@
+using System.Text.Json;
+using ScenarioGrid.Assessment;
+using ScenarioGrid.Frontiers;
+using ScenarioGrid.Measures;
+using ScenarioGrid.Reports;
+using ScenarioGrid.Tests.Bands;
+using ScenarioGrid.Tests.Campaigns;
+
+namespace ScenarioGrid.Tests.Assessment;
+
+public class RunAssessorTests
+{
+    // One letter per cell: passes, fails, undecided, passes with an infeasible attack, error, missing.
+    [Theory]
+    [InlineData("pf", null, RunStatus.Pass)]
+    [InlineData("pf", 0, RunStatus.Pass)]
+    [InlineData("pf", 1, RunStatus.Fail)]
+    [InlineData("pu", 1, RunStatus.Undecided)]
+    [InlineData("fu", null, RunStatus.Undecided)]
+    [InlineData("ff", null, RunStatus.Fail)]
+    [InlineData("if", null, RunStatus.NotTested)]
+    [InlineData("ip", null, RunStatus.Pass)]
+    [InlineData("ip", 0, RunStatus.NotTested)]
+    [InlineData("pe", 0, RunStatus.Incomplete)]
+    [InlineData("pm", 0, RunStatus.Incomplete)]
+    public void The_status_follows_from_the_cells_in_any_order(string cells, int? current, RunStatus expected)
+    {
+        var numbers = Enumerable.Range(0, cells.Length).ToList();
+        foreach (var order in new[] { numbers, numbers.AsEnumerable().Reverse() })
+        {
+            var assessor = new RunAssessor(cells.Length, current, result => Evaluate(cells, result));
+            foreach (var cell in order.Where(cell => cells[cell] != 'm'))
+            {
+                assessor.Add(new CellResult(cell, [], cells[cell] == 'e' ? "numeric-fault" : null));
+            }
+
+            var assessment = assessor.Assess(isFinished: true, disputedCells: 0);
+            Assert.Equal(expected, assessment.Status);
+            Assert.Equal(expected == RunStatus.Pass, assessment.Findings.Count == 0);
+            Assert.Equal(RunStatus.Incomplete, assessor.Assess(isFinished: false, disputedCells: 0).Status);
+            Assert.Equal(RunStatus.Disputed, assessor.Assess(isFinished: true, disputedCells: 1).Status);
+        }
+    }
+
+    [Fact]
+    public void A_configuration_that_withstood_the_attack_is_recommended_over_a_better_one_that_was_not_tested()
+    {
+        var campaign = Written.Campaign(Written.Case("attack-too-late") + "sweep: {twap.window: [5m, 30m]}\n");
+
+        var data = new ReportData(Band.Outcome(campaign));
+
+        Assert.Equal([true, false], data.Cells.Select(cell => cell.IsTested));
+        Assert.All(data.Cells, cell => Assert.True(cell.Passes));
+        Assert.True(data.Cells[1].Objectives[0].Value > data.Cells[0].Objectives[0].Value);
+        Assert.Equal(0, data.Recommendation!.Cell.Index);
+        Assert.Equal(RunStatus.Pass, data.Assessment.Status);
+        Assert.Contains(data.Assessment.Findings, finding => finding.Code == FindingCode.FixedPushSize);
+    }
+
+    [Fact]
+    public void A_failing_current_configuration_is_reported_with_the_limit_and_its_figures()
+    {
+        var data = new ReportData(Band.Outcome(Written.Campaign(Written.Case("verdict"))));
+
+        var finding = Assert.Single(data.Assessment.Findings, found => found.Code == FindingCode.LimitExceeded);
+
+        Assert.Equal("b.delay.mean < 1h", finding.Subject);
+        Assert.Equal(data.Campaign.Current, finding.Cell);
+        Assert.Equal(3600, finding.Figures["limit"]);
+        Assert.True(finding.Figures["low"] > 3600);
+    }
+
+    [Fact]
+    public void Every_status_and_finding_code_is_documented()
+    {
+        var page = File.ReadAllText(Path.Combine(Corpus.Root, "docs", "verdicts.md"));
+        var codes = Enum.GetNames<FindingCode>().Concat(Enum.GetNames<RunStatus>())
+            .Select(JsonNamingPolicy.KebabCaseLower.ConvertName);
+
+        Assert.All(codes, code => Assert.Contains($"`{code}`", page, StringComparison.Ordinal));
+    }
+
+    private static MeasuredCell Evaluate(string cells, CellResult result)
+    {
+        var letter = cells[(int)result.Cell];
+        var verdict = letter switch
+        {
+            'f' => Verdict.Fail,
+            'u' => Verdict.Undecided,
+            _ => Verdict.Pass,
+        };
+        return new MeasuredCell(result.Cell, [], [], [new ThresholdVerdict("limit", verdict, 0, 0)])
+        {
+            InfeasibleAttacks = letter == 'i' ? ["attack"] : [],
+        };
+    }
+}

@@ -1,0 +1,11 @@
+using ScenarioGrid.Assessment;
+using ScenarioGrid.Reports;
+
+namespace ScenarioGrid.Tests.Reports;
+
+/// <summary>Selects the sentences of a report by the codes of their findings.</summary>
+internal static class FindingSentences
+{
+    public static List<string> GetSentences(this ReportData data, params FindingCode[] codes) =>
+        [.. FindingText.GetSentences(data, data.Assessment.Findings.Where(finding => codes.Contains(finding.Code)))];
+}
