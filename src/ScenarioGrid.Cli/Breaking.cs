@@ -18,6 +18,31 @@ public sealed record Breaking(
     /// <summary>The nearest world that breaks it, or null.</summary>
     public BreakingPoint? Nearest => Alone.Append(Together).OfType<BreakingPoint>().MinBy(p => p.World.Distance);
 
+    /// <summary>Stress cases that could not be computed. The search has no information about them.</summary>
+    public IReadOnlyList<TriedWorld> FailedCases { get; init; } = [];
+
+    /// <summary>True if a failed stress case is milder than the mildest one that is known to break the
+    /// configuration.</summary>
+    public bool IsIncomplete =>
+        FailedCases.Any(failed => failed.Distance < (Nearest?.World.Distance ?? double.PositiveInfinity));
+
+    /// <summary>Returns the sentences that describe the result, with a warning if stress cases failed.</summary>
+    /// <param name="subject">Name of the configuration, such as "Today's settings".</param>
+    public IReadOnlyList<string> Describe(string subject)
+    {
+        var sentences = Words.Sentences(subject, Alone, Together);
+        if (FailedCases.Count == 0)
+        {
+            return sentences;
+        }
+
+        var mildest = FailedCases.MinBy(failed => failed.Distance)!;
+        var warning = FormattableString.Invariant(
+            $"{FailedCases.Count} stress cases could not be computed, the mildest at {mildest.Distance:0.##} times ")
+            + $"the named stress: {mildest.Result.Error}";
+        return IsIncomplete ? [$"Incomplete: {warning}", .. sentences] : [.. sentences, warning];
+    }
+
     /// <summary>Searches for it.</summary>
     /// <param name="rounds">Runs campaigns.</param>
     /// <param name="campaign">The campaign.</param>
@@ -34,16 +59,24 @@ public sealed record Breaking(
         }
 
         Campaign? tried = null;
+        var failedCases = new List<TriedWorld>();
         var search = new BreakSearch([.. hardships.Select(h => h.Most)], async (worlds, why) =>
         {
             tried = InWorlds(campaign, settings, [.. worlds.Select(w => WorldOf(campaign, hardships, w))]);
-            return await Run(rounds, tried, worlds, why, stop);
+            var cases = await Run(rounds, tried, worlds, why, stop);
+            failedCases.AddRange(cases.Where(stressCase => stressCase.Result.Error is not null));
+            return cases;
         });
         var expected = await search.Expected();
+        if (expected.Result.Error is { } error)
+        {
+            throw new CommandException(Exit.Failed, $"the base case could not be computed: {error}");
+        }
+
         var alone = expected.Breaks ? [] : await search.Alone();
         var together = expected.Breaks || hardships.Count < 2 ? null : await search.Together(alone);
-        return new Breaking(
-            hardships, expected, alone, together, new BreakWords(campaign, tried!, hardships, expected));
+        var words = new BreakWords(campaign, tried!, hardships, expected);
+        return new Breaking(hardships, expected, alone, together, words) { FailedCases = failedCases };
     }
 
     /// <summary>Value of every uncertainty that moves, as a campaign file says it.</summary>
@@ -70,7 +103,8 @@ public sealed record Breaking(
         SearchRounds rounds, Campaign tried, IReadOnlyList<double[]> worlds, string why, CancellationToken stop)
     {
         long[] cells = [.. worlds.Select((_, i) => tried.Sweep.Packages[i].Cell)];
-        var results = (await rounds.Run(tried, [.. cells.Distinct().Order()], why, stop)).ToDictionary(r => r.Cell);
+        var round = await rounds.RunAsync(tried, [.. cells.Distinct().Order()], why, stop);
+        var results = round.ToDictionary(r => r.Cell);
         return [.. worlds.Select((w, i) => results[cells[i]] is { Error: null } result
             ? new TriedWorld(w, result, WorldVerdict.Of(tried, [.. tried.Judged().Select(
                 j => result.At(j.Measure, j.Statistic, tried.Statistics.Count))]))

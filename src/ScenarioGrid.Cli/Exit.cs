@@ -64,7 +64,7 @@ public static class Exit
     {
         "INVALID" or "CONFLICT" or "NOT_ENDED" or "TOO_LARGE" => Usage,
         "STORE_DOWN" or "TIMEOUT" => Unreachable,
-        "UNKNOWN_CAMPAIGN" or "UNKNOWN_SILO" or "NOT_FOUND" => NotFound,
+        "UNKNOWN_CAMPAIGN" or "UNKNOWN_CHECK" or "UNKNOWN_SILO" or "NOT_FOUND" => NotFound,
         "FORBIDDEN" or "UNAUTHENTICATED" or "HOST" or "ORIGIN" => NotAllowed,
         "BUSY" or "RATE_LIMITED" => Busy,
         _ => Failed,

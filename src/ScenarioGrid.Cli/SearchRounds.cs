@@ -7,23 +7,48 @@ using ScenarioGrid.Reports.Runs;
 
 namespace ScenarioGrid.Cli;
 
-/// <summary>Runs what a search asks for, on this machine or on a cluster: each round is a campaign of its own, the same
-/// one with few of its cells.</summary>
-/// <remarks>Results are kept in hidden folders beside the runs until the search is done: who starts it again goes on
-/// where it was.</remarks>
-/// <param name="front">The way to the grid.</param>
-/// <param name="caller">Who asks.</param>
+/// <summary>Runs the rounds of a search. Each round is a campaign that is collected and verified like a submitted
+/// one.</summary>
+/// <remarks>
+/// <para>All rounds must come from one engine version, and none may be disputed or cancelled. Otherwise the search
+/// stops without a result. See docs/adr/0008-one-client-and-one-admission.md.</para>
+/// <para>Each round has a run folder below <see cref="FolderName"/> until the search succeeds, so that the same command
+/// resumes an interrupted search.</para>
+/// </remarks>
+/// <param name="grid">The grid that computes the rounds.</param>
 /// <param name="root">Folder of runs.</param>
 /// <param name="blockPaths">Paths of a block.</param>
-/// <param name="terminal">For people.</param>
-public sealed class SearchRounds(
-    ICampaignFront front, Caller caller, string root, int blockPaths, Terminal terminal) : IDisposable
+/// <param name="terminal">Receives progress and notes.</param>
+public sealed class SearchRounds(SearchGrid grid, string root, int blockPaths, Terminal terminal) : IAsyncDisposable
 {
-    private readonly Dictionary<string, RunFolder> _folders = new(StringComparer.Ordinal);
-    private readonly List<string> _campaigns = [];
+    /// <summary>Name of the hidden folder, in the folder of runs, that contains the rounds of searches.</summary>
+    public const string FolderName = ".searches";
 
-    /// <summary>Path-ticks computed so far.</summary>
+    /// <summary>How often a search may run before the cluster is considered too unreliable for it.</summary>
+    private const int MaxPasses = 4;
+
+    private readonly CampaignClient _client = grid.Cluster.Client;
+    private readonly string _roundsPath = Path.GetFullPath(Path.Combine(root, FolderName));
+    private readonly Dictionary<string, RunFolder> _folders = new(StringComparer.Ordinal);
+
+    /// <summary>Ids of the rounds that the grid may have. All other rounds were loaded from an earlier start.</summary>
+    private readonly List<string> _submitted = [];
+
+    private bool _hasSeenFaultySilo;
+    private bool _hasMixedEngines;
+    private bool _isDisputed;
+    private bool _hasSucceeded;
+
+    /// <summary>Path-ticks of the rounds that were submitted so far.</summary>
     public long PathTicks { get; private set; }
+
+    /// <summary>Version of the engine that computed all rounds; null before the first round.</summary>
+    public string? Engine { get; private set; }
+
+    /// <summary>Origin of a run that is assembled from the rounds; null for a search in this process.</summary>
+    public RunOrigin? Origin => Engine is not null && CreateOrigin(Engine) is { } origin
+        ? origin with { CanBeFetched = false }
+        : null;
 
     /// <summary>A campaign as if its file had been written otherwise.</summary>
     /// <exception cref="CommandException">It cannot be.</exception>
@@ -39,100 +64,259 @@ public sealed class SearchRounds(
     public static Campaign Only(Campaign campaign, IEnumerable<long> cells) =>
         With(campaign, $"sweep.only=[{string.Join(", ", cells)}]");
 
-    /// <summary>Runs cells of a campaign that have no result yet.</summary>
+    /// <summary>Runs a search, and runs it again if a cluster corrects results that the search has used.</summary>
+    /// <param name="search">The search. It must depend only on the results of its rounds.</param>
+    /// <param name="stop">Stops the search.</param>
+    /// <exception cref="CommandException">A round is disputed or cancelled, or the engine changed.</exception>
+    public async Task<T> SearchAsync<T>(Func<Task<T>> search, CancellationToken stop)
+    {
+        for (var pass = 0; pass < MaxPasses; pass++)
+        {
+            var found = await search();
+            if (grid.Embedded is not null || await ConfirmRoundsAsync(stop))
+            {
+                return found;
+            }
+
+            terminal.Note("the cluster corrected results of a faulty silo; repeating the search");
+        }
+
+        _isDisputed = true;
+        throw new CommandException(Exit.Failed, FormattableString.Invariant(
+            $"DISPUTED: {grid.Cluster.Address} changed the results of this search {MaxPasses} times; ")
+            + "ask its operator to check the silos");
+    }
+
+    /// <summary>Runs one round, or returns its results if it was run before.</summary>
     /// <param name="campaign">The campaign.</param>
-    /// <param name="cells">Their numbers, ascending.</param>
-    /// <param name="why">What is looked at.</param>
-    /// <param name="stop">Stops; what has arrived is kept.</param>
-    /// <returns>The results of all of them.</returns>
-    public async Task<IReadOnlyList<CellResult>> Run(
-        Campaign campaign, IReadOnlyList<long> cells, string why, CancellationToken stop)
+    /// <param name="cells">Numbers of the round's cells, ascending.</param>
+    /// <param name="purpose">Description of the round for the progress output.</param>
+    /// <param name="stop">Stops the round. Results that have arrived are kept.</param>
+    /// <returns>One result per cell, in the order of <paramref name="cells"/>.</returns>
+    /// <exception cref="CommandException">The round is disputed or cancelled, or the engine changed.</exception>
+    public async Task<IReadOnlyList<CellResult>> RunAsync(
+        Campaign campaign, IReadOnlyList<long> cells, string purpose, CancellationToken stop)
     {
-        var folder = await FolderOf(campaign);
-        var known = folder.Read().ToDictionary(r => r.Cell);
-        long[] missing = [.. cells.Where(c => !known.ContainsKey(c))];
-        if (missing.Length > 0)
+        var round = Only(campaign, cells);
+        var id = ComputeId(round);
+        if (!_folders.ContainsKey(id) && !await TryLoadAsync(id))
         {
-            terminal.Note(FormattableString.Invariant($"{why}: {missing.Length} cells x {campaign.PathsText} paths"));
-            await Compute(folder, missing, result =>
-            {
-                var own = result with { Cell = missing[(int)result.Cell] };
-                known[own.Cell] = own;
-                return own;
-            }, why, stop);
-        }
-
-        return [.. cells.Select(c => known[c])];
-    }
-
-    /// <summary>Forgets what was kept: the search is done.</summary>
-    public async Task End()
-    {
-        foreach (var folder in _folders.Values)
-        {
-            folder.Dispose();
-            Directory.Delete(folder.FullPath, recursive: true);
-        }
-
-        _folders.Clear();
-        foreach (var campaign in _campaigns)
-        {
-            await front.Remove(campaign, caller);
-        }
-    }
-
-    public void Dispose()
-    {
-        foreach (var folder in _folders.Values)
-        {
-            folder.Dispose();
-        }
-    }
-
-    private async Task Compute(
-        RunFolder folder, long[] cells, Func<CellResult, CellResult> own, string why, CancellationToken stop)
-    {
-        var client = new CampaignClient(front, caller);
-        var answer = await client.Submit(new CampaignSubmission(Only(folder.Campaign, cells).Text, blockPaths));
-        _campaigns.Add(answer.Campaign);
-        try
-        {
-            var status = await client.Collect(answer.Campaign, new HashSet<long>(),
-                results => folder.Add([.. results.Select(own)]), s =>
-                {
-                    if (terminal.IsLive)
-                    {
-                        terminal.Live(FormattableString.Invariant($"{why}: {s.Done} of {s.Cells} cells"));
-                    }
-                }, stop);
-            terminal.ClearLive();
+            terminal.Note(FormattableString.Invariant($"{purpose}: {cells.Count} cells x {round.PathsText} paths"));
+            await SubmitAsync(id, round);
+            var status = await CollectAsync(id, purpose, stop);
             PathTicks += status.PathTicks;
-            if (status.State != CampaignState.Completed)
+            if (status.Failed > 0)
             {
-                throw new CommandException(Exit.Failed, $"{answer.Campaign} was cancelled: {status.Reason}");
+                terminal.Note(FormattableString.Invariant($"{purpose}: {status.Failed} cells failed"));
             }
         }
-        catch (OperationCanceledException) when (stop.IsCancellationRequested)
+
+        return [.. _folders[id].Read().Select(result => result with { Cell = cells[(int)result.Cell] })];
+    }
+
+    /// <summary>Marks the search as successful, so that its rounds are deleted on disposal.</summary>
+    public void MarkSucceeded() => _hasSucceeded = true;
+
+    /// <summary>Removes the rounds from the cluster, unless they are evidence of a dispute.</summary>
+    public async ValueTask DisposeAsync()
+    {
+        var mayBeResumed = !_hasSucceeded && !_hasMixedEngines && !_hasSeenFaultySilo;
+        foreach (var id in _folders.Keys.ToList())
         {
-            await client.Cancel(answer.Campaign, "interrupted");
-            throw;
+            if (_isDisputed || mayBeResumed)
+            {
+                _folders[id].Dispose();
+            }
+            else
+            {
+                DeleteFolder(id);
+            }
+        }
+
+        try
+        {
+            Directory.Delete(_roundsPath, recursive: false);
+        }
+        catch (IOException)
+        {
+            // The folder was never created, or it contains the rounds of an unfinished search.
+        }
+
+        if (grid.Embedded is null && !_isDisputed)
+        {
+            await RemoveFromClusterAsync();
         }
     }
 
-    /// <summary>The folder with all results of a campaign, however few: its name says which.</summary>
-    private async Task<RunFolder> FolderOf(Campaign campaign)
+    /// <summary>Computes the id of a round, which is also the name of its folder.</summary>
+    /// <remarks>The id is the same whenever this search is started here. It differs from the ids of searches on other
+    /// machines or in other folders, so a search never removes a campaign that it did not submit.</remarks>
+    private string ComputeId(Campaign round)
     {
-        var name = $".search-{RunFolder.HashOf(Encoding.UTF8.GetBytes(campaign.Text + RunFolder.EngineVersion))[..16]}";
-        if (!_folders.TryGetValue(name, out var folder))
+        var identity = string.Join('\0', Environment.MachineName, _roundsPath, grid.Cluster.Address,
+            RunFolder.EngineVersion, blockPaths, round.Text);
+        return "search-" + RunFolder.HashOf(Encoding.UTF8.GetBytes(identity))[..16];
+    }
+
+    private RunOrigin? CreateOrigin(string engine) =>
+        grid.Embedded is null ? new RunOrigin(grid.Cluster.Address, engine) : null;
+
+    /// <summary>Opens the folder that an earlier start left, and returns true if its results can be used as they
+    /// are.</summary>
+    private async Task<bool> TryLoadAsync(string id)
+    {
+        var path = Path.Combine(_roundsPath, id);
+        if (!Directory.Exists(path))
         {
-            var path = Path.Combine(root, name);
-            folder = Directory.Exists(path)
-                ? await RunFolder.Open(path, ComponentCatalog.Default, isMended: true)
-                : RunFolder.Create(root, name, campaign, blockPaths, DateTime.UtcNow);
-            folder.Go(DateTime.UtcNow);
-            _folders.Add(name, folder);
+            return false;
         }
 
-        return folder;
+        var folder = await RunFolder.Open(path, ComponentCatalog.Default, isMended: true);
+        var isComplete = folder.Manifest is { State: "completed", Doubtful: 0 } && folder.Count == folder.Grid.Count;
+        folder.Resume(DateTime.UtcNow);
+        _folders.Add(id, folder);
+
+        // A round that the cluster still has is collected again, because the cluster can audit and correct it.
+        if (!isComplete || await _client.FindAsync(id) is not null)
+        {
+            return false;
+        }
+
+        folder.End("completed", seconds: 0);
+        PinEngine(folder.Manifest.Engine);
+        return true;
+    }
+
+    /// <summary>Submits a round and prepares its folder.</summary>
+    private async Task SubmitAsync(string id, Campaign round)
+    {
+        if (grid.Embedded is { } embedded && _folders.TryGetValue(id, out var partial))
+        {
+            await embedded.Restore(id, partial.Grid.Count, partial.Results);
+        }
+
+        // The id is recorded first, because a submission can succeed although its answer never arrives.
+        _submitted.Add(id);
+        var submission = new CampaignSubmission(round.Text, blockPaths, Id: id);
+        try
+        {
+            await _client.Submit(submission);
+        }
+        catch (GridException e) when (e.Code == "CONFLICT")
+        {
+            // An earlier start left this round behind, and it was cancelled or belongs to another engine.
+            await _client.DiscardAsync(id, "replaced by a new start of its search");
+            await _client.Submit(submission);
+        }
+
+        var engine = (await _client.Status(id)).Engine;
+        PinEngine(engine);
+        if (_folders.TryGetValue(id, out var earlier) && earlier.Manifest.Engine != engine)
+        {
+            DeleteFolder(id);
+        }
+
+        if (!_folders.ContainsKey(id))
+        {
+            var folder = RunFolder.Create(_roundsPath, id, round, blockPaths, DateTime.UtcNow, CreateOrigin(engine));
+            _folders.Add(id, folder);
+        }
+    }
+
+    private void PinEngine(string engine)
+    {
+        Engine ??= engine;
+        if (engine != Engine)
+        {
+            _hasMixedEngines = true;
+            throw new CommandException(Exit.Failed,
+                $"ENGINE_CHANGED: this search began on engine {Engine}, and {grid.Cluster.Address} now uses {engine}. "
+                + "Its rounds are discarded; run the command again when the upgrade has finished");
+        }
+    }
+
+    /// <summary>Collects a round into its folder, and stops the search unless the results are undisputed.</summary>
+    private async Task<CampaignStatus> CollectAsync(string id, string purpose, CancellationToken stop)
+    {
+        var line = new CampaignLine(terminal);
+        var status = await new RemoteRun(_client, _folders[id]).FollowWithoutReportAsync(now =>
+        {
+            _hasSeenFaultySilo |= now.Counts.GetValueOrDefault(Counter.Conflicts) > 0;
+            line.NoteTrouble(now);
+            if (terminal.IsLive)
+            {
+                terminal.Live(FormattableString.Invariant($"{purpose}: {now.Done} of {now.Cells} cells"));
+            }
+
+            return Task.CompletedTask;
+        }, stop);
+        terminal.ClearLive();
+        if (status.Doubtful > 0)
+        {
+            _isDisputed = true;
+            throw new CommandException(Exit.Failed,
+                $"DISPUTED: silos disagree on results of round {id}, so the search has no result. Its rounds are kept "
+                + $"at {grid.Cluster.Address} and in {_roundsPath}. Have a third silo decide with "
+                + $"'scenariogrid retry {id}', then run this command again");
+        }
+
+        if (status.State != CampaignState.Completed)
+        {
+            throw new CommandException(Exit.Failed, $"{id} was cancelled: {status.Reason}");
+        }
+
+        return status;
+    }
+
+    /// <summary>Has the cluster audit every round again, and returns true if the search used only valid
+    /// results.</summary>
+    /// <remarks>A cluster recomputes the results of a faulty silo only in campaigns that are running. A silo that is
+    /// found faulty late in a search may have contributed to rounds that had already completed.</remarks>
+    private async Task<bool> ConfirmRoundsAsync(CancellationToken stop)
+    {
+        var hasChanged = false;
+        foreach (var id in _submitted)
+        {
+            var hashBefore = HashSuccessfulCells(id);
+            await grid.Cluster.Front.Retry(id, grid.Cluster.Caller);
+            await CollectAsync(id, "auditing the rounds", stop);
+            hasChanged |= HashSuccessfulCells(id) != hashBefore;
+            _hasSeenFaultySilo |= hasChanged;
+        }
+
+        // Rounds from an earlier start are no longer on the cluster, so they can only be computed again.
+        string[] suspectRounds = _hasSeenFaultySilo ? [.. _folders.Keys.Except(_submitted)] : [];
+        Array.ForEach(suspectRounds, DeleteFolder);
+        return !hasChanged && suspectRounds.Length == 0;
+    }
+
+    /// <summary>Hashes a round without its failed cells, whose error text may differ after a retry.</summary>
+    private string HashSuccessfulCells(string id) => CellResult.Hash(_folders[id].Read().Where(r => r.Error is null));
+
+    private void DeleteFolder(string id)
+    {
+        var folder = _folders[id];
+        _folders.Remove(id);
+        folder.Dispose();
+        Directory.Delete(folder.FullPath, recursive: true);
+    }
+
+    /// <summary>Removes the submitted rounds, the running one first. A failure does not hide the search's own
+    /// outcome.</summary>
+    private async Task RemoveFromClusterAsync()
+    {
+        try
+        {
+            while (_submitted.Count > 0)
+            {
+                await grid.CleanupClient.DiscardAsync(_submitted[^1], "its search was stopped");
+                _submitted.RemoveAt(_submitted.Count - 1);
+            }
+        }
+        catch (Exception e) when (e is GridException or CommandException)
+        {
+            terminal.Note($"could not remove the rounds of this search ({e.Message}). Run the same command again, or: "
+                + $"scenariogrid rm {string.Join(' ', _submitted)} --cluster {grid.Cluster.Address}");
+        }
     }
 }

@@ -53,7 +53,8 @@ public sealed class TestCluster : IAsyncDisposable
         var results = new List<CellResult>();
         using var stop = new CancellationTokenSource(TimeSpan.FromSeconds(120));
         var campaign = (await client.Submit(submission)).Campaign;
-        var status = await client.Collect(campaign, new HashSet<long>(), results.AddRange, _ => { }, stop.Token);
+        using var sink = new StreamingSink([], results.AddRange);
+        var status = await client.FollowAsync(campaign, sink, null, stop.Token);
         return (status, results);
     }
 

@@ -50,7 +50,8 @@ public static class EmptyCells
         var (clock, cpu) = (Stopwatch.StartNew(), Process.GetCurrentProcess().TotalProcessorTime);
         var campaign = (await client.Submit(new CampaignSubmission(text, 8))).Campaign;
         var done = 0;
-        await client.Collect(campaign, new HashSet<long>(), r => done += r.Count, _ => { }, CancellationToken.None);
+        using var sink = new StreamingSink([], results => done += results.Count);
+        await client.FollowAsync(campaign, sink, null, CancellationToken.None);
         var used = (Process.GetCurrentProcess().TotalProcessorTime - cpu).TotalSeconds;
         var wall = clock.Elapsed.TotalSeconds;
         Console.WriteLine(string.Create(CultureInfo.InvariantCulture,

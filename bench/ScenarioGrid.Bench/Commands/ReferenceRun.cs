@@ -84,7 +84,8 @@ public static class ReferenceRun
         var client = new CampaignClient(grid.Front, Caller.Local);
         await client.Submit(new CampaignSubmission(text, block, Id: id));
         var results = new List<CellResult>();
-        await client.Collect(id, new HashSet<long>(), results.AddRange, _ => { }, CancellationToken.None);
+        using var sink = new StreamingSink([], results.AddRange);
+        await client.FollowAsync(id, sink, null, CancellationToken.None);
         return results;
     }
 }

@@ -10,10 +10,17 @@ public sealed class ClusterLink : IAsyncDisposable
     /// <summary>How long a silent cluster is asked again.</summary>
     public static readonly TimeSpan Patience = TimeSpan.FromSeconds(30);
 
-    private readonly object _inner;
+    /// <summary>How long a cleanup call waits for a silent cluster or a rate limit.</summary>
+    private static readonly TimeSpan CleanupPatience = TimeSpan.FromSeconds(5);
 
-    private ClusterLink(ICampaignFront front, object inner, string address) =>
-        (Front, _inner, Address) = (front, inner, address);
+    private readonly ICampaignFront _inner;
+
+    private ClusterLink(ICampaignFront front, ICampaignFront inner, string address)
+    {
+        Front = front;
+        _inner = inner;
+        Address = address;
+    }
 
     /// <summary>The way to the campaigns.</summary>
     public ICampaignFront Front { get; }
@@ -26,6 +33,14 @@ public sealed class ClusterLink : IAsyncDisposable
 
     /// <summary>The cluster as results are fetched from it.</summary>
     public RemoteCluster Cluster => new(Front, Caller, Address);
+
+    /// <summary>A client for cancelling and removing work. It still works after Ctrl-C and gives up quickly.</summary>
+    public CampaignClient CleanupClient => new(
+        new PatientFront(_inner, Address, CleanupPatience, TimeProvider.System, _ => { }, CancellationToken.None)
+        {
+            MaxRateLimitWait = CleanupPatience,
+        },
+        Caller);
 
     /// <summary>Connects to a cluster.</summary>
     /// <param name="address">Where it is.</param>

@@ -14,6 +14,7 @@ namespace ScenarioGrid.Cli;
 public sealed class HttpCampaignFront : ICampaignFront, IDisposable
 {
     private const string Campaigns = "api/v1/campaigns";
+    private const string Checks = "api/v1/checks";
     private static readonly TimeSpan ConnectTime = TimeSpan.FromSeconds(3);
 
     /// <summary>A front answers or refuses within 10 s.</summary>
@@ -79,10 +80,24 @@ public sealed class HttpCampaignFront : ICampaignFront, IDisposable
     public Task Drain(string silo, Caller caller) => Send(
         HttpMethod.Post, $"api/v1/cluster/silos/{Uri.EscapeDataString(silo)}/drain", null, _ => Task.FromResult(true));
 
-    public async Task<CheckStatus> Check(CheckQuestion question, Caller caller) => (await Json<CheckDocument>(
-        HttpMethod.Post, $"api/v1/checks?states={Text(question.StatesMost)}"
-            + string.Concat(question.Constants.Select(c => $"&set={Uri.EscapeDataString(c)}")),
-        () => Yaml(question.Text))).Check;
+    public async Task<CheckJob> SubmitCheck(CheckQuestion question, Caller caller)
+    {
+        var constants = string.Concat(question.Constants.Select(c => $"&set={Uri.EscapeDataString(c)}"));
+        var path = $"{Checks}?states={Text(question.StatesMost)}{constants}";
+        return (await Json<CheckDocument>(HttpMethod.Post, path, () => Yaml(question.Text))).Check;
+    }
+
+    public async Task<CheckJob> PollCheck(string check, Caller caller) =>
+        (await Json<CheckDocument>(HttpMethod.Get, $"{Checks}/{Uri.EscapeDataString(check)}")).Check;
+
+    public async Task<CheckJob[]> ListChecks(Caller caller) =>
+        (await Json<CheckListDocument>(HttpMethod.Get, Checks)).Checks;
+
+    public async Task<CheckJob> CancelCheck(string check, string reason, Caller caller)
+    {
+        var path = $"{Checks}/{Uri.EscapeDataString(check)}/cancel?reason={Uri.EscapeDataString(reason)}";
+        return (await Json<CheckDocument>(HttpMethod.Post, path)).Check;
+    }
 
     public void Dispose() => _http.Dispose();
 

@@ -89,7 +89,15 @@ public sealed class OrleansCampaignFront : ICampaignFront, IAsyncDisposable
         return true;
     });
 
-    public Task<CheckStatus> Check(CheckQuestion question, Caller caller) => Ask(() => _front.Check(question, caller));
+    public Task<CheckJob> SubmitCheck(CheckQuestion question, Caller caller) =>
+        Ask(() => _front.SubmitCheck(question, caller));
+
+    public Task<CheckJob> PollCheck(string check, Caller caller) => Ask(() => _front.PollCheck(check, caller));
+
+    public Task<CheckJob[]> ListChecks(Caller caller) => Ask(() => _front.ListChecks(caller));
+
+    public Task<CheckJob> CancelCheck(string check, string reason, Caller caller) =>
+        Ask(() => _front.CancelCheck(check, reason, caller));
 
     public async ValueTask DisposeAsync()
     {

@@ -23,6 +23,10 @@ public sealed class PatientFront(
     /// <summary>Asking again is said only when it lasts: a silo's death is over in a moment.</summary>
     private static readonly TimeSpan QuietFor = TimeSpan.FromSeconds(3);
 
+    /// <summary>Longest wait of one call for a rate limit. The default spans five windows of the limit on
+    /// submissions.</summary>
+    public TimeSpan MaxRateLimitWait { get; init; } = TimeSpan.FromMinutes(5);
+
     public Task<SubmitAnswer> Submit(CampaignSubmission submission, Caller caller) =>
         Ask(() => front.Submit(submission, caller));
 
@@ -59,7 +63,15 @@ public sealed class PatientFront(
         return true;
     });
 
-    public Task<CheckStatus> Check(CheckQuestion question, Caller caller) => Ask(() => front.Check(question, caller));
+    public Task<CheckJob> SubmitCheck(CheckQuestion question, Caller caller) =>
+        Ask(() => front.SubmitCheck(question, caller));
+
+    public Task<CheckJob> PollCheck(string check, Caller caller) => Ask(() => front.PollCheck(check, caller));
+
+    public Task<CheckJob[]> ListChecks(Caller caller) => Ask(() => front.ListChecks(caller));
+
+    public Task<CheckJob> CancelCheck(string check, string reason, Caller caller) =>
+        Ask(() => front.CancelCheck(check, reason, caller));
 
     /// <summary>Asks for what can be done only once.</summary>
     /// <param name="ask">The call.</param>
@@ -84,31 +96,45 @@ public sealed class PatientFront(
 
     private async Task<T> Ask<T>(Func<Task<T>> ask)
     {
-        var began = time.GetTimestamp();
-        var isSaid = false;
+        var callStart = time.GetTimestamp();
+        var lastAnswer = callStart;
+        var hasReportedSilence = false;
+        var hasReportedRateLimit = false;
         for (var pause = PauseLeast; ; pause = TimeSpan.FromTicks(Math.Min(pause.Ticks * 2, PauseMost.Ticks)))
         {
             try
             {
+                stop.ThrowIfCancellationRequested();
                 return await ask().WaitAsync(stop);
             }
             catch (LostConnectionException e)
             {
-                var wait = e.Wait is { } told && told > pause ? told : pause;
-                var lasted = time.GetElapsedTime(began);
-                if (lasted + wait > patience)
+                // A rate limit is an answer, so waiting for it does not use up the patience with a silent cluster.
+                var wait = e.Wait is { } requested && requested > pause ? requested : pause;
+                var elapsed = time.GetElapsedTime(e.IsBusy ? callStart : lastAnswer);
+                if (elapsed + wait > (e.IsBusy ? MaxRateLimitWait : patience))
                 {
                     throw GaveUp(e);
                 }
 
-                if (!isSaid && !e.IsBusy && lasted > QuietFor)
+                if (e.IsBusy && !hasReportedRateLimit && elapsed > QuietFor)
                 {
-                    isSaid = true;
+                    hasReportedRateLimit = true;
+                    say($"waiting for the rate limit of {address}");
+                }
+
+                if (!e.IsBusy && !hasReportedSilence && elapsed > QuietFor)
+                {
+                    hasReportedSilence = true;
                     say($"no answer from {address} ({e.Message.TrimEnd('.')}); "
                         + $"asking again for {patience.TotalSeconds:0} s");
                 }
 
                 await Task.Delay(wait, time, stop);
+                if (e.IsBusy)
+                {
+                    lastAnswer = time.GetTimestamp();
+                }
             }
         }
     }

@@ -38,13 +38,16 @@ public static class BalanceCommand
             return await search.Run(parsed, campaign, async (rounds, terminal) =>
             {
                 var clock = Stopwatch.StartNew();
-                var (asked, found, breaking) = await Search(rounds, campaign, stop);
-                using var folder = Keep(
-                    asked, found, parsed.GetValue(search.Runs)!, parsed.GetValue(id), parsed.GetValue(search.Block));
+                var (asked, found, breaking) = await rounds.SearchAsync(() => Search(rounds, campaign, stop), stop);
+                using var folder = RunFolder.Create(
+                    parsed.GetValue(search.Runs)!, parsed.GetValue(id),
+                    SearchRounds.Only(asked, found.Select(r => r.Cell)), parsed.GetValue(search.Block),
+                    DateTime.UtcNow, rounds.Origin);
+                folder.Add([.. found.Select((result, index) => result with { Cell = index })]);
                 RunNotes.Write(folder, breaking);
                 var outcome = await RunEnding.Write(folder, stop);
                 folder.End("completed", clock.Elapsed.TotalSeconds);
-                await rounds.End();
+                rounds.MarkSucceeded();
                 var exit = await RunEnding.Show(folder, outcome, parsed.GetValue(output)!, terminal, stop);
                 RunEnding.NoteNext(folder, FormattableString.Invariant(
                     $"{found.Count} of {campaign.Sweep.Cells} cells, {Terminal.Short(rounds.PathTicks)} path-ticks in ")
@@ -67,7 +70,7 @@ public static class BalanceCommand
             var rough = SearchRounds.With(
                 asked, FormattableString.Invariant($"paths={BalanceSearch.RoughPaths(asked)}"));
             var found = await new BalanceSearch(asked, (cells, isRough, why) =>
-                rounds.Run(isRough ? rough : asked, cells, why, stop)).Run();
+                rounds.RunAsync(isRough ? rough : asked, cells, why, stop)).Run();
             if (Frontier.Choice(asked, grid, found).Recommendation is not { Passes: true, Cell: var choice }
                 || await Breaking.Of(rounds, asked, choice.Settings, stop) is not { } breaking)
             {
@@ -77,21 +80,11 @@ public static class BalanceCommand
             if (mixed.Count == WorldsMost || !asked.Worlds.All.Any(w => w.Settings is null)
                 || breaking.Nearest is not { } nearest || nearest.World.Shares.Any(s => s > 1))
             {
-                return (asked, found, breaking.Words.Sentences("These settings", breaking.Alone, breaking.Together));
+                return (asked, found, breaking.Describe("These settings"));
             }
 
             mixed.Add($"{{{string.Join(", ", Breaking.WorldOf(asked, breaking.Hardships, nearest.World.Shares))}}}");
             campaign = SearchRounds.With(asked, $"across.worlds=[{string.Join(", ", mixed)}]");
         }
-    }
-
-    /// <summary>A run of the cells that the search has run whole.</summary>
-    private static RunFolder Keep(
-        Campaign campaign, IReadOnlyCollection<CellResult> found, string runs, string? id, int block)
-    {
-        var folder = RunFolder.Create(
-            runs, id, SearchRounds.Only(campaign, found.Select(r => r.Cell)), block, DateTime.UtcNow);
-        folder.Add([.. found.Select((r, i) => r with { Cell = i })]);
-        return folder;
     }
 }

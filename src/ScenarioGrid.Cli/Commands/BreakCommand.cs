@@ -32,10 +32,11 @@ public static class BreakCommand
                 FormattableString.Invariant($"--cell must be 0 to {grid.Count - 1}"));
             return await search.Run(parsed, campaign, async (rounds, terminal) =>
             {
-                var found = await Breaking.Of(rounds, campaign, number is { } n ? grid.Settings(n) : null, stop);
+                var settings = number is { } n ? grid.Settings(n) : null;
+                var found = await rounds.SearchAsync(() => Breaking.Of(rounds, campaign, settings, stop), stop);
                 CommonOptions.Check(found is not null,
                     "there is nothing to break: set thresholds, and name under 'across' what may get worse");
-                await rounds.End();
+                rounds.MarkSucceeded();
                 if (campaign.Worlds.Axes.Where((_, a) => found!.Hardships.All(h => h.Steps[a] == 0)).Select(a => a.Name)
                     .ToList() is [_, ..] left)
                 {
@@ -44,22 +45,29 @@ public static class BreakCommand
 
                 var who = number is null ? "The settings as written" : number == campaign.Current ? "Today's settings"
                     : FormattableString.Invariant($"The settings of cell {number}");
-                Print(found!, who, parsed.GetValue(output) == "json", terminal);
-                return found!.Expected.Breaks ? Exit.Threshold : Exit.Ok;
+                Print(found!, who, rounds.Engine!, parsed.GetValue(output) == "json", terminal);
+                if (found!.IsIncomplete)
+                {
+                    return Exit.Failed;
+                }
+
+                return found.Expected.Breaks ? Exit.Threshold : Exit.Ok;
             }, stop);
         });
         return command;
     }
 
-    private static void Print(Breaking found, string who, bool isJson, Terminal terminal)
+    private static void Print(Breaking found, string who, string engine, bool isJson, Terminal terminal)
     {
         var (words, hardships, alone) = (found.Words, found.Hardships, found.Alone);
-        var sentences = words.Sentences(who, alone, found.Together);
+        var sentences = found.Describe(who);
         if (isJson)
         {
             JsonOut.Print(json =>
             {
                 json.Strings("sentences", sentences);
+                json.WriteString("engine", engine);
+                json.WriteNumber("failedCases", found.FailedCases.Count);
                 json.WriteStartArray("points");
                 foreach (var point in alone.Append(found.Together).OfType<BreakingPoint>())
                 {

@@ -1,8 +1,9 @@
 using System.CommandLine;
+using ScenarioGrid.Grains;
 
 namespace ScenarioGrid.Cli.Commands;
 
-/// <summary>scenariogrid cancel: ends a campaign on a cluster; what is finished stays.</summary>
+/// <summary>scenariogrid cancel: cancels a campaign or a model check on a cluster.</summary>
 public static class CancelCommand
 {
     public static Command Create()
@@ -14,10 +15,19 @@ public static class CancelCommand
             HelpName = "text",
             DefaultValueFactory = _ => "",
         };
-        return verb.Create("cancel", "End a campaign on a cluster. Finished cells stay readable with show.\n\n"
+        return verb.Create("cancel", "Cancel a campaign or a model check on a cluster. Finished cells of a campaign "
+            + "stay readable with show.\n\n"
             + "Example: scenariogrid cancel coupled-crisis-01 --reason \"wrong seed\"", async (link, parsed, _, _) =>
         {
-            var id = (await link.Find(parsed.GetValue(verb.Campaign)!)).Campaign;
+            var name = parsed.GetValue(verb.Campaign)!;
+            if (name.StartsWith(CheckJob.IdPrefix, StringComparison.Ordinal))
+            {
+                var job = await link.Cluster.Client.CancelCheckAsync(name, parsed.GetValue(reason)!);
+                Terminal.Line($"{job.Id} {job.State.ToString().ToLowerInvariant()}");
+                return Exit.Ok;
+            }
+
+            var id = (await link.Find(name)).Campaign;
             var status = await link.Front.Cancel(id, parsed.GetValue(reason)!, ClusterLink.Caller);
             Terminal.Line(CampaignLine.Summary(status));
             return Exit.Ok;

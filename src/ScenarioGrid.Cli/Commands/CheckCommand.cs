@@ -59,7 +59,8 @@ public static class CheckCommand
                 var clock = Stopwatch.StartNew();
                 void Show(ExplorationProgress now) => Progress(terminal, now, clock);
                 var (outcome, time) = link is not null
-                    ? await OnCluster(link.Front, model, Question(bytes, values, parsed.GetValue(states)), Show, stop)
+                    ? await new ClusterCheck(link, terminal).RunAsync(
+                        model, Question(bytes, values, parsed.GetValue(states)), Show, stop)
                     : (await RunEnding.Promptly(() => Exploration.Run(
                         model, CommonOptions.CheckWorkers(parsed.GetValue(threads)), parsed.GetValue(states),
                         parsed.GetValue(memory) * 1024L * 1024, Show, stop), stop), clock.Elapsed);
@@ -84,27 +85,6 @@ public static class CheckCommand
     private static CheckQuestion Question(byte[] text, Dictionary<string, long> constants, long states) => new(
         Encoding.UTF8.GetString(text),
         [.. constants.Select(c => FormattableString.Invariant($"{c.Key}={c.Value}"))], states);
-
-    /// <summary>Silos visit the states; what must follow needs them all in one place, which is here.</summary>
-    private static async Task<(CheckOutcome Outcome, TimeSpan Time)> OnCluster(
-        ICampaignFront front, CheckModel model, CheckQuestion question, Action<ExplorationProgress> progress,
-        CancellationToken stop)
-    {
-        var (pace, last) = (new PollPace(), 0L);
-        while (true)
-        {
-            var now = await front.Check(question, ClusterLink.Caller);
-            if (now.ToOutcome() is { } outcome)
-            {
-                return (await RunEnding.Promptly(() => Liveness.Decide(model, outcome), stop),
-                    TimeSpan.FromSeconds(now.Seconds));
-            }
-
-            progress(now.ToProgress());
-            await pace.Wait(now.Distinct > last, stop);
-            last = now.Distinct;
-        }
-    }
 
     private static void Write(CheckModel model, RuleOutcome broken, string to, Terminal terminal)
     {

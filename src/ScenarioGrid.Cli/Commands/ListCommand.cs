@@ -19,18 +19,27 @@ public static class ListCommand
     {
         var runs = CommonOptions.Runs();
         var cluster = ClusterOption.Create();
+        var checks = new Option<bool>("--checks") { Description = "list the model checks of the cluster instead" };
         var output = CommonOptions.Output();
         var noColor = CommonOptions.NoColor();
         var command = new Command("list",
             "List runs: state, cells, age and verdict. With --cluster or SCENARIOGRID_CLUSTER: the campaigns there.\n\n"
             + "Example: scenariogrid list -o json\n         scenariogrid list --cluster local")
         {
-            runs, cluster, output, noColor,
+            runs, cluster, checks, output, noColor,
         };
         command.SetAction(async (parsed, stop) =>
         {
             var root = parsed.GetValue(runs)!;
             var terminal = new Terminal(parsed.GetValue(noColor));
+            if (parsed.GetValue(checks))
+            {
+                await using var link = await ClusterLink.Open(
+                    ClusterOption.Need(parsed.GetValue(cluster)), terminal, stop);
+                await ListChecksAsync(link, parsed.GetValue(output)!, terminal);
+                return Exit.Ok;
+            }
+
             if (ClusterOption.FindNamed(parsed.GetValue(cluster)) is { } address)
             {
                 await using var link = await ClusterLink.Open(address, terminal, stop);
@@ -60,6 +69,19 @@ public static class ListCommand
             return Exit.Ok;
         });
         return command;
+    }
+
+    private static async Task ListChecksAsync(ClusterLink link, string output, Terminal terminal)
+    {
+        var checks = await link.Front.ListChecks(ClusterLink.Caller);
+        using var rows = new RowWriter(Console.Out, output, ["id", "owner", "state", "submitted"], terminal);
+        foreach (var check in checks)
+        {
+            var submitted = DateTimeOffset.FromUnixTimeMilliseconds(check.SubmittedMs).UtcDateTime;
+            var text = submitted.ToString("yyyy-MM-ddTHH:mm:ssZ", CultureInfo.InvariantCulture);
+            rows.Add(check.Id, check.Owner, check.State.ToString().ToLowerInvariant(),
+                new Shown(text, Age(text, DateTime.UtcNow)));
+        }
     }
 
     private static async Task CampaignRows(ClusterLink link, string output, Terminal terminal)

@@ -31,9 +31,9 @@ public sealed class SearchOptions
         var (block, workers) = (CommonOptions.CheckBlock(parsed.GetValue(Block)),
             CommonOptions.CheckWorkers(parsed.GetValue(_workers)));
         var terminal = new Terminal(parsed.GetValue(_noColor));
-        async Task<int> On(ICampaignFront front, Caller caller)
+        async Task<int> RunOnAsync(SearchGrid grid)
         {
-            using var rounds = new SearchRounds(front, caller, parsed.GetValue(Runs)!, block, terminal);
+            await using var rounds = new SearchRounds(grid, parsed.GetValue(Runs)!, block, terminal);
             return await search(rounds, terminal);
         }
 
@@ -42,12 +42,12 @@ public sealed class SearchOptions
             if (parsed.GetValue(_cluster) is { } address)
             {
                 await using var link = await ClusterLink.Open(ClusterOption.Need(address), terminal, stop);
-                return await On(link.Front, ClusterLink.Caller);
+                return await RunOnAsync(SearchGrid.FromCluster(link));
             }
 
             CommonOptions.CheckMemory(new ScenarioPlan(campaign, block), workers);
-            await using var grid = await EmbeddedGrid.Start(ComponentCatalog.Default, workers);
-            return await On(grid.Front, Caller.Local);
+            await using var embedded = await EmbeddedGrid.Start(ComponentCatalog.Default, workers);
+            return await RunOnAsync(SearchGrid.FromEmbedded(embedded));
         }
         catch (OperationCanceledException) when (stop.IsCancellationRequested)
         {

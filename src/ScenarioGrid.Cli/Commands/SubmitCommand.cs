@@ -47,7 +47,7 @@ public static class SubmitCommand
             var submission = new CampaignSubmission(campaign.Text, paths, parsed.GetValue(spread),
                 Enum.Parse<Priority>(parsed.GetValue(priority)!, ignoreCase: true), parsed.GetValue(id));
             await using var link = await ClusterLink.Open(address, terminal, stop);
-            var answer = await link.Front.Submit(submission, ClusterLink.Caller);
+            var answer = await link.Cluster.Client.Submit(submission);
             CommonOptions.CheckCampaign(answer.Campaign);
             var isAlone = parsed.GetValue(noWait);
             Say(campaign, answer, parsed.GetValue(output)!, isAlone, terminal);
@@ -98,7 +98,7 @@ public static class SubmitCommand
             using var folder = await RemoteRun.Open(link.Cluster, id, runs);
             folder.Go(DateTime.UtcNow);
             var (line, silos) = (new CampaignLine(terminal), new SiloCount(link));
-            var run = new RemoteRun(link.Cluster, folder);
+            var run = new RemoteRun(link.Cluster.Client, folder);
             var status = await run.Follow(async s => line.Show(s, await silos.Now()), stop);
             terminal.ClearLive();
             var exit = await RunEnding.Show(folder, run.Outcome, output, terminal, stop);

@@ -69,12 +69,27 @@ public interface ICampaignFront
     [Alias("Drain")]
     Task Drain(string silo, Caller caller);
 
-    /// <summary>Begins to visit every reachable state of a model unless that has begun, and says how far it is or what
-    /// it came to. What nobody asks about for some minutes ends and is forgotten.</summary>
-    /// <exception cref="GridException">INVALID: the text is no model. BUSY: its states have no room. FORBIDDEN: a
-    /// viewer asks.</exception>
-    [Alias("Check")]
-    Task<CheckStatus> Check(CheckQuestion question, Caller caller);
+    /// <summary>Admits and starts a model check. If the caller's same check is running, returns that one.</summary>
+    /// <remarks>A running check counts against the same quota as a running campaign.</remarks>
+    /// <exception cref="GridException">INVALID: the text is too large. BUSY: the owner's quota is used up. FORBIDDEN:
+    /// the caller is a viewer.</exception>
+    [Alias("SubmitCheck")]
+    Task<CheckJob> SubmitCheck(CheckQuestion question, Caller caller);
+
+    /// <summary>Returns a model check with its progress or result. A check that is not polled for five minutes is
+    /// cancelled.</summary>
+    /// <exception cref="GridException">UNKNOWN_CHECK.</exception>
+    [Alias("PollCheck")]
+    Task<CheckJob> PollCheck(string check, Caller caller);
+
+    /// <summary>Lists the running and recently ended model checks that the caller may see, newest first.</summary>
+    [Alias("ListChecks")]
+    Task<CheckJob[]> ListChecks(Caller caller);
+
+    /// <summary>Cancels a running model check. Does nothing to an ended one.</summary>
+    /// <exception cref="GridException">UNKNOWN_CHECK, FORBIDDEN.</exception>
+    [Alias("CancelCheck")]
+    Task<CheckJob> CancelCheck(string check, string reason, Caller caller);
 }
 
 /// <summary>The front of the silo that a client is connected to. Any key; the only grain that clients may

@@ -3,17 +3,16 @@ using ScenarioGrid.Checks;
 
 namespace ScenarioGrid.Grains;
 
-/// <summary>Conducts a check. Key: that of the question.</summary>
-/// <remarks>It ends, and its memory is free, when nobody has asked for some minutes. Lost with its silo, it begins anew
-/// when somebody asks.</remarks>
+/// <summary>The coordinator of one attempt of a model check. Key: <see cref="CheckRecord.Attempt"/>.</summary>
+/// <remarks>The grain writes the result to the store. It stops when the store shows that the check was cancelled. If
+/// its silo is lost, the next poll starts the check again on another silo.</remarks>
 [Alias("ScenarioGrid.ICheckGrain")]
 public interface ICheckGrain : IGrainWithStringKey
 {
-    /// <summary>Begins the check unless it has begun, and says how far it is.</summary>
-    /// <exception cref="GridException">INVALID: the text is no model, or breaks. BUSY: its states have no room.
-    /// </exception>
-    [Alias("Ask")]
-    Task<CheckStatus> Ask(CheckQuestion question);
+    /// <summary>Starts the check unless it is running, and returns its progress.</summary>
+    /// <param name="check">The id of the admitted check.</param>
+    [Alias("Poll")]
+    Task<CheckStatus> Poll(string check);
 }
 
 /// <summary>One share of the states of a check (<see cref="StatePart"/>). Key: check / part.</summary>
@@ -21,9 +20,9 @@ public interface ICheckGrain : IGrainWithStringKey
 public interface ICheckPartGrain : IGrainWithStringKey
 {
     /// <summary>Takes the first state, if it falls to this part.</summary>
-    [Alias("Start")]
+    [Alias("StartOwned")]
     [ResponseTimeout("00:01:00")]
-    Task Start(CheckQuestion question, string check, int part, int parts);
+    Task Start(CheckQuestion question, string owner, string check, int part, int parts);
 
     /// <summary>Ends a level.</summary>
     [Alias("NextLevel")]

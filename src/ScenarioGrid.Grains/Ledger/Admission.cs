@@ -9,10 +9,10 @@ internal sealed class Admission(ILedgerStore store, AdmissionLimits limits)
     /// that are.</summary>
     private const double StoreFullMost = 0.8;
 
-    /// <summary>Checks whether a campaign may be accepted.</summary>
+    /// <summary>Checks whether a campaign or a model check may be accepted.</summary>
     /// <param name="campaigns">The campaigns that are.</param>
     /// <param name="owner">Whose it is.</param>
-    /// <param name="cells">Its cells.</param>
+    /// <param name="cells">Its cells; 0 for a model check.</param>
     /// <param name="engine">Version of the engine that computes it.</param>
     /// <param name="size">Size of one cell.</param>
     /// <returns>The last admission. It must still be the last when the campaign is made: else several that fit one by
@@ -28,7 +28,7 @@ internal sealed class Admission(ILedgerStore store, AdmissionLimits limits)
         }
 
         var active = await Computed(campaigns, engine);
-        CheckOwner(owner, active);
+        await CheckQuotaAsync(owner, active);
         var (waiting, bytes) = await campaigns.Waiting(active);
         if (waiting + cells > limits.CellsWaiting)
         {
@@ -55,7 +55,7 @@ internal sealed class Admission(ILedgerStore store, AdmissionLimits limits)
     /// <summary>Checks whether an owner may have one more campaign.</summary>
     /// <exception cref="GridException">BUSY.</exception>
     public async Task CheckOwner(CampaignLedger campaigns, string owner, string engine) =>
-        CheckOwner(owner, await Computed(campaigns, engine));
+        await CheckQuotaAsync(owner, await Computed(campaigns, engine));
 
     /// <summary>Checks whether results fit into the store, beside those that it has and those that it will get: a
     /// store that is full stops every campaign.</summary>
@@ -81,13 +81,15 @@ internal sealed class Admission(ILedgerStore store, AdmissionLimits limits)
     private static async Task<IReadOnlyList<CampaignRecord>> Computed(CampaignLedger campaigns, string engine) =>
         [.. (await campaigns.List(isActive: true)).Where(r => r.Engine == engine)];
 
-    private void CheckOwner(string owner, IReadOnlyList<CampaignRecord> active)
+    private async Task CheckQuotaAsync(string owner, IReadOnlyList<CampaignRecord> active)
     {
-        var own = active.Count(r => r.Owner == owner);
-        if (own >= limits.CampaignsPerOwner)
+        var campaigns = active.Count(record => record.Owner == owner);
+        var checks = (await CheckLedger.ListAsync(store)).Count(check => check.IsRunning && check.Job.Owner == owner);
+        if (campaigns + checks >= limits.CampaignsPerOwner)
         {
-            throw new GridException("BUSY",
-                $"{owner} has {own} running campaigns, the most is {limits.CampaignsPerOwner}: wait or cancel one");
+            var checksText = checks == 0 ? "" : $" and {checks} running model checks";
+            throw new GridException("BUSY", $"{owner} has {campaigns} running campaigns{checksText}, "
+                + $"the most is {limits.CampaignsPerOwner}: wait or cancel one");
         }
     }
 }

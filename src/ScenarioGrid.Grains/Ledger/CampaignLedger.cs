@@ -18,7 +18,8 @@ public sealed partial class CampaignLedger(ILedgerStore store, AdmissionLimits l
 
     private static readonly TimeSpan LossTold = TimeSpan.FromDays(30);
 
-    private readonly Admission admission = new(store, limits);
+    /// <summary>The admission control that campaigns and model checks share.</summary>
+    internal Admission Admission { get; } = new(store, limits);
 
     /// <summary>Accepts a campaign, or finds it accepted.</summary>
     /// <param name="submission">What is handed in; was found valid.</param>
@@ -53,7 +54,7 @@ public sealed partial class CampaignLedger(ILedgerStore store, AdmissionLimits l
 
             // The id is claimed by its content first, so that whoever hands in the same meanwhile meets the same id;
             // then the campaign is made, if no other has taken the id.
-            var last = await admission.Admit(this, owner, cells, engine, size);
+            var last = await Admission.Admit(this, owner, cells, engine, size);
             var id = meant is null || known is not null ? await NewId(name) : meant;
             var isClaimed = id == meant && accepted.Value is not null;
             if ((isClaimed || await store.Apply(new StoreChange(
@@ -86,8 +87,8 @@ public sealed partial class CampaignLedger(ILedgerStore store, AdmissionLimits l
         var answer = AnswerOf((await Meant(content, null)).Known, content);
         if (answer is null)
         {
-            await admission.CheckOwner(this, owner, engine);
-            await admission.CheckStore();
+            await Admission.CheckOwner(this, owner, engine);
+            await Admission.CheckStore();
         }
 
         return answer;
@@ -181,8 +182,8 @@ public sealed partial class CampaignLedger(ILedgerStore store, AdmissionLimits l
         }
 
         var failed = (await Counters(id)).GetValueOrDefault(Counter.Failed);
-        await admission.CheckStore();
-        var last = await admission.Admit(this, record.Owner, failed, record.Engine, record.Size);
+        await Admission.CheckStore();
+        var last = await Admission.Admit(this, record.Owner, failed, record.Engine, record.Size);
         return (record with
             {
                 State = CampaignState.Running, IsRetrying = true, ResultHash = null, Passing = null, Undecided = null,

@@ -86,7 +86,7 @@ public readonly record struct CellSize(
 }
 
 /// <summary>How much work the grid takes on.</summary>
-/// <param name="CampaignsPerOwner">Running campaigns of one owner.</param>
+/// <param name="CampaignsPerOwner">Running campaigns and model checks of one owner, together.</param>
 /// <param name="CellsWaiting">Cells without a result, over all campaigns.</param>
 /// <param name="WorkerBytes">Memory that a worker may need; null for an even share of the silo's.</param>
 /// <param name="CheckedShare">Share of the cells of a campaign that two silos compute, to find one that computes

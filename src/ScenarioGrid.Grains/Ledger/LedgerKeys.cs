@@ -11,7 +11,7 @@ public static class LedgerKeys
     /// <summary>Set of campaigns with work.</summary>
     public const string Active = "active";
 
-    /// <summary>What tells the last campaign that was accepted or retried from all others.</summary>
+    /// <summary>Identity of the last admission of a campaign, a retry or a model check.</summary>
     public const string Admission = "admission";
 
     /// <summary>When this store took the place of one that lost its data, in a store that did.</summary>
@@ -19,6 +19,18 @@ public static class LedgerKeys
 
     /// <summary>Set of silos that were found to compute wrong.</summary>
     public const string Wrong = "wrong";
+
+    /// <summary>Set of all model checks.</summary>
+    public const string Checks = "checks";
+
+    /// <summary>Record of a model check.</summary>
+    public static string Check(string id) => $"check/{id}";
+
+    /// <summary>Model and constants of a running check.</summary>
+    public static string CheckQuestion(string id) => $"check-question/{id}";
+
+    /// <summary>Result of a completed check.</summary>
+    public static string CheckResult(string id) => $"check-result/{id}";
 
     /// <summary>There while a silo is asked to end.</summary>
     public static string Drain(string silo) => $"drain/{silo}";

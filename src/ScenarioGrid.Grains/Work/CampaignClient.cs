@@ -2,53 +2,188 @@ using ScenarioGrid.Measures;
 
 namespace ScenarioGrid.Grains;
 
-/// <summary>
-/// Submits campaigns and brings their results in as they come: what a console does, whatever the way to the grid.
-/// </summary>
-/// <param name="front">The way to the grid.</param>
-/// <param name="caller">Who asks.</param>
+/// <summary>The client of a grid, embedded or remote. Runs, searches and model checks all use it.</summary>
+/// <remarks>This class contains the only code that collects results. It returns the status of a completed campaign only
+/// after the collected results match the hash that the grid's audit recorded.</remarks>
+/// <param name="front">The grid's API.</param>
+/// <param name="caller">The user on whose behalf the client calls.</param>
 public sealed class CampaignClient(ICampaignFront front, Caller caller)
 {
-    /// <summary>Hands in a campaign; answered once it is stored.</summary>
+    /// <summary>Error code: the campaign is completed, but some of its stored results cannot be read.</summary>
+    public const string ResultsDamaged = "RESULTS_DAMAGED";
+
+    /// <summary>Error code: the collected results do not match the audited hash.</summary>
+    public const string ResultsDiffer = "RESULTS_DIFFER";
+
+    private const int ShownHashLength = 16;
+
+    /// <summary>Submits a campaign and returns once it is stored.</summary>
     /// <exception cref="GridException">INVALID, CONFLICT, BUSY, FORBIDDEN.</exception>
     public Task<SubmitAnswer> Submit(CampaignSubmission submission) => front.Submit(submission, caller);
 
-    /// <summary>How far a campaign is.</summary>
+    /// <summary>Returns the status of a campaign.</summary>
     /// <exception cref="GridException">UNKNOWN_CAMPAIGN, STORE_LOST, STORE_DOWN.</exception>
     public Task<CampaignStatus> Status(string campaign) => front.Status(campaign, caller);
 
-    /// <summary>Ends a campaign.</summary>
+    /// <summary>Cancels a campaign. Its finished cells stay readable.</summary>
     public Task Cancel(string campaign, string reason) => front.Cancel(campaign, reason, caller);
 
-    /// <summary>Waits for a campaign to end, handing over the result of every cell.</summary>
-    /// <param name="campaign">The campaign.</param>
-    /// <param name="known">Cells whose results the caller has; they are not handed over.</param>
-    /// <param name="arrived">Receives results as they come; those of a cell that was tried again replace earlier
-    /// ones.</param>
-    /// <param name="progress">Receives the state after each look.</param>
-    /// <param name="stop">Stops waiting; the campaign goes on.</param>
-    public async Task<CampaignStatus> Collect(
-        string campaign, IReadOnlySet<long> known, Action<IReadOnlyList<CellResult>> arrived,
-        Action<CampaignStatus> progress, CancellationToken stop)
+    /// <summary>Returns the status of a campaign, or null if the grid does not have it.</summary>
+    public async Task<CampaignStatus?> FindAsync(string campaign)
     {
-        var reader = new ResultReader(front, campaign, caller);
-        for (var pace = new PollPace(); ;)
+        try
         {
-            var status = await front.Status(campaign, caller);
-            var count = 0;
-            await foreach (var page in reader.Read(status.Cells, status.HasEnded, stop))
+            return await Status(campaign);
+        }
+        catch (GridException e) when (IsUnknown(e))
+        {
+            return null;
+        }
+    }
+
+    /// <summary>Removes a campaign and its results, cancelling it first if it is running.</summary>
+    /// <remarks>Does nothing if the grid does not have the campaign.</remarks>
+    /// <param name="campaign">The campaign's id.</param>
+    /// <param name="reason">The reason that is logged if the campaign has to be cancelled.</param>
+    public async Task DiscardAsync(string campaign, string reason)
+    {
+        try
+        {
+            await front.Remove(campaign, caller);
+        }
+        catch (GridException e) when (e.Code == "NOT_ENDED")
+        {
+            await Cancel(campaign, reason);
+            await front.Remove(campaign, caller);
+        }
+        catch (GridException e) when (IsUnknown(e))
+        {
+            // The campaign is gone, which is the requested state.
+        }
+    }
+
+    /// <summary>Collects the results of a campaign until it ends, and verifies them if it completed.</summary>
+    /// <param name="campaign">The campaign's id.</param>
+    /// <param name="results">Receives the results.</param>
+    /// <param name="progress">Receives the status after each poll; may be null.</param>
+    /// <param name="stop">Stops collecting. The campaign keeps running.</param>
+    /// <returns>The final status. The caller must still handle cancellation and disputed cells.</returns>
+    /// <exception cref="GridException">RESULTS_DAMAGED, RESULTS_DIFFER.</exception>
+    public async Task<CampaignStatus> FollowAsync(
+        string campaign, IResultSink results, Func<CampaignStatus, Task>? progress, CancellationToken stop)
+    {
+        var reader = new ResultReader(front, campaign, caller, results.IsSettled);
+        var pace = new PollPace();
+        while (true)
+        {
+            var status = await Status(campaign);
+            var countBefore = results.Count;
+            await CollectAsync(campaign, reader, status, results, stop);
+            if (progress is not null)
             {
-                count += page.Count;
-                arrived(known.Count == 0 ? page : [.. page.Where(r => !known.Contains(r.Cell))]);
+                await progress(status);
             }
 
-            progress(status);
             if (status.HasEnded)
             {
                 return status;
             }
 
-            await pace.Wait(count > 0, stop);
+            await pace.Wait(results.Count > countBefore, stop);
+        }
+    }
+
+    /// <summary>Collects the results that a campaign has now, and verifies them if it is completed.</summary>
+    /// <param name="status">The campaign's current status.</param>
+    /// <param name="results">Receives the results.</param>
+    /// <param name="stop">Stops collecting.</param>
+    /// <exception cref="GridException">RESULTS_DAMAGED, RESULTS_DIFFER.</exception>
+    public Task FetchAsync(CampaignStatus status, IResultSink results, CancellationToken stop)
+    {
+        var reader = new ResultReader(front, status.Campaign, caller, results.IsSettled);
+        return CollectAsync(status.Campaign, reader, status, results, stop);
+    }
+
+    /// <summary>Submits a model check and returns once it is admitted.</summary>
+    /// <exception cref="GridException">INVALID, BUSY, FORBIDDEN.</exception>
+    public Task<CheckJob> SubmitCheckAsync(CheckQuestion question) => front.SubmitCheck(question, caller);
+
+    /// <summary>Cancels a model check.</summary>
+    /// <exception cref="GridException">UNKNOWN_CHECK, FORBIDDEN.</exception>
+    public Task<CheckJob> CancelCheckAsync(string check, string reason) => front.CancelCheck(check, reason, caller);
+
+    /// <summary>Polls a model check until it has completed.</summary>
+    /// <param name="check">The check's id.</param>
+    /// <param name="progress">Receives the counts after each poll.</param>
+    /// <param name="stop">Stops polling. The check keeps running.</param>
+    /// <returns>The completed check with its result.</returns>
+    /// <exception cref="GridException">CANCELLED, or the error that ended the check, such as INVALID or
+    /// BUSY.</exception>
+    public async Task<CheckJob> FollowCheckAsync(string check, Action<CheckStatus> progress, CancellationToken stop)
+    {
+        var pace = new PollPace();
+        var statesBefore = 0L;
+        while (true)
+        {
+            var job = await front.PollCheck(check, caller);
+            switch (job.State)
+            {
+                case CheckState.Completed:
+                    return job;
+                case CheckState.Failed:
+                    throw new GridException(job.ErrorCode!, job.Reason!);
+                case CheckState.Cancelled:
+                    throw new GridException("CANCELLED", $"{check} was cancelled: {job.Reason}");
+            }
+
+            var status = job.Status!;
+            progress(status);
+            await pace.Wait(status.Distinct > statesBefore, stop);
+            statesBefore = status.Distinct;
+        }
+    }
+
+    private static bool IsUnknown(GridException e) => e.Code is "UNKNOWN_CAMPAIGN" or SiloPulse.StoreLost;
+
+    private static async Task ReadAsync(
+        ResultReader reader, CampaignStatus status, IResultSink results, CancellationToken stop)
+    {
+        await foreach (var page in reader.Read(status.Cells, status.HasEnded, stop))
+        {
+            results.Add(page);
+        }
+    }
+
+    private async Task CollectAsync(
+        string campaign, ResultReader reader, CampaignStatus status, IResultSink results, CancellationToken stop)
+    {
+        await ReadAsync(reader, status, results, stop);
+        if (status.State != CampaignState.Completed)
+        {
+            return;
+        }
+
+        var missing = status.Cells - results.Count;
+        if (missing > 0)
+        {
+            throw new GridException(ResultsDamaged, FormattableString.Invariant(
+                $"{missing} results of {campaign} came damaged from the cluster; ")
+                + $"have them computed again with: scenariogrid retry {campaign}");
+        }
+
+        if (status.ResultHash is not { } auditedHash || auditedHash == results.ComputeHash())
+        {
+            return;
+        }
+
+        // The grid replaces the results of a faulty silo, possibly in shards that this client has already read.
+        await ReadAsync(new ResultReader(front, campaign, caller), status, results, stop);
+        var collectedHash = results.ComputeHash();
+        if (collectedHash != auditedHash)
+        {
+            throw new GridException(ResultsDiffer,
+                $"the collected results of {campaign} hash to {collectedHash[..ShownHashLength]}, those of the "
+                + $"cluster to {auditedHash[..ShownHashLength]}; delete the local copy and fetch them again");
         }
     }
 }

@@ -17,6 +17,7 @@ public sealed class CampaignFront(
     private const int TextMost = 256 * 1024;
 
     private readonly CampaignNames _names = new(campaigns);
+    private readonly CheckService _checks = new(store, campaigns, grains, log);
 
     public async Task<SubmitAnswer> Submit(CampaignSubmission submission, Caller caller)
     {
@@ -153,19 +154,32 @@ public sealed class CampaignFront(
         log.LogInformation("{Caller} asks silo {Silo} to end", caller.Name, silo);
     }
 
-    public async Task<CheckStatus> Check(CheckQuestion question, Caller caller)
+    public Task<CheckJob> SubmitCheck(CheckQuestion question, Caller caller) => Guard(() =>
     {
         Demand(caller, Role.Submitter);
+        CheckStore();
         CheckSize(question.Text);
-        try
-        {
-            return await grains.GetGrain<ICheckGrain>(question.Key).Ask(question);
-        }
-        catch (Exception e) when (e is OrleansException or TimeoutException)
-        {
-            throw new GridException(GridFilter.StoreDown, "the silo that conducts the check does not answer");
-        }
-    }
+        return _checks.SubmitAsync(question, caller);
+    });
+
+    public Task<CheckJob> PollCheck(string check, Caller caller) => Guard(() =>
+    {
+        CheckStore();
+        return _checks.PollAsync(check, caller);
+    });
+
+    public Task<CheckJob[]> ListChecks(Caller caller) => Guard(() =>
+    {
+        CheckStore();
+        return _checks.ListAsync(caller);
+    });
+
+    public Task<CheckJob> CancelCheck(string check, string reason, Caller caller) => Guard(() =>
+    {
+        Demand(caller, Role.Submitter);
+        CheckStore();
+        return _checks.CancelAsync(check, reason, caller);
+    });
 
     private static void Demand(Caller caller, Role least)
     {

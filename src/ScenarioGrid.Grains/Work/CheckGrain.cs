@@ -3,33 +3,24 @@ using ScenarioGrid.Checks;
 namespace ScenarioGrid.Grains;
 
 /// <inheritdoc cref="ICheckGrain"/>
-[CollectionAgeLimit(Minutes = 5)]
-public sealed class CheckGrain(PartPlaces places, ComputePool compute, TimeProvider time)
-    : Grain, ICheckGrain, IDisposable
+[CollectionAgeLimit(Minutes = 6)]
+public sealed class CheckGrain(CheckLedger ledger, CheckRunner runner) : Grain, ICheckGrain, IDisposable
 {
-    private const int LossesMost = 5;
-
-    private static readonly TimeSpan LossPause = TimeSpan.FromSeconds(2);
+    private static readonly TimeSpan WatchInterval = TimeSpan.FromSeconds(1);
 
     private readonly CancellationTokenSource _stop = new();
-    private Task<CheckStatus>? _check;
-    private ExplorationProgress _now;
+    private Task? _run;
+    private ExplorationProgress _progress;
 
-    public async Task<CheckStatus> Ask(CheckQuestion question)
+    public async Task<CheckStatus> Poll(string check)
     {
-        _check ??= Run(question);
-        if (!_check.IsCompleted)
+        if (_run is null && await FindRunningAsync(check) is { } record)
         {
-            return CheckStatus.Of(_now);
+            _run = RunAsync(record);
+            this.RegisterGrainTimer(() => StopIfEndedAsync(check), WatchInterval, WatchInterval);
         }
 
-        if (!_check.IsCompletedSuccessfully)
-        {
-            // Whoever asks once more wants another try.
-            DeactivateOnIdle();
-        }
-
-        return await _check;
+        return CheckStatus.Of(_progress);
     }
 
     public void Dispose()
@@ -38,32 +29,39 @@ public sealed class CheckGrain(PartPlaces places, ComputePool compute, TimeProvi
         _stop.Dispose();
     }
 
-    private async Task<CheckStatus> Run(CheckQuestion question)
+    private async Task RunAsync(CheckRecord record)
     {
-        var (stop, model) = (_stop.Token, (CheckModel?)null);
-        await compute.Run(() => model = question.Read());
-        var since = time.GetTimestamp();
-        for (var losses = 0; ; losses++)
+        try
         {
-            // As many parts as workers, on every silo; how many there are changes no number.
-            var silos = (await places.Now()).SelectMany(s => Enumerable.Repeat(s, compute.Threads)).ToList();
-            var parts = new SiloParts(GrainFactory, silos);
-            try
+            await runner.RunAsync(record, progress => _progress = progress, _stop.Token);
+        }
+        catch (Exception e) when (e is OperationCanceledException or StoreException)
+        {
+            // If the store still shows the check as running, the next poll starts it in a new activation.
+        }
+    }
+
+    /// <summary>Deactivates the grain, which stops the exploration, once there is nothing left to run.</summary>
+    private async Task StopIfEndedAsync(string check)
+    {
+        try
+        {
+            if (_run is { IsCompleted: true } || await FindRunningAsync(check) is null)
             {
-                await parts.Start(question);
-                return CheckStatus.Of(await Exploration.Run(
-                    model!, parts, question.StatesMost, now => _now = now, stop), time.GetElapsedTime(since));
-            }
-            catch (Exception lost) when (losses < LossesMost
-                && lost is not (OperationCanceledException or GridException { Code: "INVALID" or "BUSY" }))
-            {
-                // A silo left with its states: all begins anew on those that are there then.
-                await Task.Delay(LossPause * losses, time, stop);
-            }
-            finally
-            {
-                parts.End();
+                DeactivateOnIdle();
             }
         }
+        catch (StoreException)
+        {
+            // The check continues while the store is unavailable.
+        }
+    }
+
+    private async Task<CheckRecord?> FindRunningAsync(string check)
+    {
+        var record = await ledger.FindAsync(check);
+        return record is { IsRunning: true } && record.Attempt.ToString("N") == this.GetPrimaryKeyString()
+            ? record
+            : null;
     }
 }

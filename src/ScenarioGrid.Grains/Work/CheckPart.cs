@@ -19,11 +19,14 @@ internal sealed class CheckPart(ComputePool compute, CheckRoom room) : IDisposab
     private StatePart? _part;
     private int _slice = 64, _sliceMost;
     private long _bytes;
+    private string _owner = "";
 
     /// <summary>Takes the first state, if it falls to this part.</summary>
-    public Task Start(CheckQuestion question, int part, int parts)
+    public Task Start(CheckQuestion question, string owner, int part, int parts)
     {
-        room.Take(_bytes = OwnBytes);
+        _owner = owner;
+        _bytes = OwnBytes;
+        room.Take(_owner, _bytes);
         return compute.Run(() =>
         {
             var model = question.Read();
@@ -65,7 +68,7 @@ internal sealed class CheckPart(ComputePool compute, CheckRoom room) : IDisposab
 
                 var more = OwnBytes + part.Bytes - _bytes;
                 _bytes += more;
-                room.Take(more);
+                room.Take(_owner, more);
             }
         });
         return result!;
@@ -73,7 +76,7 @@ internal sealed class CheckPart(ComputePool compute, CheckRoom room) : IDisposab
 
     public void Dispose()
     {
-        room.Take(-_bytes);
+        room.Take(_owner, -_bytes);
         _part?.Dispose();
     }
 }

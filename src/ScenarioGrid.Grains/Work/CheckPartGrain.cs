@@ -12,10 +12,10 @@ public sealed class CheckPartGrain(ComputePool compute, CheckRoom room) : Grain,
     private readonly CheckPart _part = new(compute, room);
     private ICheckPartGrain[] _all = [];
 
-    public Task Start(CheckQuestion question, string check, int part, int parts)
+    public Task Start(CheckQuestion question, string owner, string check, int part, int parts)
     {
         _all = [.. SiloParts.Of(GrainFactory, check, parts)];
-        return _part.Start(question, part, parts);
+        return _part.Start(question, owner, part, parts);
     }
 
     public Task<LevelEnd> NextLevel() => _part.Do(part => part.NextLevel());

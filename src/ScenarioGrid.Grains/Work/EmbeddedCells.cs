@@ -25,10 +25,14 @@ public sealed class EmbeddedCells(
         await grid.Restore(campaign, plan.Cells.Count, known);
         var client = new CampaignClient(grid.Front, Caller.Local);
         await client.Submit(new CampaignSubmission(plan.Campaign.Text, plan.BlockPaths, Id: campaign));
+        using var results = new StreamingSink(known, arrived);
         try
         {
-            await client.Collect(campaign, known.Select(r => r.Cell).ToHashSet(), arrived,
-                status => progress(new RunProgress(status.Cells, status.Done, status.Failed, status.PathTicks)), stop);
+            await client.FollowAsync(campaign, results, status =>
+            {
+                progress(new RunProgress(status.Cells, status.Done, status.Failed, status.PathTicks));
+                return Task.CompletedTask;
+            }, stop);
         }
         catch (OperationCanceledException) when (stop.IsCancellationRequested)
         {

@@ -32,5 +32,12 @@ public sealed class FrontGrain(CampaignFront front) : Grain, IFrontGrain
 
     public Task Drain(string silo, Caller caller) => front.Drain(silo, caller);
 
-    public Task<CheckStatus> Check(CheckQuestion question, Caller caller) => front.Check(question, caller);
+    public Task<CheckJob> SubmitCheck(CheckQuestion question, Caller caller) => front.SubmitCheck(question, caller);
+
+    public Task<CheckJob> PollCheck(string check, Caller caller) => front.PollCheck(check, caller);
+
+    public Task<CheckJob[]> ListChecks(Caller caller) => front.ListChecks(caller);
+
+    public Task<CheckJob> CancelCheck(string check, string reason, Caller caller) =>
+        front.CancelCheck(check, reason, caller);
 }

@@ -41,6 +41,8 @@ public static class GridHosting
         services.AddSingleton<Neighbours>();
         services.AddSingleton<PartPlaces>();
         services.AddSingleton<CheckRoom>();
+        services.AddSingleton<CheckLedger>();
+        services.AddSingleton<CheckRunner>();
         services.AddSingleton<Dispatcher>();
         services.AddSingleton<CampaignFront>();
         services.AddSingleton<ICampaignFront>(s => s.GetRequiredService<CampaignFront>());

@@ -1,6 +1,7 @@
 using System.Diagnostics;
 using System.Text;
 using ScenarioGrid.Campaigns;
+using ScenarioGrid.Measures;
 using ScenarioGrid.Models.Kernel;
 using ScenarioGrid.Reports;
 using ScenarioGrid.Reports.Runs;
@@ -11,18 +12,21 @@ namespace ScenarioGrid.Grains;
 /// <param name="Front">The way to its campaigns.</param>
 /// <param name="Caller">Who asks.</param>
 /// <param name="Address">Its address, without secrets.</param>
-public sealed record RemoteCluster(ICampaignFront Front, Caller Caller, string Address);
+public sealed record RemoteCluster(ICampaignFront Front, Caller Caller, string Address)
+{
+    /// <summary>The client for this cluster and caller.</summary>
+    public CampaignClient Client => new(Front, Caller);
+}
 
 /// <summary>Brings the results of a campaign on a cluster into a run folder of this machine.</summary>
 /// <remarks>
 /// Nothing is remembered beside the results themselves, so whatever broke it off before, the next one goes on: a shard
 /// is read again while it is not whole here, or has failed cells that a retry may replace.
 /// </remarks>
-/// <param name="cluster">The cluster.</param>
+/// <param name="client">The cluster's client.</param>
 /// <param name="folder">The run folder; it is held while results come.</param>
-public sealed class RemoteRun(RemoteCluster cluster, RunFolder folder)
+public sealed class RemoteRun(CampaignClient client, RunFolder folder)
 {
-    private readonly ResultReader _reader = new(cluster.Front, folder.Id, cluster.Caller, folder.IsSettled);
     private readonly Stopwatch _clock = Stopwatch.StartNew();
 
     /// <summary>What the run came to, once it is complete; null before, and of a large run.</summary>
@@ -43,6 +47,7 @@ public sealed class RemoteRun(RemoteCluster cluster, RunFolder folder)
 
         var submission = await cluster.Front.Submission(id, cluster.Caller);
         var text = Encoding.UTF8.GetBytes(submission.Text);
+        var status = await cluster.Client.Status(id);
         var path = Path.Combine(root, id);
         if (Directory.Exists(path))
         {
@@ -53,10 +58,15 @@ public sealed class RemoteRun(RemoteCluster cluster, RunFolder folder)
                     + $"{cluster.Address}; move it away, or name another folder with --runs");
             }
 
+            if (known.Manifest.Engine != status.Engine)
+            {
+                throw new RunFolderException($"{path} was computed by engine {known.Manifest.Engine}, and {id} at "
+                    + $"{cluster.Address} by {status.Engine}; move it away, or name another folder with --runs");
+            }
+
             return known;
         }
 
-        var status = await cluster.Front.Status(id, cluster.Caller);
         var problems = new Problems();
         var campaign = CampaignFile.Read(id, text, ComponentCatalog.Default, problems)
             ?? throw new RunFolderException($"{id} was accepted by version {status.Engine}, and this is "
@@ -87,9 +97,13 @@ public sealed class RemoteRun(RemoteCluster cluster, RunFolder folder)
 
             folder.Go(DateTime.UtcNow);
             fetching(status.Done - folder.Count);
-            var run = new RemoteRun(cluster, folder);
-            await run.Read(run._reader, status, stop);
-            await run.End(status, stop);
+            var run = new RemoteRun(cluster.Client, folder);
+            await run.CollectAsync(async sink =>
+            {
+                await cluster.Client.FetchAsync(status, sink, stop);
+                return status;
+            });
+            await run.FinishAsync(status, stop);
             return folder;
         }
         catch
@@ -104,68 +118,66 @@ public sealed class RemoteRun(RemoteCluster cluster, RunFolder folder)
     /// <param name="stop">Stops looking; the campaign goes on.</param>
     public async Task<CampaignStatus> Follow(Func<CampaignStatus, Task> progress, CancellationToken stop)
     {
-        for (var pace = new PollPace(); ;)
-        {
-            var status = await cluster.Front.Status(folder.Id, cluster.Caller);
-            var before = folder.Count;
-            await Read(_reader, status, stop);
-            await progress(status);
-            if (status.HasEnded)
-            {
-                await End(status, stop);
-                return status;
-            }
-
-            await pace.Wait(folder.Count > before, stop);
-        }
+        var status = await CollectAsync(sink => client.FollowAsync(folder.Id, sink, progress, stop));
+        await FinishAsync(status, stop);
+        return status;
     }
 
-    private async Task Read(ResultReader reader, CampaignStatus status, CancellationToken stop)
+    /// <summary>Collects results until the campaign ends, like <see cref="Follow"/>, but writes no report.</summary>
+    /// <param name="progress">Receives the status after each poll.</param>
+    /// <param name="stop">Stops collecting. The campaign keeps running.</param>
+    public async Task<CampaignStatus> FollowWithoutReportAsync(
+        Func<CampaignStatus, Task> progress, CancellationToken stop)
     {
-        await foreach (var page in reader.Read(status.Cells, status.HasEnded, stop))
-        {
-            folder.Add(page);
-        }
+        var status = await CollectAsync(sink => client.FollowAsync(folder.Id, sink, progress, stop));
+        RecordState(status);
+        return status;
     }
 
-    /// <summary>Says in the manifest how far the results are here; writes the report when all are.</summary>
-    /// <exception cref="GridException">The results are not those that the cluster has written.</exception>
-    private async Task End(CampaignStatus status, CancellationToken stop, bool isAgain = false)
+    /// <summary>Collects results into the folder, and marks the run as interrupted if verification fails.</summary>
+    private async Task<CampaignStatus> CollectAsync(Func<IResultSink, Task<CampaignStatus>> collect)
     {
-        var missing = folder.Grid.Count - folder.Count;
-        if (status.State == CampaignState.Completed && missing > 0)
+        try
+        {
+            return await collect(new FolderSink(folder));
+        }
+        catch (GridException e) when (e.Code is CampaignClient.ResultsDamaged or CampaignClient.ResultsDiffer)
         {
             folder.End("interrupted", _clock.Elapsed.TotalSeconds);
-            throw new GridException("RESULTS_DAMAGED", FormattableString.Invariant(
-                $"{missing} results of {folder.Id} came damaged from {cluster.Address}; ")
-                + $"have them computed again with: scenariogrid retry {folder.Id} --cluster {cluster.Address}");
+            throw;
         }
+    }
 
-        if (status.State != CampaignState.Completed)
+    /// <summary>Writes the report if the verified results are complete, then records the state.</summary>
+    private async Task FinishAsync(CampaignStatus status, CancellationToken stop)
+    {
+        if (status.State == CampaignState.Completed && !folder.IsLarge)
         {
-            folder.End(status.State == CampaignState.Cancelled ? "cancelled" : "interrupted",
-                _clock.Elapsed.TotalSeconds, status.Doubtful);
-            return;
+            Outcome = await Task.Run(() => Pipeline.Finish(folder, status.Doubtful), stop).WaitAsync(stop);
         }
 
-        Outcome = folder.IsLarge ? null
-            : await Task.Run(() => Pipeline.Finish(folder, status.Doubtful), stop).WaitAsync(stop);
-        folder.End("completed", _clock.Elapsed.TotalSeconds, status.Doubtful);
-        var own = folder.Manifest.ResultHash!;
-        if (status.ResultHash is not { } hash || hash == own)
+        RecordState(status);
+    }
+
+    private void RecordState(CampaignStatus status)
+    {
+        var state = status.State switch
         {
-            return;
-        }
+            CampaignState.Completed => "completed",
+            CampaignState.Cancelled => "cancelled",
+            _ => "interrupted",
+        };
+        folder.End(state, _clock.Elapsed.TotalSeconds, status.Doubtful);
+    }
 
-        folder.End("interrupted", _clock.Elapsed.TotalSeconds);
-        if (isAgain)
-        {
-            throw new GridException("RESULTS_DIFFER", $"the results in {folder.FullPath} hash to {own[..16]}, "
-                + $"those of the cluster to {hash[..16]}; delete the folder and fetch them again");
-        }
+    private sealed class FolderSink(RunFolder folder) : IResultSink
+    {
+        public long Count => folder.Count;
 
-        // What a silo computed that computes wrong was replaced after it was read here.
-        await Read(new ResultReader(cluster.Front, folder.Id, cluster.Caller), status, stop);
-        await End(status, stop, isAgain: true);
+        public bool IsSettled(int shard) => folder.IsSettled(shard);
+
+        public void Add(IReadOnlyList<CellResult> results) => folder.Add(results);
+
+        public string ComputeHash() => folder.ResultHash;
     }
 }

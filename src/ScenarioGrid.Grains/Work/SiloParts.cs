@@ -6,11 +6,20 @@ namespace ScenarioGrid.Grains;
 /// <summary>Parts of a check that are on silos.</summary>
 /// <param name="grains">The way to them.</param>
 /// <param name="silos">Where each part is to be.</param>
-internal sealed class SiloParts(IGrainFactory grains, IReadOnlyList<SiloAddress> silos) : IStateParts
+/// <param name="stop">Makes every later step of the exploration throw.</param>
+internal sealed class SiloParts(IGrainFactory grains, IReadOnlyList<SiloAddress> silos, CancellationToken stop)
+    : IStateParts
 {
     private readonly string _check = Guid.NewGuid().ToString("N");
 
-    private IEnumerable<ICheckPartGrain> Parts => Of(grains, _check, silos.Count);
+    private IEnumerable<ICheckPartGrain> Parts
+    {
+        get
+        {
+            stop.ThrowIfCancellationRequested();
+            return Of(grains, _check, silos.Count);
+        }
+    }
 
     /// <summary>The parts of a check.</summary>
     public static IEnumerable<ICheckPartGrain> Of(IGrainFactory grains, string check, int parts) =>
@@ -18,12 +27,12 @@ internal sealed class SiloParts(IGrainFactory grains, IReadOnlyList<SiloAddress>
             FormattableString.Invariant($"{check}/{p}")));
 
     /// <summary>Makes the parts.</summary>
-    public async Task Start(CheckQuestion question)
+    public async Task Start(CheckQuestion question, string owner)
     {
         foreach (var (p, part) in Parts.Index())
         {
             RequestContext.Set(IPlacementDirector.PlacementHintKey, silos[p]);
-            await part.Start(question, _check, p, silos.Count);
+            await part.Start(question, owner, _check, p, silos.Count);
         }
 
         RequestContext.Remove(IPlacementDirector.PlacementHintKey);
@@ -39,7 +48,7 @@ internal sealed class SiloParts(IGrainFactory grains, IReadOnlyList<SiloAddress>
     /// <summary>Frees the parts.</summary>
     public void End()
     {
-        foreach (var part in Parts)
+        foreach (var part in Of(grains, _check, silos.Count))
         {
             part.End().Ignore();
         }

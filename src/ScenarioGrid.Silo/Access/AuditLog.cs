@@ -27,6 +27,20 @@ public sealed class AuditLog(ILoggerFactory loggers)
             "{What} campaign={Campaign} by={Name} token={Token} from={Address}",
             what, campaign, by.Name, by.Token, by.Address));
 
+    /// <summary>Logs the submission of a model check once it is admitted.</summary>
+    /// <param name="context">The request.</param>
+    /// <param name="model">The bytes of the model file; their hash is logged.</param>
+    /// <param name="answer">The grid's pending answer.</param>
+    public Task CheckSubmittedAsync(HttpContext context, byte[] model, Task<CheckJob> answer) =>
+        Made(context, answer, by => _log.LogInformation(
+            "submit check={Check} spec={Hash} by={Name} token={Token} from={Address}",
+            answer.Result.Id, Convert.ToHexStringLower(SHA256.HashData(model)), by.Name, by.Token, by.Address));
+
+    /// <summary>Logs the cancellation of a model check once it is stored.</summary>
+    public Task CheckCancelledAsync(HttpContext context, string check, Task change) =>
+        Made(context, change, by => _log.LogInformation(
+            "cancel check={Check} by={Name} token={Token} from={Address}", check, by.Name, by.Token, by.Address));
+
     /// <summary>A silo is asked to end.</summary>
     public Task Drained(HttpContext context, string silo, Task change) => Made(context, change, by =>
         _log.LogInformation(

@@ -12,7 +12,7 @@ namespace ScenarioGrid.Silo;
 /// </remarks>
 public static class RequestLimits
 {
-    /// <summary>Policy of the route that takes campaigns.</summary>
+    /// <summary>Policy of the routes that accept campaigns and model checks.</summary>
     public const string Submit = "submit";
 
     private const int Segments = 6;

@@ -122,8 +122,11 @@ public sealed record SiloDocument(
         Silo, Engine, Started.ToUnixTimeMilliseconds(), SilentMs, State, Cells, PathTicksPerSecond, Slots, Host);
 }
 
-/// <summary>How far a check of a model is, or what it came to.</summary>
-public sealed record CheckDocument(CheckStatus Check) : ApiDocument;
+/// <summary>A model check with its progress or result.</summary>
+public sealed record CheckDocument(CheckJob Check) : ApiDocument;
+
+/// <summary>Model checks, newest first, without progress or results.</summary>
+public sealed record CheckListDocument(CheckJob[] Checks) : ApiDocument;
 
 /// <summary>Whether a silo is well.</summary>
 /// <param name="Status">ok, or what it is not.</param>

@@ -84,11 +84,7 @@ public static class CampaignRoutes
     private static async Task<IResult> Cancel(
         string id, HttpContext http, ICampaignFront front, AuditLog audit, string reason = "")
     {
-        if (reason.Length > ReasonLengthMax)
-        {
-            throw new GridException("INVALID", $"reason has {reason.Length} characters; at most {ReasonLengthMax}");
-        }
-
+        ValidateReason(reason);
         var status = front.Cancel(id, reason, http.Caller());
         await audit.Changed(http, "cancel", id, status);
         return Results.Ok(CampaignDocument.Of(await status));
@@ -105,6 +101,15 @@ public static class CampaignRoutes
     {
         await audit.Changed(http, "remove", id, front.Remove(id, http.Caller()));
         return Results.NoContent();
+    }
+
+    /// <summary>Rejects a reason for a cancellation that is too long to store.</summary>
+    internal static void ValidateReason(string reason)
+    {
+        if (reason.Length > ReasonLengthMax)
+        {
+            throw new GridException("INVALID", $"reason has {reason.Length} characters; at most {ReasonLengthMax}");
+        }
     }
 
     /// <summary>The bytes of a request's body.</summary>

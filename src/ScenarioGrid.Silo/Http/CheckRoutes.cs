@@ -6,21 +6,50 @@ using ScenarioGrid.Grains;
 
 namespace ScenarioGrid.Silo;
 
-/// <summary>Reachable states of models.</summary>
+/// <summary>The routes for submitting, polling, listing and cancelling model checks.</summary>
 public static class CheckRoutes
 {
     public const string Path = "/api/v1/checks";
 
-    public static void MapChecks(this IEndpointRouteBuilder app) =>
-        app.MapPost(Path, Check).RequireAuthorization(Callers.Submitter).WithTags("checks")
-            .Produces<CheckDocument>().Refuses(400, 413).WithName("checkModel")
-            .WithSummary("Begins to visit every reachable state of a model, and says how far that is: ask again with "
-                + "the same body until isExhaustive is there. Constants: set=name=number.").TakesYaml("model");
-
-    private static async Task<IResult> Check(
-        HttpContext http, ICampaignFront front, [FromQuery] string[] set, long states = long.MaxValue)
+    public static void MapChecks(this IEndpointRouteBuilder app)
     {
-        var question = new CheckQuestion(CampaignRoutes.Decode(await CampaignRoutes.Body(http)), set, states);
-        return Results.Ok(new CheckDocument(await front.Check(question, http.Caller()).WaitAsync(http.RequestAborted)));
+        var reading = app.MapGroup(Path).RequireAuthorization(Callers.Viewer).WithTags("checks");
+        reading.MapGet("", ListAsync).Produces<CheckListDocument>().Refuses().WithName("listChecks")
+            .WithSummary("Lists the running and recently ended model checks that the caller may see.");
+        reading.MapGet("{id}", PollAsync).Produces<CheckDocument>().Refuses(404).WithName("showCheck")
+            .WithSummary("Returns the progress or result of a model check. A check that is not polled for five "
+                + "minutes is cancelled.");
+
+        var changing = app.MapGroup(Path).RequireAuthorization(Callers.Submitter).WithTags("checks");
+        changing.MapPost("", SubmitAsync).Produces<CheckDocument>(202).Refuses(400, 413, 429).WithName("submitCheck")
+            .WithSummary("Starts a model check. The body is the model; set=name=number overrides a constant.")
+            .RequireRateLimiting(RequestLimits.Submit).TakesYaml("model");
+        changing.MapPost("{id}/cancel", CancelAsync).Produces<CheckDocument>().Refuses(404).WithName("cancelCheck")
+            .WithSummary("Cancels a running model check.");
+    }
+
+    private static async Task<IResult> ListAsync(HttpContext http, ICampaignFront front) =>
+        Results.Ok(new CheckListDocument(await front.ListChecks(http.Caller()).WaitAsync(http.RequestAborted)));
+
+    private static async Task<IResult> PollAsync(string id, HttpContext http, ICampaignFront front) =>
+        Results.Ok(new CheckDocument(await front.PollCheck(id, http.Caller()).WaitAsync(http.RequestAborted)));
+
+    private static async Task<IResult> SubmitAsync(
+        HttpContext http, ICampaignFront front, AuditLog audit, [FromQuery] string[] set, long states = long.MaxValue)
+    {
+        var body = await CampaignRoutes.Body(http);
+        var submitted = front.SubmitCheck(new CheckQuestion(CampaignRoutes.Decode(body), set, states), http.Caller());
+        await audit.CheckSubmittedAsync(http, body, submitted);
+        var job = await submitted;
+        return Results.Accepted($"{Path}/{job.Id}", new CheckDocument(job));
+    }
+
+    private static async Task<IResult> CancelAsync(
+        string id, HttpContext http, ICampaignFront front, AuditLog audit, string reason = "")
+    {
+        CampaignRoutes.ValidateReason(reason);
+        var cancelled = front.CancelCheck(id, reason, http.Caller());
+        await audit.CheckCancelledAsync(http, id, cancelled);
+        return Results.Ok(new CheckDocument(await cancelled));
     }
 }

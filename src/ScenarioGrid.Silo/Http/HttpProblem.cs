@@ -28,7 +28,7 @@ public static class HttpProblem
     /// <summary>The HTTP status of a code.</summary>
     public static int StatusOf(string code) => code switch
     {
-        "UNKNOWN_CAMPAIGN" or "UNKNOWN_SILO" or NotFound => StatusCodes.Status404NotFound,
+        "UNKNOWN_CAMPAIGN" or "UNKNOWN_CHECK" or "UNKNOWN_SILO" or NotFound => StatusCodes.Status404NotFound,
         "FORBIDDEN" or "ORIGIN" => StatusCodes.Status403Forbidden,
         "INVALID" or "HOST" => StatusCodes.Status400BadRequest,
         "CONFLICT" or "NOT_ENDED" => StatusCodes.Status409Conflict,

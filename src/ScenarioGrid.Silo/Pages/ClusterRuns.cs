@@ -33,7 +33,7 @@ public sealed class ClusterRuns(ICampaignFront front, string address, TimeProvid
     }
 
     public Task<SubmitAnswer> Start(string text, Caller caller) =>
-        front.Submit(new CampaignSubmission(text, ScenarioPlan.DefaultBlockPaths), caller);
+        new CampaignClient(front, caller).Submit(new CampaignSubmission(text, ScenarioPlan.DefaultBlockPaths));
 
     public Task Cancel(string id, Caller caller) => front.Cancel(id, "ended from its page", caller);
 

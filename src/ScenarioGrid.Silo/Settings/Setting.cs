@@ -63,7 +63,7 @@ public sealed record Setting(string Flag, string? Default, string Help, string? 
         "retention-days", "30", "days that the results of an ended campaign are kept; 0: for ever");
 
     public static Setting CampaignsPerOwner { get; } = new(
-        "campaigns-per-owner", "8", "campaigns that one owner may have running");
+        "campaigns-per-owner", "8", "campaigns and model checks that one owner may have running");
 
     public static Setting CellsWaiting { get; } = new(
         "cells-waiting", "5000000", "cells that may wait over all campaigns before more are refused");

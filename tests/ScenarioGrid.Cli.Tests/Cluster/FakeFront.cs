@@ -15,6 +15,7 @@ namespace ScenarioGrid.Cli.Tests.Cluster;
 internal sealed class FakeFront : ICampaignFront
 {
     private readonly ConcurrentDictionary<string, bool> _drained = new(StringComparer.Ordinal);
+    private CheckQuestion? _question;
 
     public ConcurrentDictionary<string, FakeCampaign> Campaigns { get; } = new(StringComparer.Ordinal);
 
@@ -26,6 +27,15 @@ internal sealed class FakeFront : ICampaignFront
 
     /// <summary>What a campaign becomes when it is submitted.</summary>
     public Func<CampaignSubmission, FakeCampaign> Accepts { get; set; } = s => FakeCampaign.Running(s);
+
+    /// <summary>Runs after a campaign was retried; may complete it again.</summary>
+    public Action<FakeCampaign> Retried { get; set; } = _ => { };
+
+    /// <summary>The model check that was submitted last, or null.</summary>
+    public CheckJob? Check { get; private set; }
+
+    /// <summary>True if model checks never complete.</summary>
+    public bool AreChecksEndless { get; set; }
 
     public FakeCampaign this[string id] => Campaigns[id];
 
@@ -81,16 +91,23 @@ internal sealed class FakeFront : ICampaignFront
     {
         await Called(nameof(Retry));
         var known = Known(campaign);
-        return known.Status = known.Status with
+        known.Status = known.Status with
         {
             State = CampaignState.Running, Done = known.Status.Done - known.Status.Failed, Failed = 0,
             ResultHash = null,
         };
+        Retried(known);
+        return known.Status;
     }
 
     public async Task Remove(string campaign, Caller caller)
     {
         await Called(nameof(Remove));
+        if (!Known(campaign).Status.HasEnded)
+        {
+            throw new GridException("NOT_ENDED", $"campaign '{campaign}' is running; cancel it first");
+        }
+
         Campaigns.TryRemove(campaign, out _);
     }
 
@@ -110,13 +127,39 @@ internal sealed class FakeFront : ICampaignFront
         _drained[silo] = true;
     }
 
-    /// <summary>Looks at the model on one thread: the first time it has only begun.</summary>
-    public async Task<CheckStatus> Check(CheckQuestion question, Caller caller)
+    public async Task<CheckJob> SubmitCheck(CheckQuestion question, Caller caller)
     {
-        await Called(nameof(Check));
-        return Calls.Count(c => c == nameof(Check)) == 1 ? CheckStatus.Of(new ExplorationProgress(1, 1, 1, 1))
-            : CheckStatus.Of(Exploration.Run(question.Read(), 1, question.StatesMost, 1 << 24, _ => { }, default),
-                TimeSpan.FromSeconds(1));
+        await Called(nameof(SubmitCheck));
+        _question = question;
+        Check = new CheckJob("check:1", caller.Name, CheckState.Running, 1_000, RunFolder.EngineVersion);
+        return Check;
+    }
+
+    /// <summary>Reports progress on the first poll, and explores the model on one thread on the second.</summary>
+    public async Task<CheckJob> PollCheck(string check, Caller caller)
+    {
+        await Called(nameof(PollCheck));
+        if (AreChecksEndless || Calls.Count(call => call == nameof(PollCheck)) == 1)
+        {
+            return Check! with { Status = CheckStatus.Of(new ExplorationProgress(1, 1, 1, 1)) };
+        }
+
+        var outcome = Exploration.Run(_question!.Read(), 1, _question.StatesMost, 1 << 24, _ => { }, default);
+        return Check! with { State = CheckState.Completed, Status = CheckStatus.Of(outcome, TimeSpan.FromSeconds(1)) };
+    }
+
+    public async Task<CheckJob[]> ListChecks(Caller caller)
+    {
+        await Called(nameof(ListChecks));
+        return Check is null ? [] : [Check];
+    }
+
+    public async Task<CheckJob> CancelCheck(string check, string reason, Caller caller)
+    {
+        await Called(nameof(CancelCheck));
+        Assert.Equal(Check!.Id, check);
+        Check = Check with { State = CheckState.Cancelled, Reason = reason };
+        return Check;
     }
 
     private FakeCampaign Known(string id) => Campaigns.TryGetValue(id, out var known)

@@ -24,6 +24,24 @@ public class PatientFrontTests
             throw new LostConnectionException("slower", isBusy: true)).List(Caller.Local))).ExitCode);
 
     [Fact]
+    public async Task A_rate_limit_of_a_whole_minute_is_waited_for_and_leaves_the_patience_with_silence_intact()
+    {
+        var time = new JumpingTime();
+        var fake = new FakeFront
+        {
+            Before = _ => time.GetElapsedTime(0).TotalSeconds switch
+            {
+                < 60 => throw new LostConnectionException("rate limit", isBusy: true, TimeSpan.FromSeconds(1)),
+                < 70 => throw new LostConnectionException("connection refused"),
+                _ => Task.CompletedTask,
+            },
+        };
+        var front = new PatientFront(fake, "here", ClusterLink.Patience, time, _ => { }, default);
+
+        Assert.Empty(await front.List(Caller.Local));
+    }
+
+    [Fact]
     public async Task A_refusal_is_not_asked_again()
     {
         var asked = 0;
@@ -107,5 +125,24 @@ public class PatientFrontTests
     }
 
     private static PatientFront Front(Func<string, Task> before, CancellationToken stop = default) => new(
-        new FakeFront { Before = before }, "here", s_short, TimeProvider.System, _ => { }, stop);
+        new FakeFront { Before = before }, "here", s_short, TimeProvider.System, _ => { }, stop)
+    {
+        MaxRateLimitWait = s_short,
+    };
+
+    /// <summary>A clock that jumps to the due time of each timer as soon as the timer is created.</summary>
+    private sealed class JumpingTime : TimeProvider
+    {
+        private long _ticks;
+
+        public override long TimestampFrequency => TimeSpan.TicksPerSecond;
+
+        public override long GetTimestamp() => Interlocked.Read(ref _ticks);
+
+        public override ITimer CreateTimer(TimerCallback callback, object? state, TimeSpan dueTime, TimeSpan period)
+        {
+            Interlocked.Add(ref _ticks, dueTime.Ticks);
+            return System.CreateTimer(callback, state, TimeSpan.Zero, period);
+        }
+    }
 }

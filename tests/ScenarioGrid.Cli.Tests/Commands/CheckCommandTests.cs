@@ -15,7 +15,7 @@ public class CheckCommandTests
 
         var there = (await ConsoleRun.Of([.. command, "--cluster", cluster.Address])).Expect(exit);
 
-        Assert.Equal(["Check", "Check"], cluster.Front.Calls);
+        Assert.Equal(["SubmitCheck", "PollCheck", "PollCheck"], cluster.Front.Calls);
         Assert.Equal((await ConsoleRun.Of(command)).Expect(exit).Out, there.Out);
     }
 }

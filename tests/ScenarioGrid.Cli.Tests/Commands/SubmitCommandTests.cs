@@ -166,6 +166,40 @@ public class SubmitCommandTests(SmallRun run)
         Assert.Contains("is a run of another campaign file than small-01", ended.Error, StringComparison.Ordinal);
     }
 
+    [Fact]
+    public async Task A_folder_of_another_engine_is_not_mixed_up()
+    {
+        var small = await SmallCampaign.Of(run);
+        await using var cluster = await FakeCluster.Start();
+        cluster.Front.Accepts = s => FakeCampaign.Completed(s, small.Results);
+        using var folder = new TempFolder();
+        (await Submit(cluster, "--runs", folder.Path)).Expect(Exit.Ok);
+        cluster.Front["small-01"].Status = cluster.Front["small-01"].Status with { Engine = "9.0.0+upgraded" };
+
+        var ended = (await Submit(cluster, "--runs", folder.Path)).Expect(Exit.NotFound);
+
+        Assert.Contains("9.0.0+upgraded", ended.Error, StringComparison.Ordinal);
+    }
+
+    [Fact]
+    public async Task Results_that_do_not_match_the_audited_hash_get_no_report()
+    {
+        var small = await SmallCampaign.Of(run);
+        await using var cluster = await FakeCluster.Start();
+        cluster.Front.Accepts = submission =>
+        {
+            var campaign = FakeCampaign.Completed(submission, small.Results);
+            campaign.Complete(small.WithFailed(3));
+            return campaign;
+        };
+        using var folder = new TempFolder();
+
+        var ended = (await Submit(cluster, "--runs", folder.Path)).Expect(Exit.Failed);
+
+        Assert.Contains(CampaignClient.ResultsDiffer, ended.Error, StringComparison.Ordinal);
+        Assert.Empty(Directory.GetFiles(folder["small-01"], "report.*"));
+    }
+
     private static Task<Ended> Submit(FakeCluster cluster, params string[] options) =>
         ConsoleRun.Of(["submit", SmallRun.File, "--cluster", cluster.Address, .. options]);
 

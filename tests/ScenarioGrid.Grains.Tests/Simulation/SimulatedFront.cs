@@ -39,7 +39,15 @@ public sealed class SimulatedFront(Simulation simulation, Node client) : ICampai
         return true;
     });
 
-    public Task<CheckStatus> Check(CheckQuestion question, Caller caller) => Ask(f => f.Check(question, caller));
+    public Task<CheckJob> SubmitCheck(CheckQuestion question, Caller caller) =>
+        Ask(f => f.SubmitCheck(question, caller));
+
+    public Task<CheckJob> PollCheck(string check, Caller caller) => Ask(f => f.PollCheck(check, caller));
+
+    public Task<CheckJob[]> ListChecks(Caller caller) => Ask(f => f.ListChecks(caller));
+
+    public Task<CheckJob> CancelCheck(string check, string reason, Caller caller) =>
+        Ask(f => f.CancelCheck(check, reason, caller));
 
     private async Task<T> Ask<T>(Func<ICampaignFront, Task<T>> ask)
     {

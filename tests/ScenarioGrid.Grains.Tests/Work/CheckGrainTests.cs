@@ -74,7 +74,7 @@ public sealed class CheckGrainTests(CheckGrainTests.ThreeSilos silos) : IClassFi
 
     [Fact]
     public async Task Viewers_may_not_ask() => Assert.Equal("FORBIDDEN", (await Assert.ThrowsAsync<GridException>(
-        () => silos.Cluster.Front.Check(Question("lending"), new Caller("eve", Role.Viewer)))).Code);
+        () => silos.Cluster.Front.SubmitCheck(Question("lending"), new Caller("eve", Role.Viewer)))).Code);
 
     [Fact]
     public async Task States_that_have_no_room_are_refused_until_there_is_some()
@@ -82,9 +82,9 @@ public sealed class CheckGrainTests(CheckGrainTests.ThreeSilos silos) : IClassFi
         var room = silos.Cluster.Cluster.GetSiloServiceProvider(silos.Cluster.Cluster.Silos[0].SiloAddress)
             .GetRequiredService<CheckRoom>();
         var question = Question("swap");
-        Assert.Throws<GridException>(() => room.Take(1L << 60));
+        Assert.Throws<GridException>(() => room.Take("other", 1L << 60));
         var refusal = await Assert.ThrowsAsync<GridException>(() => Ended(silos.Cluster, question));
-        room.Take(-(1L << 60));
+        room.Take("other", -(1L << 60));
 
         Assert.Equal("BUSY", refusal.Code);
         Assert.Equal(41, (await Ended(silos.Cluster, question)).Progress.Distinct);
@@ -118,7 +118,8 @@ public sealed class CheckGrainTests(CheckGrainTests.ThreeSilos silos) : IClassFi
             cluster.Cluster.GetSiloServiceProvider(s.SiloAddress).GetRequiredService<CheckRoom>())];
         var (question, pace) = (Question("two-phase", "n=10"), new PollPace());
         using var stop = new CancellationTokenSource(TimeSpan.FromSeconds(120));
-        while ((await cluster.Front.Check(question, Caller.Local)).Distinct < 1000)
+        var id = (await cluster.Front.SubmitCheck(question, Caller.Local)).Id;
+        while ((await cluster.Front.PollCheck(id, Caller.Local)).Status!.Distinct < 1000)
         {
             await pace.Wait(true, stop.Token);
         }
@@ -133,6 +134,42 @@ public sealed class CheckGrainTests(CheckGrainTests.ThreeSilos silos) : IClassFi
         }
     }
 
+    /// <summary>The model has one state per level, so the check must notice the cancellation between levels.</summary>
+    [Fact]
+    public async Task Only_its_owner_or_an_operator_can_see_and_cancel_a_check_and_cancelling_frees_its_memory()
+    {
+        var cluster = silos.Cluster.Cluster;
+        var front = silos.Cluster.Front;
+        var owner = new Caller("ann", Role.Submitter);
+        var stranger = new Caller("bob", Role.Submitter);
+        var counter = new CheckQuestion(
+            "variables: {a: 0..1000000000}\nactions: {count: a < 1000000000 -> a = a + 1}\n", [], long.MaxValue);
+        using var stop = new CancellationTokenSource(TimeSpan.FromSeconds(120));
+        var pace = new PollPace();
+        var id = (await front.SubmitCheck(counter, owner)).Id;
+        while ((await front.PollCheck(id, owner)).Status!.Distinct < 2)
+        {
+            await pace.Wait(true, stop.Token);
+        }
+
+        var poll = await Assert.ThrowsAsync<GridException>(() => front.PollCheck(id, stranger));
+        var cancel = await Assert.ThrowsAsync<GridException>(() => front.CancelCheck(id, "", stranger));
+        Assert.Equal(("UNKNOWN_CHECK", "UNKNOWN_CHECK"), (poll.Code, cancel.Code));
+        Assert.Empty(await front.ListChecks(stranger));
+        Assert.Contains(await front.ListChecks(Caller.Local), job => job.Id == id && job.Owner == "ann");
+
+        await front.CancelCheck(id, "too large", Caller.Local);
+
+        var ended = await Assert.ThrowsAsync<GridException>(
+            () => new CampaignClient(front, owner).FollowCheckAsync(id, _ => { }, stop.Token));
+        Assert.Equal("CANCELLED", ended.Code);
+        while (cluster.Silos.Any(
+            silo => cluster.GetSiloServiceProvider(silo.SiloAddress).GetRequiredService<CheckRoom>().Taken > 0))
+        {
+            await pace.Wait(true, stop.Token);
+        }
+    }
+
     private static CheckQuestion Question(string model, params string[] constants) => new(
         File.ReadAllText(Path.Combine(AppContext.BaseDirectory, "models", $"{model}.yaml")), constants, 10_000_000);
 
@@ -142,16 +179,10 @@ public sealed class CheckGrainTests(CheckGrainTests.ThreeSilos silos) : IClassFi
         TestCluster cluster, CheckQuestion question, Action<CheckStatus>? progress = null)
     {
         using var stop = new CancellationTokenSource(TimeSpan.FromSeconds(120));
-        for (var pace = new PollPace(); ; await pace.Wait(true, stop.Token))
-        {
-            var now = await cluster.Front.Check(question, Caller.Local);
-            if (now.ToOutcome() is { } outcome)
-            {
-                return outcome;
-            }
-
-            progress?.Invoke(now);
-        }
+        var client = new CampaignClient(cluster.Front, Caller.Local);
+        var submitted = await client.SubmitCheckAsync(question);
+        var completed = await client.FollowCheckAsync(submitted.Id, status => progress?.Invoke(status), stop.Token);
+        return completed.Status!.ToOutcome()!;
     }
 
     public sealed class ThreeSilos : IAsyncLifetime

@@ -27,7 +27,8 @@ public sealed class SpreadLossTests
         var results = new List<CellResult>();
         var ending = Task.CompletedTask;
         using var stop = new CancellationTokenSource(TimeSpan.FromSeconds(120));
-        var status = await client.Collect(campaign, new HashSet<long>(), results.AddRange, now =>
+        using var sink = new StreamingSink([], results.AddRange);
+        var status = await client.FollowAsync(campaign, sink, now =>
         {
             // The last silo goes while cells are under way.
             if (now.Done > 3 && ending.IsCompletedSuccessfully && cluster.Cluster.Silos.Count == 3)
@@ -35,13 +36,14 @@ public sealed class SpreadLossTests
                 Assert.True(now.Done < Cells, "the campaign ended before a silo did");
                 ending = End(cluster.Cluster, isGraceful);
             }
+
+            return Task.CompletedTask;
         }, stop.Token);
         await ending;
         Assert.Equal(2, cluster.Cluster.Silos.Count);
         Assert.All(results, r => Assert.Null(r.Error));
         Assert.Equal((CampaignState.Completed, Cells, 0), (status.State, status.Done, status.Failed));
-        var again = (await client.Submit(new CampaignSubmission(Text, 64))).Campaign;
-        var undisturbed = await client.Collect(again, new HashSet<long>(), _ => { }, _ => { }, stop.Token);
+        var (undisturbed, _) = await cluster.Run(new CampaignSubmission(Text, 64));
         Assert.Equal(undisturbed.ResultHash, status.ResultHash);
     }
 

@@ -174,8 +174,8 @@ public sealed class SiloHostTests : IClassFixture<SiloHostTests.TwoSilos>
         var client = new CampaignClient(grid.Front, Caller.Local);
         var campaign = (await client.Submit(new(Text, 32))).Campaign;
         var results = new List<CellResult>();
-        var status = await client.Collect(
-            campaign, new HashSet<long>(), results.AddRange, _ => { }, CancellationToken.None);
+        using var sink = new StreamingSink([], results.AddRange);
+        var status = await client.FollowAsync(campaign, sink, null, CancellationToken.None);
         return status.ResultHash;
     }
 

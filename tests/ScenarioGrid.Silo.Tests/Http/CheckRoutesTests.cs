@@ -1,5 +1,7 @@
 using System.Net;
+using System.Security.Cryptography;
 using System.Text;
+using System.Text.Json;
 using ScenarioGrid.Grains;
 
 namespace ScenarioGrid.Silo.Tests.Http;
@@ -14,11 +16,44 @@ public class CheckRoutesTests
         using var answer = await client.PostAsync(
             "/api/v1/checks?states=77&set=n%3D7&set=W%3D2", new StringContent("model", Encoding.UTF8));
 
-        Assert.Equal(HttpStatusCode.OK, answer.StatusCode);
+        Assert.Equal(HttpStatusCode.Accepted, answer.StatusCode);
+        using var document = JsonDocument.Parse(await answer.Content.ReadAsStringAsync());
+        var check = document.RootElement.GetProperty("check");
+        Assert.Equal("alice", check.GetProperty("owner").GetString());
+        Assert.Equal("running", check.GetProperty("state").GetString());
         Assert.Equal(
-            """{"schemaVersion":1,"check":{"distinct":5,"generated":77,"depth":2,"frontier":3,"bytes":0,"rules":["""
+            """{"distinct":5,"generated":77,"depth":2,"frontier":3,"bytes":0,"rules":["""
             + """{"name":"n=7","text":"","actions":["","go"],"states":["0","1"]},"""
-            + """{"name":"W=2","text":"","actions":["","go"],"states":["0","1"]}],"seconds":0}}""",
-            await answer.Content.ReadAsStringAsync());
+            + """{"name":"W=2","text":"","actions":["","go"],"states":["0","1"]}],"seconds":0}""",
+            check.GetProperty("status").GetRawText());
+    }
+
+    [Fact]
+    public async Task The_audit_log_records_who_submitted_and_cancelled_a_check()
+    {
+        await using var front = await TestFront.Start();
+        using var client = front.Client(Role.Submitter);
+
+        await client.PostAsync(CheckRoutes.Path, new StringContent("model"));
+        await client.PostAsync($"{CheckRoutes.Path}/mine/cancel", null);
+
+        var hash = Convert.ToHexStringLower(SHA256.HashData("model"u8));
+        Assert.Contains($"audit: submit check=mine spec={hash} by=alice", front.Log, StringComparison.Ordinal);
+        Assert.Contains("audit: cancel check=mine by=alice", front.Log, StringComparison.Ordinal);
+    }
+
+    [Fact]
+    public async Task Checks_and_campaigns_share_the_rate_limit_on_submissions()
+    {
+        await using var front = await TestFront.Start(new HttpLimits { SubmitsPerMinute = 1 });
+        using var client = front.Client(Role.Submitter);
+
+        using var campaign = await client.PostAsync(CampaignRoutes.Path, new StringContent("campaign"));
+        using var check = await client.PostAsync(CheckRoutes.Path, new StringContent("model"));
+        using var poll = await client.GetAsync($"{CheckRoutes.Path}/mine");
+
+        Assert.Equal(HttpStatusCode.Accepted, campaign.StatusCode);
+        Assert.Equal(HttpStatusCode.TooManyRequests, check.StatusCode);
+        Assert.Equal(HttpStatusCode.OK, poll.StatusCode);
     }
 }

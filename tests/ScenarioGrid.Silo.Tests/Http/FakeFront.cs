@@ -101,14 +101,28 @@ public sealed class FakeFront : ICampaignFront
         Changes.Enqueue($"drain {silo}");
     }
 
-    public async Task<CheckStatus> Check(CheckQuestion question, Caller caller)
+    public async Task<CheckJob> SubmitCheck(CheckQuestion question, Caller caller)
     {
         await Answer();
-        return CheckStatus.Of(new ExplorationProgress(question.Text.Length, question.StatesMost, 2, 3)) with
+        var status = CheckStatus.Of(new ExplorationProgress(question.Text.Length, question.StatesMost, 2, 3)) with
         {
             Rules = [.. question.Constants.Select(c => new CheckedRule(c, "", null, ["", "go"], ["0", "1"]))],
         };
+        return RunningCheck(Mine) with { Status = status };
     }
+
+    public async Task<CheckJob> PollCheck(string check, Caller caller)
+    {
+        await Answer();
+        return check == Mine ? RunningCheck(check) : throw new GridException("UNKNOWN_CHECK", "no such check");
+    }
+
+    public async Task<CheckJob[]> ListChecks(Caller caller) => [await PollCheck(Mine, caller)];
+
+    public async Task<CheckJob> CancelCheck(string check, string reason, Caller caller) =>
+        await PollCheck(check, caller) with { State = CheckState.Cancelled, Reason = reason };
+
+    private static CheckJob RunningCheck(string id) => new(id, Owner, CheckState.Running, 1000, "0.1.0");
 
     private CampaignStatus Status(string campaign, string owner) => new(
         campaign, owner, State, 36, Done, 0, new() { ["done"] = Done }, null, null, 1_767_225_600_000, 0, "0.1.0",

@@ -67,7 +67,7 @@ public sealed partial class RunFolder : IDisposable
             BlockPaths = blockPaths,
             InputHash = HashOf(text),
             Machine = origin is null ? MachineText : $"cluster {origin.Cluster}",
-            Cluster = origin?.Cluster,
+            Cluster = origin is { CanBeFetched: true } ? origin.Cluster : null,
             State = "running",
             Attempts = [NewAttempt(nowUtc, 0)],
         };

@@ -31,7 +31,7 @@ public sealed record RunManifest
 
     public required string Machine { get; init; }
 
-    /// <summary>Address of the cluster that the results come from; null when this machine computes them.</summary>
+    /// <summary>Address of the cluster that has this run as a campaign; null for a local run or a search.</summary>
     [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
     public string? Cluster { get; init; }
 
@@ -93,7 +93,8 @@ public sealed record RunAttempt(string StartedUtc, double? Seconds, long CellsKn
 /// <summary>Where the results of a fetched run come from.</summary>
 /// <param name="Cluster">Address of the cluster.</param>
 /// <param name="Engine">Version of the engine that computes there.</param>
-public sealed record RunOrigin(string Cluster, string Engine);
+/// <param name="CanBeFetched">False if the cluster has no campaign for the run, as for the result of a search.</param>
+public sealed record RunOrigin(string Cluster, string Engine, bool CanBeFetched = true);
 
 /// <summary>A run folder that cannot be used, with one clear line.</summary>
 public sealed class RunFolderException(string message) : Exception(message);

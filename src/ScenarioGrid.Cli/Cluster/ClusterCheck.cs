@@ -1,0 +1,56 @@
+using ScenarioGrid.Checks;
+using ScenarioGrid.Grains;
+using ScenarioGrid.Reports.Runs;
+
+namespace ScenarioGrid.Cli;
+
+/// <summary>Runs a model check on a cluster.</summary>
+/// <param name="link">The cluster.</param>
+/// <param name="terminal">Receives the check's id and warnings.</param>
+public sealed class ClusterCheck(ClusterLink link, Terminal terminal)
+{
+    /// <summary>Explores the states on the cluster, then decides the liveness properties in this process.</summary>
+    /// <param name="model">The model, compiled from the question.</param>
+    /// <param name="question">The model's text and constants.</param>
+    /// <param name="progress">Receives the counts after each poll.</param>
+    /// <param name="stop">Stops waiting and cancels the check.</param>
+    /// <returns>The outcome, and the time that the cluster needed.</returns>
+    /// <exception cref="GridException">The check was rejected, failed or was cancelled.</exception>
+    public async Task<(CheckOutcome Outcome, TimeSpan Time)> RunAsync(
+        CheckModel model, CheckQuestion question, Action<ExplorationProgress> progress, CancellationToken stop)
+    {
+        var client = link.Cluster.Client;
+        var job = await client.SubmitCheckAsync(question);
+        terminal.Note($"{job.Id} is running at {link.Address}");
+        try
+        {
+            job = await client.FollowCheckAsync(job.Id, status => progress(status.ToProgress()), stop);
+        }
+        catch (OperationCanceledException) when (stop.IsCancellationRequested)
+        {
+            await CancelAsync(job.Id);
+            throw;
+        }
+
+        if (job.Engine != RunFolder.EngineVersion)
+        {
+            terminal.Note($"{job.Id} was computed by engine {job.Engine}; this is {RunFolder.EngineVersion}");
+        }
+
+        var result = job.Status!;
+        var outcome = await RunEnding.Promptly(() => Liveness.Decide(model, result.ToOutcome()!), stop);
+        return (outcome, TimeSpan.FromSeconds(result.Seconds));
+    }
+
+    private async Task CancelAsync(string check)
+    {
+        try
+        {
+            await link.CleanupClient.CancelCheckAsync(check, "interrupted");
+        }
+        catch (Exception e) when (e is GridException or CommandException)
+        {
+            terminal.Note($"could not cancel {check} ({e.Message}); it stops by itself within five minutes");
+        }
+    }
+}

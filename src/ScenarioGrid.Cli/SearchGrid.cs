@@ -1,0 +1,20 @@
+using ScenarioGrid.Grains;
+
+namespace ScenarioGrid.Cli;
+
+/// <summary>The grid that computes the rounds of a search: a cluster, or the silo inside this process.</summary>
+/// <param name="Cluster">The grid's API, the caller and the address.</param>
+/// <param name="CleanupClient">A client that still works after the search was interrupted.</param>
+/// <param name="Embedded">The silo inside this process; null for a cluster.</param>
+public sealed record SearchGrid(RemoteCluster Cluster, CampaignClient CleanupClient, EmbeddedGrid? Embedded)
+{
+    /// <summary>Creates the grid of a search on a cluster.</summary>
+    public static SearchGrid FromCluster(ClusterLink link) => new(link.Cluster, link.CleanupClient, null);
+
+    /// <summary>Creates the grid of a search in this process.</summary>
+    public static SearchGrid FromEmbedded(EmbeddedGrid grid)
+    {
+        var cluster = new RemoteCluster(grid.Front, Caller.Local, "this machine");
+        return new SearchGrid(cluster, cluster.Client, grid);
+    }
+}

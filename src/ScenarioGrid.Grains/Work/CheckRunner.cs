@@ -1,0 +1,88 @@
+using Microsoft.Extensions.Logging;
+using ScenarioGrid.Checks;
+using ScenarioGrid.Reports.Runs;
+
+namespace ScenarioGrid.Grains;
+
+/// <summary>Runs admitted model checks on the silos of a cluster and stores how they ended.</summary>
+/// <param name="ledger">The stored checks.</param>
+/// <param name="grains">The grain factory.</param>
+/// <param name="places">The silos that may hold states.</param>
+/// <param name="compute">This silo's compute threads.</param>
+/// <param name="time">The clock.</param>
+/// <param name="log">The silo's log.</param>
+public sealed class CheckRunner(
+    CheckLedger ledger, IGrainFactory grains, PartPlaces places, ComputePool compute, TimeProvider time,
+    ILogger<CheckRunner> log)
+{
+    private const int MaxRestarts = 5;
+
+    private static readonly TimeSpan RestartPause = TimeSpan.FromSeconds(2);
+
+    /// <summary>Runs a check and stores its result or its error.</summary>
+    /// <param name="record">The running check.</param>
+    /// <param name="progress">Receives the counts after each level.</param>
+    /// <param name="stop">Stops the check without storing anything.</param>
+    /// <exception cref="StoreException">The store is unavailable.</exception>
+    public async Task RunAsync(CheckRecord record, Action<ExplorationProgress> progress, CancellationToken stop)
+    {
+        if (await ledger.ReadQuestionAsync(record.Job.Id) is not { } question)
+        {
+            return;
+        }
+
+        var job = record.Job with { Engine = RunFolder.EngineVersion };
+        try
+        {
+            var result = await ExploreAsync(question, job.Owner, progress, stop);
+            job = job with { State = CheckState.Completed, Status = result };
+        }
+        catch (GridException e) when (e.Code is "INVALID" or "BUSY")
+        {
+            job = job with { State = CheckState.Failed, ErrorCode = e.Code, Reason = e.Message };
+        }
+        catch (Exception e) when (!stop.IsCancellationRequested)
+        {
+            log.LogError(e, "model check {Check} failed", job.Id);
+            job = job with
+            {
+                State = CheckState.Failed,
+                ErrorCode = GridFilter.Internal,
+                Reason = "the check failed repeatedly; the log of the silos has the details",
+            };
+        }
+
+        await ledger.EndAsync(record, job);
+        log.LogInformation("model check {Check} of {Owner} ended: {State}", job.Id, job.Owner, job.State);
+    }
+
+    private async Task<CheckStatus> ExploreAsync(
+        CheckQuestion question, string owner, Action<ExplorationProgress> progress, CancellationToken stop)
+    {
+        CheckModel? model = null;
+        await compute.Run(() => model = question.Read());
+        var start = time.GetTimestamp();
+        for (var restarts = 0; ; restarts++)
+        {
+            // Each silo gets one partition per worker. The number of partitions does not affect the result.
+            var silos = (await places.Now()).SelectMany(silo => Enumerable.Repeat(silo, compute.Threads)).ToList();
+            var parts = new SiloParts(grains, silos, stop);
+            try
+            {
+                await parts.Start(question, owner);
+                var outcome = await Exploration.Run(model!, parts, question.StatesMost, progress, stop);
+                return CheckStatus.Of(outcome, time.GetElapsedTime(start));
+            }
+            catch (Exception lost) when (restarts < MaxRestarts
+                && lost is not (OperationCanceledException or GridException { Code: "INVALID" or "BUSY" }))
+            {
+                // A silo was lost with its states, so the check restarts on the remaining silos.
+                await Task.Delay(RestartPause * restarts, time, stop);
+            }
+            finally
+            {
+                parts.End();
+            }
+        }
+    }
+}

@@ -1,0 +1,75 @@
+using Microsoft.Extensions.Logging;
+using ScenarioGrid.Reports.Runs;
+
+namespace ScenarioGrid.Grains;
+
+/// <summary>The model-check operations of <see cref="CampaignFront"/>, which has already verified the caller's
+/// role.</summary>
+/// <param name="store">The store.</param>
+/// <param name="campaigns">The campaigns, whose admission the checks share.</param>
+/// <param name="grains">The grain factory.</param>
+/// <param name="log">The silo's log.</param>
+internal sealed class CheckService(ILedgerStore store, CampaignLedger campaigns, IGrainFactory grains, ILogger log)
+{
+    private readonly CheckLedger _ledger = new(store, campaigns);
+
+    /// <inheritdoc cref="ICampaignFront.SubmitCheck"/>
+    public async Task<CheckJob> SubmitAsync(CheckQuestion question, Caller caller)
+    {
+        var record = await _ledger.AcceptAsync(question, caller.Name, RunFolder.EngineVersion);
+        log.LogInformation("model check {Check} of {Owner}: accepted", record.Job.Id, caller.Name);
+        return await WithProgressAsync(record);
+    }
+
+    /// <inheritdoc cref="ICampaignFront.PollCheck"/>
+    public async Task<CheckJob> PollAsync(string id, Caller caller)
+    {
+        var record = await FindAsync(id, caller);
+        if (record.IsRunning)
+        {
+            await _ledger.TouchAsync(id);
+            return await WithProgressAsync(record);
+        }
+
+        return record.Job.State == CheckState.Completed
+            ? record.Job with { Status = await _ledger.ReadResultAsync(id) ?? throw Unknown(id) }
+            : record.Job;
+    }
+
+    /// <inheritdoc cref="ICampaignFront.ListChecks"/>
+    public async Task<CheckJob[]> ListAsync(Caller caller) =>
+        [.. (await CheckLedger.ListAsync(store)).Select(record => record.Job).Where(job => MaySee(job, caller))];
+
+    /// <inheritdoc cref="ICampaignFront.CancelCheck"/>
+    public async Task<CheckJob> CancelAsync(string id, string reason, Caller caller)
+    {
+        var record = await FindAsync(id, caller);
+        await _ledger.EndAsync(record, record.Job with { State = CheckState.Cancelled, Reason = reason });
+        log.LogInformation("model check {Check} cancelled by {Caller}: {Reason}", id, caller.Name, reason);
+        return (await FindAsync(id, caller)).Job;
+    }
+
+    private static bool MaySee(CheckJob job, Caller caller) => caller.Role == Role.Operator || job.Owner == caller.Name;
+
+    private static GridException Unknown(string id) => new("UNKNOWN_CHECK", $"there is no model check '{id}'");
+
+    private async Task<CheckRecord> FindAsync(string id, Caller caller)
+    {
+        var record = await _ledger.FindAsync(id);
+        return record is not null && MaySee(record.Job, caller) ? record : throw Unknown(id);
+    }
+
+    /// <summary>Gets the progress of a running check from its grain, which starts the check if necessary.</summary>
+    private async Task<CheckJob> WithProgressAsync(CheckRecord record)
+    {
+        try
+        {
+            var grain = grains.GetGrain<ICheckGrain>(record.Attempt.ToString("N"));
+            return record.Job with { Status = await grain.Poll(record.Job.Id) };
+        }
+        catch (Exception e) when (e is OrleansException or TimeoutException)
+        {
+            throw new GridException(GridFilter.StoreDown, "the silo that coordinates the check does not answer");
+        }
+    }
+}

@@ -1,0 +1,19 @@
+using ScenarioGrid.Measures;
+
+namespace ScenarioGrid.Grains;
+
+/// <summary>The destination of the results that <see cref="CampaignClient"/> collects for one campaign.</summary>
+public interface IResultSink
+{
+    /// <summary>Number of cells that have a result.</summary>
+    long Count { get; }
+
+    /// <summary>Returns true if the sink already has final results for all cells of a shard.</summary>
+    bool IsSettled(int shard);
+
+    /// <summary>Adds results. A later result of a cell replaces an earlier one.</summary>
+    void Add(IReadOnlyList<CellResult> results);
+
+    /// <summary>Computes the SHA-256 of the canonical results in cell order, in lower-case hexadecimal.</summary>
+    string ComputeHash();
+}

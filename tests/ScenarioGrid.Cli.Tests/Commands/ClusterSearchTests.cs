@@ -1,0 +1,224 @@
+using System.Text;
+using System.Text.Json;
+using ScenarioGrid.Campaigns;
+using ScenarioGrid.Cli.Commands;
+using ScenarioGrid.Cli.Tests.Cluster;
+using ScenarioGrid.Grains;
+using ScenarioGrid.Measures;
+using ScenarioGrid.Models.Kernel;
+using ScenarioGrid.Reports.Runs;
+using ScenarioGrid.Scenarios;
+
+namespace ScenarioGrid.Cli.Tests.Commands;
+
+/// <summary>Searches on a cluster that misbehaves. The fake cluster computes real results.</summary>
+[Collection(SmallRun.Collection)]
+public sealed class ClusterSearchTests : IAsyncLifetime, IDisposable
+{
+    private const string OtherEngine = "9.0.0+upgraded";
+
+    private readonly TempFolder _runs = new();
+    private FakeCluster _cluster = null!;
+    private int _rounds;
+
+    /// <summary>Runs after a round was computed, with its number from 1.</summary>
+    private Action<FakeCampaign, int> _afterRound = (_, _) => { };
+
+    private FakeFront Front => _cluster.Front;
+
+    private string RoundsPath => _runs[SearchRounds.FolderName];
+
+    public async Task InitializeAsync()
+    {
+        _cluster = await FakeCluster.Start();
+        Front.Accepts = submission =>
+        {
+            var campaign = FakeCampaign.Completed(submission, Compute(submission));
+            _rounds++;
+            _afterRound(campaign, _rounds);
+            return campaign;
+        };
+        Front.Retried = campaign => Replace(campaign, Compute(campaign.Submission));
+    }
+
+    public async Task DisposeAsync() => await _cluster.DisposeAsync();
+
+    public void Dispose() => _runs.Dispose();
+
+    [Fact]
+    public async Task Balance_records_the_engine_of_the_cluster_and_leaves_no_rounds()
+    {
+        _afterRound = (campaign, _) => campaign.Status = campaign.Status with { Engine = OtherEngine };
+
+        (await BalanceAsync()).Expect(Exit.Ok);
+
+        var manifest = RunManifest.Read(Path.Combine(_runs["found"], "manifest.json"));
+        Assert.Equal((OtherEngine, $"cluster {_cluster.Address}"), (manifest.Engine, manifest.Machine));
+        Assert.Null(manifest.Cluster);
+        Assert.Equal([_runs["found"]], Directory.GetDirectories(_runs.Path));
+        Assert.Empty(Front.Campaigns);
+    }
+
+    [Fact]
+    public async Task A_disputed_round_stops_the_search_and_is_kept_until_the_dispute_is_resolved()
+    {
+        _afterRound = (campaign, _) => campaign.Status.Counts[Counter.Doubtful] = 2;
+
+        var disputed = (await BalanceAsync()).Expect(Exit.Failed);
+
+        Assert.StartsWith("DISPUTED", disputed.ErrorLines[^1], StringComparison.Ordinal);
+        Assert.Empty(disputed.Out);
+        Assert.False(Directory.Exists(_runs["found"]));
+        var (id, evidence) = Assert.Single(Front.Campaigns);
+        Assert.Equal(2, RunManifest.Read(Path.Combine(RoundsPath, id, "manifest.json")).Doubtful);
+        (await BalanceAsync()).Expect(Exit.Failed);
+
+        evidence.Status.Counts[Counter.Doubtful] = 0;
+        (await BalanceAsync()).Expect(Exit.Ok);
+        Assert.Empty(Front.Campaigns);
+    }
+
+    [Fact]
+    public async Task Results_that_do_not_match_the_audited_hash_stop_the_search()
+    {
+        _afterRound = (campaign, _) => campaign.Complete(Corrupt(Compute(campaign.Submission)));
+
+        var ended = (await BalanceAsync()).Expect(Exit.Failed);
+
+        Assert.StartsWith(CampaignClient.ResultsDiffer, ended.ErrorLines[^1], StringComparison.Ordinal);
+        Assert.False(Directory.Exists(_runs["found"]));
+    }
+
+    [Fact]
+    public async Task A_search_is_repeated_when_the_final_audit_corrects_an_earlier_round()
+    {
+        var expected = (await BreakAsync()).Expect(Exit.Ok);
+        _rounds = 0;
+        _afterRound = (campaign, round) =>
+        {
+            if (round == 1)
+            {
+                Replace(campaign, Corrupt(Compute(campaign.Submission)));
+            }
+        };
+
+        var corrected = (await BreakAsync()).Expect(Exit.Ok);
+
+        Assert.Equal(expected.Out, corrected.Out);
+        Assert.Empty(Front.Campaigns);
+    }
+
+    [Fact]
+    public async Task An_upgrade_between_rounds_stops_the_search_and_the_next_start_uses_only_the_new_engine()
+    {
+        _afterRound = (campaign, round) =>
+            campaign.Status = campaign.Status with { Engine = round == 1 ? RunFolder.EngineVersion : OtherEngine };
+
+        var stopped = (await BreakAsync()).Expect(Exit.Failed);
+
+        Assert.StartsWith("ENGINE_CHANGED", stopped.ErrorLines[^1], StringComparison.Ordinal);
+        Assert.Empty(Front.Campaigns);
+        Assert.Empty(Directory.GetDirectories(_runs.Path));
+        using var json = JsonDocument.Parse((await BreakAsync()).Expect(Exit.Ok).Out);
+        Assert.Equal(OtherEngine, json.RootElement.GetProperty("engine").GetString());
+    }
+
+    [Theory]
+    [InlineData(0, 0)]
+    [InlineData(1, 1)]
+    public async Task An_aborted_search_removes_its_rounds_and_reuses_them_unless_a_silo_turns_out_faulty(
+        int conflicts, int repeatedRounds)
+    {
+        var expected = (await BreakAsync()).Expect(Exit.Ok);
+        var allRounds = _rounds;
+        _rounds = 0;
+        Front.Before = call => call == nameof(Front.Submit) && _rounds == 1
+            ? throw new GridException("BUSY", "the quota is used up")
+            : Task.CompletedTask;
+
+        (await BreakAsync()).Expect(Exit.Busy);
+        Assert.Empty(Front.Campaigns);
+
+        Front.Before = _ => Task.CompletedTask;
+        _afterRound = (campaign, _) => campaign.Status.Counts[Counter.Conflicts] = conflicts;
+        Assert.Equal(expected.Out, (await BreakAsync()).Expect(Exit.Ok).Out);
+        Assert.Equal(allRounds + repeatedRounds, _rounds);
+    }
+
+    [Fact]
+    public async Task An_interrupted_search_cancels_and_removes_its_running_round()
+    {
+        using var stop = new CancellationTokenSource();
+        Front.Accepts = FakeCampaign.Running;
+        Front.Before = call => call == nameof(Front.Results) ? stop.CancelAsync() : Task.CompletedTask;
+        string[] arguments = [SmallRun.File, "--cluster", _cluster.Address, "--runs", _runs.Path];
+        var configuration = new System.CommandLine.InvocationConfiguration { ProcessTerminationTimeout = null };
+
+        var ended = await ConsoleRun.Of(
+            () => BalanceCommand.Create().Parse(arguments).InvokeAsync(configuration, stop.Token));
+
+        ended.Expect(Exit.Interrupted);
+        Assert.Contains(nameof(Front.Cancel), Front.Calls);
+        Assert.Empty(Front.Campaigns);
+    }
+
+    [Theory]
+    [InlineData(1)]
+    [InlineData(2)]
+    public async Task Break_does_not_succeed_when_stress_cases_could_not_be_computed(int failingRound)
+    {
+        IReadOnlyList<CellResult> Fail(FakeCampaign campaign) =>
+            [.. Compute(campaign.Submission).Select(result => new CellResult(result.Cell, [], "NOT_FINITE"))];
+        FakeCampaign? failing = null;
+        _afterRound = (campaign, round) =>
+        {
+            if (round == failingRound)
+            {
+                failing = campaign;
+                Replace(campaign, Fail(campaign));
+            }
+        };
+        Front.Retried = campaign =>
+            Replace(campaign, campaign == failing ? Fail(campaign) : Compute(campaign.Submission));
+
+        var ended = (await BreakAsync()).Expect(Exit.Failed);
+
+        Assert.Contains("NOT_FINITE", ended.Out + ended.Error, StringComparison.Ordinal);
+    }
+
+    private static IReadOnlyList<CellResult> Compute(CampaignSubmission submission)
+    {
+        var text = Encoding.UTF8.GetBytes(submission.Text);
+        var campaign = CampaignFile.Read("round", text, ComponentCatalog.Default, new Problems())!;
+        var plan = new ScenarioPlan(campaign, submission.BlockPaths);
+        var cells = Enumerable.Range(0, (int)plan.Cells.Count).Select(cell => (long)cell);
+        var runner = new CellRunner(plan, ScenarioFactory.Instances(plan), cells);
+        while (!runner.IsDone)
+        {
+            runner.Advance(long.MaxValue / 2);
+        }
+
+        return runner.TakeResults();
+    }
+
+    /// <summary>Returns the results of a faulty silo, which reports every estimate as 1.</summary>
+    private static IReadOnlyList<CellResult> Corrupt(IReadOnlyList<CellResult> results) =>
+        [.. results.Select(result => result with
+        {
+            Estimates = [.. result.Estimates.Select(estimate => estimate with { Value = 1, Low = 1, High = 1 })],
+        })];
+
+    private static void Replace(FakeCampaign campaign, IReadOnlyList<CellResult> results)
+    {
+        campaign.Status = campaign.Status with { Done = 0, Failed = 0 };
+        campaign.Bring(results);
+        campaign.Complete(results);
+    }
+
+    private Task<Ended> BalanceAsync() =>
+        ConsoleRun.Of("balance", SmallRun.File, "--cluster", _cluster.Address, "--runs", _runs.Path, "--id", "found");
+
+    private Task<Ended> BreakAsync() => ConsoleRun.Of(
+        "break", SmallRun.File, "--cell", "11", "--cluster", _cluster.Address, "--runs", _runs.Path, "-o", "json",
+        "--set", "across={eth.volatility: [150 %/yr]}", "--set", "thresholds=[twap.lag.mean < 1 %]");
+}
