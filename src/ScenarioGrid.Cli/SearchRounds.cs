@@ -257,7 +257,7 @@ public sealed class SearchRounds(SearchGrid grid, string root, int blockPaths, T
             throw new CommandException(Exit.Failed,
                 $"DISPUTED: silos disagree on results of round {id}, so the search has no result. Its rounds are kept "
                 + $"at {grid.Cluster.Address} and in {_roundsPath}. Have a third silo decide with "
-                + $"'scenariogrid retry {id}', then run this command again");
+                + $"'scenariogrid retry {id} --cluster {grid.Cluster.Address}', then run this command again");
         }
 
         if (status.State != CampaignState.Completed)

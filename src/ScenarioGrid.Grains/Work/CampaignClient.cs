@@ -7,7 +7,8 @@ namespace ScenarioGrid.Grains;
 /// after the collected results match the hash that the grid's audit recorded.</remarks>
 /// <param name="front">The grid's API.</param>
 /// <param name="caller">The user on whose behalf the client calls.</param>
-public sealed class CampaignClient(ICampaignFront front, Caller caller)
+/// <param name="address">The cluster's address for messages; null for a grid in this process.</param>
+public sealed class CampaignClient(ICampaignFront front, Caller caller, string? address = null)
 {
     /// <summary>Error code: the campaign is completed, but some of its stored results cannot be read.</summary>
     public const string ResultsDamaged = "RESULTS_DAMAGED";
@@ -166,9 +167,10 @@ public sealed class CampaignClient(ICampaignFront front, Caller caller)
         var missing = status.Cells - results.Count;
         if (missing > 0)
         {
+            var clusterOption = address is null ? "" : $" --cluster {address}";
             throw new GridException(ResultsDamaged, FormattableString.Invariant(
-                $"{missing} results of {campaign} came damaged from the cluster; ")
-                + $"have them computed again with: scenariogrid retry {campaign}");
+                $"{missing} results of {campaign} came damaged from {address ?? "the grid"}; ")
+                + $"have them computed again with: scenariogrid retry {campaign}{clusterOption}");
         }
 
         if (status.ResultHash is not { } auditedHash || auditedHash == results.ComputeHash())

@@ -15,7 +15,7 @@ namespace ScenarioGrid.Grains;
 public sealed record RemoteCluster(ICampaignFront Front, Caller Caller, string Address)
 {
     /// <summary>The client for this cluster and caller.</summary>
-    public CampaignClient Client => new(Front, Caller);
+    public CampaignClient Client => new(Front, Caller, Address);
 }
 
 /// <summary>Brings the results of a campaign on a cluster into a run folder of this machine.</summary>
