@@ -20,6 +20,8 @@ x-silo-settings: &silo-settings
   SCENARIOGRID_TOKENS_FILE: /etc/scenariogrid/tokens
   # Names that users type, comma separated, when a proxy with TLS stands in front.
   SCENARIOGRID_HOSTS: ${SCENARIOGRID_HOSTS:-localhost}
+  # The address or network from which that proxy connects.
+  SCENARIOGRID_TRUSTED_PROXIES: ${SCENARIOGRID_TRUSTED_PROXIES:-}
 
 x-confined: &confined
   read_only: true

@@ -73,6 +73,8 @@ spec:
             - {name: SCENARIOGRID_HTTP, value: "http://0.0.0.0:8080"}
             # Names that HTTP answers to, comma separated: the service's, and that of an Ingress.
             - {name: SCENARIOGRID_HOSTS, value: scenariogrid}
+            # Addresses or networks of the ingress controller, comma separated, such as 10.244.0.0/16.
+            - {name: SCENARIOGRID_TRUSTED_PROXIES, value: ""}
             - {name: SCENARIOGRID_TOKENS_FILE, value: /etc/scenariogrid/tokens}
             - {name: SCENARIOGRID_REDIS, value: "redis:6379"}
             - {name: SCENARIOGRID_REDIS_USER, value: scenariogrid}

@@ -57,7 +57,8 @@ public static class ConsoleApp
                 EnableDefaultExceptionHandler = false,
                 ProcessTerminationTimeout = null,
             };
-            return await parsed.InvokeAsync(configuration, stop.Token);
+            var grace = Interruption.GetGracePeriod(parsed.CommandResult.Command.Name);
+            return await Interruption.RunAsync(() => parsed.InvokeAsync(configuration, stop.Token), grace, stop.Token);
         }
         catch (Exception e) when (e is not OutOfMemoryException)
         {

@@ -1,3 +1,5 @@
 using ScenarioGrid.Cli;
 
-return await ConsoleApp.Run(args);
+var exitCode = await ConsoleApp.Run(args);
+Interruption.ExitIfWorkWasAbandoned(exitCode);
+return exitCode;

@@ -41,6 +41,20 @@ public sealed class RunQuery : IDisposable
         Execute("set lock_configuration=true");
     }
 
+    /// <summary>Returns whether a statement uses columns that it does not name: by <c>*</c>, <c>COLUMNS(...)</c>,
+    /// <c>DESCRIBE</c>, <c>PIVOT</c> or a position such as <c>#2</c>. It parses the statement without running it.
+    /// </summary>
+    public static bool UsesUnnamedColumns(string sql)
+    {
+        using var connection = new DuckDBConnection("DataSource=:memory:");
+        connection.Open();
+        using var command = connection.CreateCommand();
+        command.CommandText = $"select json_serialize_sql({Text(sql)})::varchar";
+        var syntaxTree = (string)command.ExecuteScalar()!;
+        string[] nodes = ["\"type\":\"STAR\"", "\"type\":\"POSITIONAL_REFERENCE\"", "\"type\":\"PIVOT\""];
+        return nodes.Any(node => syntaxTree.Contains(node, StringComparison.Ordinal));
+    }
+
     /// <summary>Runs a query.</summary>
     /// <param name="sql">One SELECT statement.</param>
     /// <param name="head">Receives the names of the columns once.</param>

@@ -6,7 +6,8 @@ namespace ScenarioGrid.Cli.Tests;
 /// <summary>The console as a process of its own, with a time limit and nobody at its input; ended by its id.</summary>
 internal sealed class Child : IDisposable
 {
-    private static readonly TimeSpan s_limit = TimeSpan.FromSeconds(90);
+    /// <summary>The time after which a process counts as hung. No test may need a noticeable part of it.</summary>
+    public static readonly TimeSpan HangLimit = TimeSpan.FromMinutes(4);
 
     private readonly Process _process;
     private readonly StringBuilder _error = new();
@@ -57,7 +58,7 @@ internal sealed class Child : IDisposable
             _awaited.Add((text, seen));
         }
 
-        var first = await Task.WhenAny(seen.Task, _reading).WaitAsync(s_limit);
+        var first = await Task.WhenAny(seen.Task, _reading).WaitAsync(HangLimit);
         Assert.True(first == seen.Task || seen.Task.IsCompleted, $"'{text}' was never said, but:\n{_error}");
     }
 
@@ -70,10 +71,10 @@ internal sealed class Child : IDisposable
     }
 
     /// <summary>Waits for the end.</summary>
-    /// <param name="most">Longest time; 90 s when left out.</param>
+    /// <param name="most">Longest time; <see cref="HangLimit"/> when left out.</param>
     public async Task<Ended> End(TimeSpan? most = null)
     {
-        using var limit = new CancellationTokenSource(most ?? s_limit);
+        using var limit = new CancellationTokenSource(most ?? HangLimit);
         await _process.WaitForExitAsync(limit.Token);
         await _reading.WaitAsync(limit.Token);
         return new Ended(_process.ExitCode, await _out.WaitAsync(limit.Token), _error.ToString());

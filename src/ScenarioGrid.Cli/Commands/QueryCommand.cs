@@ -1,4 +1,6 @@
 using System.CommandLine;
+using System.Text.RegularExpressions;
+using ScenarioGrid.Measures;
 using ScenarioGrid.Query;
 using ScenarioGrid.Reports;
 using ScenarioGrid.Reports.Runs;
@@ -6,9 +8,12 @@ using ScenarioGrid.Reports.Runs;
 namespace ScenarioGrid.Cli.Commands;
 
 /// <summary>scenariogrid query: SQL over the cells, series and loops of a run.</summary>
-public static class QueryCommand
+public static partial class QueryCommand
 {
     private const long MemoryBytes = 1L << 30;
+
+    /// <summary>The time that DuckDB has to react to an interrupt before the command ends without it.</summary>
+    private static readonly TimeSpan s_grace = TimeSpan.FromSeconds(1);
 
     public static Command Create()
     {
@@ -32,16 +37,22 @@ public static class QueryCommand
         command.SetAction(async (parsed, stop) =>
         {
             var terminal = new Terminal(parsed.GetValue(noColor));
-            var most = TimeLimit.Of(parsed.GetValue(timeout)!);
-            using var folder = await run.Open(parsed, terminal, stop);
-            var scratch = Directory.CreateTempSubdirectory("scenariogrid-").FullName;
+            var statement = parsed.GetValue(sql)!;
             using var limit = CancellationTokenSource.CreateLinkedTokenSource(stop);
+            limit.CancelAfter(TimeLimit.Of(parsed.GetValue(timeout)!));
+            var stopOrTimeout = limit.Token;
+            var scratch = Directory.CreateTempSubdirectory("scenariogrid-").FullName;
             try
             {
-                var tables = Tables(folder, scratch, parsed.GetValue(sql)!, terminal);
-                limit.CancelAfter(most);
-                using var query = new RunQuery(tables, MemoryBytes, Names(folder));
-                Query(query, parsed.GetValue(sql)!, parsed.GetValue(output)!, terminal, limit.Token);
+                return await Interruption.RunAsync(async () =>
+                {
+                    using var folder = await run.Open(parsed, terminal, stopOrTimeout);
+                    var tables = await GetTablesAsync(folder, scratch, statement, terminal, stopOrTimeout);
+                    using var query = new RunQuery(tables, MemoryBytes, Names(folder));
+                    Query(query, statement, parsed.GetValue(output)!, terminal, stopOrTimeout);
+                    ShowCommand.NoteUnfinished(folder, terminal);
+                    return Exit.Ok;
+                }, s_grace, stopOrTimeout);
             }
             catch (OperationCanceledException) when (!stop.IsCancellationRequested)
             {
@@ -56,9 +67,6 @@ public static class QueryCommand
             {
                 Directory.Delete(scratch, recursive: true);
             }
-
-            ShowCommand.NoteUnfinished(folder, terminal);
-            return Exit.Ok;
         });
         return command;
     }
@@ -70,31 +78,21 @@ public static class QueryCommand
 
     private static void Query(RunQuery query, string sql, string output, Terminal terminal, CancellationToken stop)
     {
+        stop.ThrowIfCancellationRequested();
         RowWriter? rows = null;
         query.Run(sql, head => rows = new RowWriter(Console.Out, output, Distinct(head), terminal), row =>
             rows!.Add(row), stop);
         rows?.Dispose();
     }
 
-    /// <summary>Parts on disk; while some cells are in the journal only, all of them in one file of their own. Of a
-    /// large run whole parts are all that is asked.</summary>
-    private static Dictionary<string, IReadOnlyList<string>> Tables(
-        RunFolder folder, string scratch, string sql, Terminal terminal)
+    /// <summary>Returns the Parquet files of each table that the query may use.</summary>
+    private static async Task<Dictionary<string, IReadOnlyList<string>>> GetTablesAsync(
+        RunFolder folder, string scratch, string sql, Terminal terminal, CancellationToken stop)
     {
-        var tables = new Dictionary<string, IReadOnlyList<string>>();
-        var areAllInParts = folder.Manifest.State == "completed" || folder.IsLarge;
-        if (areAllInParts && folder.Files("cells") is { Count: > 0 } parts)
+        var tables = new Dictionary<string, IReadOnlyList<string>>
         {
-            tables["cells"] = parts;
-        }
-        else
-        {
-            var file = Path.Combine(scratch, "cells.parquet");
-            using var stream = File.Create(file);
-            var table = new CellTable(folder.Campaign, folder.Grid);
-            table.Write(stream, folder.Results).GetAwaiter().GetResult();
-            tables["cells"] = [file];
-        }
+            ["cells"] = await GetCellFilesAsync(folder, scratch, sql, stop),
+        };
 
         // Every byte of a table is checked first, so only those are opened that the query speaks of: all where it
         // speaks of none, as "show tables" does.
@@ -118,6 +116,44 @@ public static class QueryCommand
 
         return tables;
     }
+
+    /// <summary>Returns the files of the table <c>cells</c>.</summary>
+    /// <remarks>These are the run's own parts if possible. An unfinished large run is limited to its complete parts.
+    /// Otherwise the table is written to the scratch folder; a wide one only with the columns that the query names.
+    /// </remarks>
+    private static async Task<IReadOnlyList<string>> GetCellFilesAsync(
+        RunFolder folder, string scratch, string sql, CancellationToken stop)
+    {
+        var table = new CellTable(folder.Campaign, folder.Grid);
+        var usesParts = !table.IsWide && (folder.Manifest.State == "completed" || folder.IsLarge);
+        if (usesParts && folder.Files("cells") is { Count: > 0 } parts)
+        {
+            return parts;
+        }
+
+        var words = Word().Matches(sql).Select(word => word.Value).ToHashSet(StringComparer.OrdinalIgnoreCase);
+        if (table.IsWide && words.Contains("cells") && RunQuery.UsesUnnamedColumns(sql))
+        {
+            throw new QueryException(FormattableString.Invariant(
+                $"the table cells has {table.Columns.Count:N0} columns, too many for *, COLUMNS or DESCRIBE. ")
+                + $"Name the columns that you need; the first line of 'scenariogrid export {folder.Id}' lists them");
+        }
+
+        var files = new List<string>();
+        foreach (var results in folder.Read().Chunk(RunFolder.PartCells).DefaultIfEmpty(Array.Empty<CellResult>()))
+        {
+            stop.ThrowIfCancellationRequested();
+            var file = Path.Combine(scratch, FormattableString.Invariant($"cells-{files.Count}.parquet"));
+            await using var stream = File.Create(file);
+            await table.WriteColumnsAsync(stream, results, column => !table.IsWide || words.Contains(column));
+            files.Add(file);
+        }
+
+        return files;
+    }
+
+    [GeneratedRegex(@"\w+")]
+    private static partial Regex Word();
 
     /// <summary>Column names, made distinct: JSON keys must be.</summary>
     private static List<string> Distinct(IReadOnlyList<string> names)

@@ -21,7 +21,10 @@ public static class UiCommand
         };
         var cluster = ClusterOption.Create("show the campaigns of this cluster instead of a folder");
         var command = new Command("ui", "See runs in a browser as they go, begin new ones, and ask what they found. It "
-            + "answers to this machine only, until Ctrl-C.\n\nExample: scenariogrid ui") { runs, port, cluster };
+            + "prints a URL that admits one browser on this machine, and runs until Ctrl-C.\n\nExample: scenariogrid ui")
+        {
+            runs, port, cluster,
+        };
         command.SetAction(async (parsed, stop) =>
         {
             var wanted = parsed.GetValue(port);
@@ -30,7 +33,7 @@ public static class UiCommand
             {
                 await using var link = await ClusterLink.Open(
                     ClusterOption.Need(address), new Terminal(noColor: true), stop);
-                using var campaigns = new ClusterRuns(link.Front, link.Address, TimeProvider.System);
+                var campaigns = new ClusterRuns(link.Front, link.Address, TimeProvider.System);
                 return await Serve(campaigns, wanted, stop);
             }
 
@@ -43,7 +46,11 @@ public static class UiCommand
     private static async Task<int> Serve(IRunSource source, int wanted, CancellationToken stop)
     {
         using var board = new RunBoard(source, TimeProvider.System);
-        await using var app = PageServer.Build(board, wanted);
+        var terminal = new Terminal(noColor: true);
+        var address = "";
+        string GetUrl(string secret) => $"{address}/?{PageAccess.Parameter}={secret}";
+        var access = new PageAccess(next => terminal.Note($"A browser logged in. For another one: {GetUrl(next)}"));
+        await using var app = PageServer.Build(board, wanted, access);
         try
         {
             await app.StartAsync(stop);
@@ -54,8 +61,9 @@ public static class UiCommand
                 $"port {wanted} is taken; choose another one with --port, or 0 for a free one"));
         }
 
-        Terminal.Line(HttpFront.Address(app)!);
-        new Terminal(noColor: true).Note("Ctrl-C ends it");
+        address = HttpFront.Address(app)!;
+        Terminal.Line(GetUrl(access.Secret));
+        terminal.Note("This URL works once. Ctrl-C stops the server.");
         await Task.Delay(Timeout.Infinite, stop).ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
         await app.StopAsync(CancellationToken.None);
         return Exit.Ok;

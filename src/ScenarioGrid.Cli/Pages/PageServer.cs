@@ -1,16 +1,14 @@
 using System.Net;
 using Microsoft.AspNetCore.Builder;
 using Microsoft.AspNetCore.Hosting;
-using Microsoft.AspNetCore.Http;
 using Microsoft.Extensions.DependencyInjection;
 using Microsoft.Extensions.Hosting;
 using ScenarioGrid.Campaigns;
-using ScenarioGrid.Grains;
 using ScenarioGrid.Silo;
 
 namespace ScenarioGrid.Cli.Pages;
 
-/// <summary>Serves the pages to this machine, whose user may do everything.</summary>
+/// <summary>The web server of <c>scenariogrid ui</c>, which listens on the loopback address.</summary>
 public static class PageServer
 {
     /// <summary>How long Ctrl-C waits for answers that are under way.</summary>
@@ -22,7 +20,8 @@ public static class PageServer
     /// <summary>A server that is ready to start.</summary>
     /// <param name="board">The runs.</param>
     /// <param name="port">Port on the loopback address; 0 for a free one.</param>
-    public static WebApplication Build(RunBoard board, int port)
+    /// <param name="access">Decides which requests are served.</param>
+    public static WebApplication Build(RunBoard board, int port, PageAccess access)
     {
         var builder = WebApplication.CreateEmptyBuilder(new());
         builder.WebHost.UseKestrelCore().ConfigureKestrel(kestrel =>
@@ -36,11 +35,7 @@ public static class PageServer
         var app = builder.Build();
         app.UseSecurityHeaders();
         app.UseHostCheck(new HttpSettings(IPAddress.Loopback, port, null));
-        app.Use((http, next) =>
-        {
-            http.User = Callers.Principal(Caller.Local, Callers.LocalId, Callers.LocalId);
-            return next(http);
-        });
+        app.Use(access.InvokeAsync);
         app.UseRouting();
         app.MapPages(board);
         return app;

@@ -17,6 +17,9 @@ public static class LedgerKeys
     /// <summary>When this store took the place of one that lost its data, in a store that did.</summary>
     public const string Loss = "loss";
 
+    /// <summary>The key with which all silos sign login cookies.</summary>
+    public const string LoginKey = "login-key";
+
     /// <summary>Set of silos that were found to compute wrong.</summary>
     public const string Wrong = "wrong";
 

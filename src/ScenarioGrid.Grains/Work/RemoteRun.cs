@@ -67,10 +67,7 @@ public sealed class RemoteRun(CampaignClient client, RunFolder folder)
             return known;
         }
 
-        var problems = new Problems();
-        var campaign = CampaignFile.Read(id, text, ComponentCatalog.Default, problems)
-            ?? throw new RunFolderException($"{id} was accepted by version {status.Engine}, and this is "
-                + $"{RunFolder.EngineVersion}, which cannot read it: {problems.Sorted()[0]}");
+        var campaign = ReadCampaign(status, text);
         return RunFolder.Create(root, id, campaign, submission.BlockPaths, DateTime.UtcNow,
             new RunOrigin(cluster.Address, status.Engine));
     }
@@ -113,6 +110,41 @@ public sealed class RemoteRun(CampaignClient client, RunFolder folder)
         }
     }
 
+    /// <summary>Fetches the results that the cluster has now into memory, without writing any file.</summary>
+    /// <param name="cluster">The cluster.</param>
+    /// <param name="status">The status of the campaign.</param>
+    /// <param name="earlier">The result of an earlier call for the same campaign, or null. Its complete shards are not
+    /// fetched again. It is not modified.</param>
+    /// <param name="maxResultBytes">The memory limit for the results, in bytes. A run above it has no results.</param>
+    /// <param name="stop">Cancels the transfer.</param>
+    /// <exception cref="GridException">The results are damaged or differ from the cluster's hash.</exception>
+    public static async Task<RunFolder> FetchIntoMemoryAsync(
+        RemoteCluster cluster, CampaignStatus status, RunFolder? earlier, long maxResultBytes, CancellationToken stop)
+    {
+        if (earlier is { IsLarge: true })
+        {
+            return earlier;
+        }
+
+        var submission = await cluster.Front.Submission(status.Campaign, cluster.Caller);
+        var campaign = earlier?.Campaign ?? ReadCampaign(status, Encoding.UTF8.GetBytes(submission.Text));
+        var origin = new RunOrigin(cluster.Address, status.Engine);
+        var folder = RunFolder.CreateInMemory(
+            status.Campaign, campaign, submission.BlockPaths, DateTime.UtcNow, origin, maxResultBytes);
+        folder.Add(earlier?.Results ?? []);
+        try
+        {
+            await cluster.Client.FetchAsync(status, new FolderSink(folder), stop);
+            new RemoteRun(cluster.Client, folder).RecordState(status);
+        }
+        catch (RunFolderException) when (folder.IsLarge)
+        {
+            // Pages that need only the campaign still work.
+        }
+
+        return folder;
+    }
+
     /// <summary>Takes results as they come, until the campaign ends.</summary>
     /// <param name="progress">Receives the state after each look.</param>
     /// <param name="stop">Stops looking; the campaign goes on.</param>
@@ -132,6 +164,14 @@ public sealed class RemoteRun(CampaignClient client, RunFolder folder)
         var status = await CollectAsync(sink => client.FollowAsync(folder.Id, sink, progress, stop));
         RecordState(status);
         return status;
+    }
+
+    private static Campaign ReadCampaign(CampaignStatus status, byte[] text)
+    {
+        var problems = new Problems();
+        return CampaignFile.Read(status.Campaign, text, ComponentCatalog.Default, problems)
+            ?? throw new RunFolderException($"{status.Campaign} was accepted by version {status.Engine}, and this is "
+                + $"{RunFolder.EngineVersion}, which cannot read it: {problems.Sorted()[0]}");
     }
 
     /// <summary>Collects results into the folder, and marks the run as interrupted if verification fails.</summary>
@@ -176,7 +216,11 @@ public sealed class RemoteRun(CampaignClient client, RunFolder folder)
 
         public bool IsSettled(int shard) => folder.IsSettled(shard);
 
-        public void Add(IReadOnlyList<CellResult> results) => folder.Add(results);
+        public void Add(IReadOnlyList<CellResult> results)
+        {
+            folder.Add(results);
+            folder.ThrowIfResultsWereDropped();
+        }
 
         public string ComputeHash() => folder.ResultHash;
     }

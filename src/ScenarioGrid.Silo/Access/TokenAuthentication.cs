@@ -16,11 +16,11 @@ public sealed record Access(TokenFile? Tokens)
     public bool StillLetsIn(Caller caller, string tokenId) => Tokens?.StillAccepts(tokenId, caller) ?? true;
 }
 
-/// <summary>Recognises a caller by <c>Authorization: Bearer sg_...</c>, or by the cookie that a browser got for it at
+/// <summary>Authentication by <c>Authorization: Bearer sg_...</c> or, for pages, by the session cookie from
 /// <see cref="LoginRoutes"/>.</summary>
 public sealed class TokenAuthentication(
     IOptionsMonitor<AuthenticationSchemeOptions> options, ILoggerFactory loggers, UrlEncoder encoder, Access access,
-    FailureLimit failures, AuditLog audit)
+    LoginSessions sessions, FailureLimit failures, AuditLog audit)
     : AuthenticationHandler<AuthenticationSchemeOptions>(options, loggers, encoder)
 {
     public const string SchemeName = "token";
@@ -28,29 +28,35 @@ public sealed class TokenAuthentication(
     private const string Bearer = "Bearer ";
     private const int TokenLengthMax = 128;
 
-    protected override Task<AuthenticateResult> HandleAuthenticateAsync()
+    protected override async Task<AuthenticateResult> HandleAuthenticateAsync()
     {
         if (access.Tokens is not { } tokens)
         {
             // HTTP listens on loopback then, so the peer is checked only in case that ever fails.
-            return Task.FromResult(Context.Connection.RemoteIpAddress is { } peer && IPAddress.IsLoopback(peer)
+            return Context.Connection.RemoteIpAddress is { } peer && IPAddress.IsLoopback(peer)
                 ? Ticket(Grains.Caller.Local, Callers.LocalId)
-                : AuthenticateResult.NoResult());
+                : AuthenticateResult.NoResult();
         }
 
-        var cookie = Request.Cookies[LoginRoutes.Cookie];
-        if ((Request.Headers.Authorization is [{ } told] ? told : cookie is null ? null : Bearer + cookie)
-            is not { } header)
+        if (Request.Headers.Authorization is [{ } header])
         {
-            return Task.FromResult(AuthenticateResult.NoResult());
+            return header.StartsWith(Bearer, StringComparison.OrdinalIgnoreCase)
+                && header[Bearer.Length..].Trim() is { Length: > 0 and <= TokenLengthMax } token
+                && tokens.Find(token) is { } entry
+                    ? Ticket(new(entry.Name, entry.Role), entry.Id)
+                    : AuthenticateResult.Fail("no such token");
         }
 
-        return Task.FromResult(
-            header.StartsWith(Bearer, StringComparison.OrdinalIgnoreCase)
-            && header[Bearer.Length..].Trim() is { Length: > 0 and <= TokenLengthMax } token
-            && tokens.Find(token) is { } entry
-                ? Ticket(new(entry.Name, entry.Role), entry.Id)
-                : AuthenticateResult.Fail("no such token"));
+        // The cluster page links to the OpenAPI document. The API itself requires the token.
+        var acceptsCookie = !Request.Path.StartsWithSegments("/api") || Request.Path == OpenApi.Path;
+        if (!acceptsCookie || Request.Cookies[LoginRoutes.Cookie] is not { } cookie)
+        {
+            return AuthenticateResult.NoResult();
+        }
+
+        return await sessions.ValidateAsync(cookie) is { } session
+            ? Ticket(new(session.Name, session.Role), session.Id)
+            : AuthenticateResult.Fail("no such session");
     }
 
     /// <remarks>Only refusals are counted. A right token is let in from an address that others guess from: guessing 256

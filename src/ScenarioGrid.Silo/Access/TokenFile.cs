@@ -101,8 +101,12 @@ public sealed class TokenFile
     /// <param name="id">Id of its entry.</param>
     /// <param name="caller">Who it let in.</param>
     public bool StillAccepts(string id, Caller caller) =>
-        Current().LastOrDefault(e => e.Id == id) is { } entry && entry.Expiry > _time.GetUtcNow()
-        && (entry.Name, entry.Role) == (caller.Name, caller.Role);
+        FindById(id) is { } entry && (entry.Name, entry.Role) == (caller.Name, caller.Role);
+
+    /// <summary>Returns the entry with an ID, or null if it was revoked or has expired.</summary>
+    /// <remarks>An ID is not a secret, so finding an entry does not authenticate a caller.</remarks>
+    public TokenEntry? FindById(string id) =>
+        Current().LastOrDefault(e => e.Id == id) is { } entry && entry.Expiry > _time.GetUtcNow() ? entry : null;
 
     /// <summary>Name of a role in files and messages.</summary>
     public static string RoleName(Role role) => role.ToString().ToLowerInvariant();

@@ -18,8 +18,8 @@ namespace ScenarioGrid.Silo;
 
 /// <summary>The way in from outside the trust zone: HTTP with tokens, over the same front that clients inside use.
 /// </summary>
-/// <remarks>Needs an <c>ICampaignFront</c>, an <c>ISiloHealth</c>, a <c>SiloFence</c> and a <see cref="StoreProbe"/>
-/// among the services.</remarks>
+/// <remarks>Needs an <c>ICampaignFront</c>, an <c>ISiloHealth</c>, a <c>SiloFence</c>, an <c>ILedgerStore</c> and a
+/// <see cref="StoreProbe"/> among the services.</remarks>
 public static class HttpFront
 {
     private const int ConnectionsMax = 1000;
@@ -41,6 +41,7 @@ public static class HttpFront
         services.AddSingleton(new StreamLimit(limits.StreamsMax));
         services.AddSingleton(s => new FailureLimit(limits.FailuresPerMinute, s.GetRequiredService<TimeProvider>()));
         services.AddSingleton(AccessOf);
+        services.AddSingleton<LoginSessions>();
         services.AddRouting().Configure<RouteHandlerOptions>(o => o.ThrowOnBadRequest = true);
         services.ConfigureHttpJsonOptions(o => ApiDocuments.Configure(o.SerializerOptions));
         services.AddAuthentication(TokenAuthentication.SchemeName)
@@ -54,10 +55,9 @@ public static class HttpFront
         });
         services.AddOpenTelemetry().WithMetrics(m => m.AddPrometheusExporter());
         OpenApi.AddDocument(services);
-        services.AddSingleton(s => new ClusterRuns(s.GetRequiredService<ICampaignFront>(),
+        services.AddSingleton<IRunSource>(s => new ClusterRuns(s.GetRequiredService<ICampaignFront>(),
             FormattableString.Invariant($"http://{Environment.MachineName}:{http.Port}"),
             s.GetRequiredService<TimeProvider>()));
-        services.AddSingleton<IRunSource>(s => s.GetRequiredService<ClusterRuns>());
         services.AddSingleton<RunBoard>();
         return builder;
     }
@@ -66,6 +66,7 @@ public static class HttpFront
     /// </summary>
     public static WebApplication UseHttpFront(this WebApplication app)
     {
+        app.UseTrustedProxies(app.Services.GetRequiredService<HttpSettings>());
         app.UseSecurityHeaders();
         app.Use(Refusals(app.Services.GetRequiredService<ILoggerFactory>().CreateLogger(typeof(HttpFront))));
         app.UseHostCheck(app.Services.GetRequiredService<HttpSettings>());

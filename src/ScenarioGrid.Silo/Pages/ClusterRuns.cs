@@ -1,22 +1,28 @@
 using System.Globalization;
-using System.Text;
 using ScenarioGrid.Grains;
 using ScenarioGrid.Reports.Runs;
 using ScenarioGrid.Scenarios;
 
 namespace ScenarioGrid.Silo;
 
-/// <summary>The campaigns of a cluster. Results that somebody looks at are kept in folders of this process.</summary>
+/// <summary>The campaigns of a cluster, as the source of the pages.</summary>
+/// <remarks>Results are fetched into memory and never written to disk, because a silo has little temporary space and
+/// all owners share it.</remarks>
 /// <param name="front">The cluster.</param>
 /// <param name="address">Its address.</param>
 /// <param name="time">Clock.</param>
-public sealed class ClusterRuns(ICampaignFront front, string address, TimeProvider time) : IRunSource, IDisposable
+public sealed class ClusterRuns(ICampaignFront front, string address, TimeProvider time) : IRunSource
 {
-    /// <summary>Most folders that are kept.</summary>
-    private const int FoldersMost = 16;
+    private const int MaxCachedRuns = 16;
 
     private readonly Lock _lock = new();
-    private readonly Lazy<string> _root = new(() => Directory.CreateTempSubdirectory("scenariogrid-").FullName);
+
+    /// <summary>The cached runs, least recently used first. A cached run is never modified.</summary>
+    private readonly List<(SeenRun Seen, RunFolder Run)> _cache = [];
+
+    /// <summary>The memory limit for the results of all cached runs, and therefore of one run, in bytes.</summary>
+    /// <remarks>The default is a quarter of the memory that the process may use.</remarks>
+    public long MaxResultBytes { get; init; } = GC.GetGCMemoryInfo().TotalAvailableMemoryBytes / 4;
 
     public bool IsCluster => true;
 
@@ -27,9 +33,21 @@ public sealed class ClusterRuns(ICampaignFront front, string address, TimeProvid
     public async Task<RunFolder> Open(string id, Caller caller, CancellationToken stop)
     {
         var status = await front.Status(id, caller).WaitAsync(stop);
-        var root = Path.Combine(_root.Value, RunFolder.HashOf(Encoding.UTF8.GetBytes(Seen(status).Key)));
-        Keep(root);
-        return await RemoteRun.Fetch(new(front, caller, address), status, root, _ => { }, stop);
+        var seen = Seen(status);
+        (SeenRun? Seen, RunFolder? Run) cached;
+        lock (_lock)
+        {
+            cached = _cache.Find(entry => entry.Seen.Key == seen.Key);
+        }
+
+        var run = cached.Run;
+        if (run is null || cached.Seen?.Version != seen.Version)
+        {
+            run = await RemoteRun.FetchIntoMemoryAsync(new(front, caller, address), status, run, MaxResultBytes, stop);
+        }
+
+        AddToCache(seen, run);
+        return run;
     }
 
     public Task<SubmitAnswer> Start(string text, Caller caller) =>
@@ -39,24 +57,15 @@ public sealed class ClusterRuns(ICampaignFront front, string address, TimeProvid
 
     public async Task<ClusterStatus?> Cluster(Caller caller) => await front.Cluster(caller);
 
-    public void Dispose()
-    {
-        if (_root.IsValueCreated)
-        {
-            Directory.Delete(_root.Value, recursive: true);
-        }
-    }
-
-    /// <summary>Keeps a folder, in place of the one that nobody has asked for the longest.</summary>
-    private void Keep(string folder)
+    private void AddToCache(SeenRun seen, RunFolder run)
     {
         lock (_lock)
         {
-            Directory.CreateDirectory(folder).LastWriteTimeUtc = DateTime.UtcNow;
-            foreach (var old in new DirectoryInfo(_root.Value).GetDirectories()
-                .OrderByDescending(d => d.LastWriteTimeUtc).Skip(FoldersMost))
+            _cache.RemoveAll(entry => entry.Seen.Key == seen.Key);
+            _cache.Add((seen, run));
+            while (_cache.Count > MaxCachedRuns || _cache.Sum(entry => entry.Run.ResultBytes) > MaxResultBytes)
             {
-                old.Delete(recursive: true);
+                _cache.RemoveAt(0);
             }
         }
     }

@@ -8,14 +8,16 @@ using ScenarioGrid.Reports.Pages;
 
 namespace ScenarioGrid.Silo;
 
-/// <summary>Lets people in with a browser, which cannot send a header: their token becomes a cookie that no script
-/// reads and that comes from other sites only where somebody follows a link, which changes nothing.</summary>
+/// <summary>The login for browsers, which exchanges a token for a session cookie (<see cref="LoginSessions"/>).
+/// </summary>
+/// <remarks>Scripts cannot read the cookie. A request from another site carries it only when the user follows a link,
+/// which changes nothing.</remarks>
 internal static class LoginRoutes
 {
     public const string Path = "/login";
 
     /// <summary>Name of the cookie.</summary>
-    public const string Cookie = "scenariogrid-token";
+    public const string Cookie = "scenariogrid-session";
 
     /// <summary>Where somebody logs in who asked for a page, to get there afterwards.</summary>
     public static string Before(HttpRequest request) =>
@@ -28,10 +30,11 @@ internal static class LoginRoutes
             .AddEndpointFilter(PageRoutes.Say);
         app.MapGet(Path, (HttpContext http) => http.Page(
             LoginPage.Of("", http.Request.Cookies.ContainsKey(Cookie))));
-        app.MapPost(Path, async (HttpContext http, Access access, FailureLimit failures, AuditLog audit) =>
+        app.MapPost(Path, async (
+            HttpContext http, Access access, LoginSessions sessions, FailureLimit failures, AuditLog audit) =>
         {
             var token = (await http.Request.ReadFormAsync(http.RequestAborted))["token"].ToString().Trim();
-            if (access.Tokens?.Find(token) is null)
+            if (access.Tokens?.Find(token) is not { } entry)
             {
                 if (failures.Count(http.Connection.RemoteIpAddress) is not null)
                 {
@@ -43,9 +46,13 @@ internal static class LoginRoutes
                 return http.Page(LoginPage.Of("There is no such token, or its time is over."));
             }
 
-            http.Response.Cookies.Append(Cookie, token, new CookieOptions
+            http.Response.Cookies.Append(Cookie, await sessions.CreateAsync(entry), new CookieOptions
             {
-                HttpOnly = true, SameSite = SameSiteMode.Lax, Secure = http.Request.IsHttps, IsEssential = true,
+                HttpOnly = true,
+                SameSite = SameSiteMode.Lax,
+                Secure = BrowserUsesHttps(http.Request),
+                MaxAge = LoginSessions.Lifetime,
+                IsEssential = true,
             });
             return Results.Redirect(http.Request.Query["next"] is [['/', ..] next]
                 && RedirectHttpResult.IsLocalUrl(next) && Ascii.IsValid(next) ? next : "/");
@@ -56,4 +63,10 @@ internal static class LoginRoutes
             return Results.Redirect(Path);
         });
     }
+
+    /// <summary>Returns whether the login form was sent over HTTPS.</summary>
+    /// <remarks>The form's origin reveals this even behind a proxy that is not listed as trusted. A client that lies
+    /// about its origin only restricts its own cookie.</remarks>
+    private static bool BrowserUsesHttps(HttpRequest request) =>
+        request.IsHttps || request.Headers.Origin.ToString().StartsWith("https://", StringComparison.OrdinalIgnoreCase);
 }

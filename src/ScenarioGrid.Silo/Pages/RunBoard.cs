@@ -1,6 +1,7 @@
 using System.Collections.Concurrent;
 using ScenarioGrid.Grains;
 using ScenarioGrid.Reports;
+using ScenarioGrid.Reports.Pages;
 using ScenarioGrid.Reports.Runs;
 
 namespace ScenarioGrid.Silo;
@@ -20,6 +21,9 @@ public sealed class RunBoard(IRunSource source, TimeProvider time) : IDisposable
 
     /// <summary>Most answers that are kept.</summary>
     private const int KeptMost = 64;
+
+    /// <summary>The memory limit for cached answers: an eighth of the memory that the process may use.</summary>
+    private static readonly long MaxKeptBytes = GC.GetGCMemoryInfo().TotalAvailableMemoryBytes / 8;
 
     /// <summary>How long a page is shown whose runs do not change.</summary>
     private static readonly TimeSpan DrawnFor = TimeSpan.FromSeconds(10);
@@ -88,14 +92,14 @@ public sealed class RunBoard(IRunSource source, TimeProvider time) : IDisposable
         Once(run, "report", caller, folder =>
         {
             var writer = ReportFormats.Find("html");
-            var file = Path.Combine(folder.FullPath, writer.FileName);
-            if (run.Line.State == "completed" && File.Exists(file))
+            var isCompleted = run.Line.State == "completed";
+            if (isCompleted && folder.FindFile(writer.FileName) is { } file)
             {
                 return File.ReadAllBytes(file);
             }
 
             using var page = new MemoryStream();
-            writer.Write(Pipeline.Outcome(folder, withSeries: false), page);
+            writer.Write(Pipeline.Outcome(folder, withSeries: isCompleted), page);
             return page.ToArray();
         }, stop);
 
@@ -143,18 +147,13 @@ public sealed class RunBoard(IRunSource source, TimeProvider time) : IDisposable
                 return same;
             }
 
-            if (_kept.Count >= KeptMost)
-            {
-                _kept.TryRemove(_kept.MinBy(k => k.Value.Until).Key, out _);
-            }
-
             var begun = time.GetTimestamp();
 
             // What is begun is finished for the next who asks, also when this one has left.
             using var folder = await source.Open(run.Line.Id, caller, CancellationToken.None);
             var value = await Task.Run(() => make(folder), CancellationToken.None);
-            _kept[(run.Key, what)] =
-                new Kept(version, value, time.GetUtcNow() + Rest * time.GetElapsedTime(begun));
+            var until = time.GetUtcNow() + Rest * time.GetElapsedTime(begun);
+            Keep((run.Key, what), new Kept(version, value, until, EstimateBytes(value, folder)));
             return value;
         }
         finally
@@ -171,11 +170,34 @@ public sealed class RunBoard(IRunSource source, TimeProvider time) : IDisposable
         }
     }
 
+    /// <summary>Estimates the memory that an answer retains. Only reports and design books grow with the run.</summary>
+    private static long EstimateBytes(object answer, RunFolder folder) => answer switch
+    {
+        byte[] report => report.Length,
+        DesignBook => folder.ResultBytes,
+        _ => 0,
+    };
+
+    /// <summary>Caches an answer and evicts the oldest other answers until the cache is within its limits.</summary>
+    private void Keep((string Run, string What) key, Kept answer)
+    {
+        _kept[key] = answer;
+        foreach (var (oldKey, _) in _kept.ToArray().Where(k => k.Key != key).OrderBy(k => k.Value.Until))
+        {
+            if (_kept.Count <= KeptMost && _kept.Values.Sum(k => k.Bytes) <= MaxKeptBytes)
+            {
+                return;
+            }
+
+            _kept.TryRemove(oldKey, out _);
+        }
+    }
+
     private sealed record Drawn(long Revision, long At, string Text);
 
     private sealed record Seen(Runs Runs, DateTimeOffset At);
 
-    private sealed record Kept(string Version, object Value, DateTimeOffset Until);
+    private sealed record Kept(string Version, object Value, DateTimeOffset Until, long Bytes);
 }
 
 /// <summary>The runs at one time.</summary>

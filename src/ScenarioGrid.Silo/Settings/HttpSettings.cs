@@ -12,6 +12,9 @@ public sealed record HttpSettings(IPAddress Address, int Port, string? TokensFil
     /// <summary>Names that requests may carry as host, beside localhost and addresses.</summary>
     public IReadOnlyList<string> Hosts { get; init; } = [];
 
+    /// <summary>The networks of the reverse proxies whose forwarded headers are trusted.</summary>
+    public IReadOnlyList<IPNetwork> TrustedProxies { get; init; } = [];
+
     /// <summary>True to show operators the dashboard of Orleans.</summary>
     public bool HasDashboard { get; init; }
 
@@ -56,8 +59,8 @@ public sealed record HttpSettings(IPAddress Address, int Port, string? TokensFil
 
         return new(address, uri.Port, tokens)
         {
-            Hosts = (source.Text(Setting.Hosts) ?? "").Split(
-                ',', StringSplitOptions.RemoveEmptyEntries | StringSplitOptions.TrimEntries),
+            Hosts = ReadList(source, Setting.Hosts),
+            TrustedProxies = [.. ReadList(source, Setting.TrustedProxies).Select(proxy => ParseProxy(source, proxy))],
             HasDashboard = SiloSettings.Flag(source, Setting.OrleansDashboard),
             WindowMost = TimeSpan.FromSeconds(SiloSettings.Number(source, Setting.WindowSeconds, 1, 86_400)),
             Limits = new()
@@ -66,6 +69,24 @@ public sealed record HttpSettings(IPAddress Address, int Port, string? TokensFil
                 SubmitsPerMinute = SiloSettings.Number(source, Setting.SubmitsPerMinute, 1, 100_000),
             },
         };
+    }
+
+    private static string[] ReadList(SettingSource source, Setting setting) =>
+        (source.Text(setting) ?? "").Split(',', StringSplitOptions.RemoveEmptyEntries | StringSplitOptions.TrimEntries);
+
+    private static IPNetwork ParseProxy(SettingSource source, string text)
+    {
+        if (IPNetwork.TryParse(text, out var network))
+        {
+            return network;
+        }
+
+        if (IPAddress.TryParse(text, out var address))
+        {
+            return new IPNetwork(address, 8 * address.GetAddressBytes().Length);
+        }
+
+        throw source.Wrong(Setting.TrustedProxies, $"'{text}' must be an IP address or a network such as 10.0.0.0/8");
     }
 
     private static IPAddress AddressOf(SettingSource source, Uri uri) =>

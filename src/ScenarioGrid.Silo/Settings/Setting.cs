@@ -42,6 +42,9 @@ public sealed record Setting(string Flag, string? Default, string Help, string? 
     public static Setting Hosts { get; } = new(
         "hosts", null, "names that HTTP answers to, comma separated; localhost and the address are always among them");
 
+    public static Setting TrustedProxies { get; } = new(
+        "trusted-proxies", null, "addresses or networks of proxies whose X-Forwarded headers count, comma separated");
+
     public static Setting TokensFile { get; } = new(
         "tokens-file", null, "file of token lines; without one HTTP listens on loopback only");
 
@@ -83,8 +86,8 @@ public sealed record Setting(string Flag, string? Default, string Help, string? 
     public static IReadOnlyList<Setting> All { get; } =
     [
         Redis, RedisUser, RedisPasswordFile, RedisTls, RedisUnsafe, ClusterId, ServiceId, Address, SiloPort,
-        GatewayPort, Http, Hosts, TokensFile, RequestsPerSecond, SubmitsPerMinute, OrleansDashboard, Workers,
-        WindowSeconds, RetentionDays, CampaignsPerOwner, CellsWaiting, CheckedPercent, Kubernetes, Telemetry,
+        GatewayPort, Http, Hosts, TrustedProxies, TokensFile, RequestsPerSecond, SubmitsPerMinute, OrleansDashboard,
+        Workers, WindowSeconds, RetentionDays, CampaignsPerOwner, CellsWaiting, CheckedPercent, Kubernetes, Telemetry,
         TelemetryProtocol,
     ];
 }

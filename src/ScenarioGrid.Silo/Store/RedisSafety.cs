@@ -14,14 +14,32 @@ public static class RedisSafety
         var server = redis.GetServers()[0];
         var says = (await server.InfoRawAsync() ?? "").Split('\n', StringSplitOptions.TrimEntries);
         var sync = await Sync(server);
-        var problem = Of(says, "maxmemory_policy") is { } policy and not "noeviction"
-            ? $"maxmemory-policy is {policy}, so it deletes results when its memory is full; set it to noeviction"
-            : Of(says, "aof_enabled") == "0"
-            ? "appendonly is no, so its next restart loses what it answered; set it to yes, and appendfsync to always"
-            : sync is not (null or "always")
-            ? $"appendfsync is {sync}, so a power cut loses the last that it answered; set it to always"
-            : null;
+        var problem = FindProblem(says, sync);
         return problem is null ? null : $"Redis at {RedisOptions.Address(redis)}: {problem}";
+    }
+
+    private static string? FindProblem(string[] info, string? sync)
+    {
+        if (Of(info, "maxmemory_policy") is { } policy and not "noeviction")
+        {
+            return $"maxmemory-policy is {policy}, so it deletes results when its memory is full; set it to noeviction";
+        }
+
+        if (Of(info, "aof_enabled") == "0")
+        {
+            return "appendonly is no, so its next restart loses what it answered; "
+                + "set it to yes, and appendfsync to always";
+        }
+
+        if (Of(info, "unexpected_error_replies") is { } errors and not "0")
+        {
+            return $"{errors} commands failed while it replayed its append-only file, so data is missing; "
+                + "give its user default the permissions of deploy/redis/users.acl and restart it";
+        }
+
+        return sync is null or "always"
+            ? null
+            : $"appendfsync is {sync}, so a power cut loses the last that it answered; set it to always";
     }
 
     private static string? Of(string[] lines, string name) =>

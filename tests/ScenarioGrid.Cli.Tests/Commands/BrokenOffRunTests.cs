@@ -1,53 +1,62 @@
+using ScenarioGrid.Models.Kernel;
 using ScenarioGrid.Reports.Runs;
 
 namespace ScenarioGrid.Cli.Tests.Commands;
 
-/// <summary>Runs that end before they are done. They are processes of their own, and other tests go on beside
-/// them.</summary>
-public class BrokenOffRunTests
+/// <summary>Runs that are stopped by a signal after their first results.</summary>
+/// <remarks>A named pipe in place of a file that the report reads keeps the run from completing. The signal therefore
+/// always arrives in time, and the campaign can be small.</remarks>
+[Collection(SmallRun.Collection)]
+public sealed class BrokenOffRunTests(SmallRun unbroken) : IDisposable
 {
-    /// <summary>So many paths that a run takes seconds, and is met at work.</summary>
-    private static readonly string[] s_long = ["--paths", "512", "--workers", "1", "--id", "long"];
+    private const string Id = "done";
+
+    private readonly TempFolder _folder = new();
+
+    private string Pipe => Path.Combine(_folder[Id], "loops", "part-0.parquet");
+
+    private string State => RunManifest.Read(Path.Combine(_folder[Id], "manifest.json")).State;
+
+    public void Dispose() => _folder.Dispose();
 
     [Fact]
-    public async Task A_killed_run_goes_on_to_the_bytes_of_an_unbroken_one()
+    public async Task A_killed_run_resumes_to_the_bytes_of_an_unbroken_one()
     {
-        using var folder = new TempFolder();
-        using (var unbroken = Child.Start(["run", SmallRun.File, "--runs", folder["a"], .. s_long]))
-        using (var killed = Child.Start(["run", SmallRun.File, "--runs", folder["b"], .. s_long]))
-        {
-            await killed.Says(" ETA ");
-            killed.Signal("KILL");
-            Assert.Equal(137, (await killed.End()).Exit);
-            (await unbroken.End()).Expect(Exit.Ok);
-        }
+        Assert.Equal(137, (await RunUntilSignalAsync("KILL")).Exit);
 
-        var broken = Path.Combine(folder["b"], "long");
-        Assert.Equal("running", RunManifest.Read(Path.Combine(broken, "manifest.json")).State);
-        Assert.Contains("killed", (await ConsoleRun.Of("list", "--runs", folder["b"])).Expect(Exit.Ok).Out,
-            StringComparison.Ordinal);
-        var resumed = (await ConsoleRun.Of("resume", "long", "--runs", folder["b"])).Expect(Exit.Ok);
-
-        Assert.Matches(@"long: 12 cells x 512 paths x 240 ticks, \d+ workers, \d+ cells known", resumed.ErrorLines[0]);
-        Assert.Equal(ResumeCommandTests.Files(Path.Combine(folder["a"], "long")), ResumeCommandTests.Files(broken));
+        Assert.Equal("running", State);
+        var listed = (await ConsoleRun.Of("list", "--runs", _folder.Path)).Expect(Exit.Ok);
+        Assert.Contains("killed", listed.Out, StringComparison.Ordinal);
+        var resumed = (await ConsoleRun.Of("resume", Id, "--runs", _folder.Path)).Expect(Exit.Ok);
+        Assert.Matches(@"done: 12 cells x 64 paths x 240 ticks, \d+ workers, \d+ cells known", resumed.ErrorLines[0]);
+        Assert.Equal(ResumeCommandTests.Files(unbroken.Run), ResumeCommandTests.Files(_folder[Id]));
     }
 
     [Fact]
-    public async Task Ctrl_C_keeps_what_is_there_and_says_how_to_go_on()
+    public async Task Ctrl_C_keeps_the_results_and_prints_how_to_resume()
     {
-        using var folder = new TempFolder();
+        var ended = (await RunUntilSignalAsync("INT")).Expect(Exit.Interrupted);
 
-        // Long enough that it is not over before the signal arrives, however busy the machine is.
-        using var child = Child.Start(
-            ["run", SmallRun.File, "--runs", folder.Path, "--id", "long", "--paths", "16384"]);
+        Assert.Matches(
+            @"^interrupted with [1-9]\d* of 12 cells; go on with: scenariogrid resume done$", ended.ErrorLines[^1]);
+        Assert.Equal("interrupted", State);
+        var shown = (await ConsoleRun.Of("show", Id, "--runs", _folder.Path)).Expect(Exit.Ok);
+        Assert.Contains("go on with: scenariogrid resume done", shown.Error, StringComparison.Ordinal);
+    }
+
+    private async Task<Ended> RunUntilSignalAsync(string signal)
+    {
+        using (var model = await RunFolder.Open(unbroken.Run, ComponentCatalog.Default))
+        {
+            RunFolder.Create(_folder.Path, Id, model.Campaign, model.Manifest.BlockPaths, DateTime.UtcNow).Dispose();
+        }
+
+        NamedPipe.Create(Pipe);
+        using var child = Child.Start("resume", Id, "--runs", _folder.Path, "--workers", "1");
         await child.Says(" ETA ");
-        child.Signal("INT");
-        var ended = (await child.End()).Expect(Exit.Interrupted);
-
-        Assert.Matches(@"^interrupted with \d+ of 12 cells; go on with: scenariogrid resume long$",
-            ended.ErrorLines[^1]);
-        Assert.Equal("interrupted", RunManifest.Read(Path.Combine(folder["long"], "manifest.json")).State);
-        var shown = (await ConsoleRun.Of("show", "long", "--runs", folder.Path)).Expect(Exit.Ok);
-        Assert.Contains("go on with: scenariogrid resume long", shown.Error, StringComparison.Ordinal);
+        child.Signal(signal);
+        var ended = await child.End();
+        File.Delete(Pipe);
+        return ended;
     }
 }

@@ -17,11 +17,14 @@ internal sealed class PageSite : IAsyncDisposable
     {
         _source = source ?? new FolderRuns(Root);
         _board = new RunBoard(_source, TimeProvider.System);
-        _app = PageServer.Build(_board, 0);
+        _app = PageServer.Build(_board, 0, Access);
     }
 
     public string Root => _folder.Path;
 
+    public PageAccess Access { get; } = new(_ => { });
+
+    /// <summary>A client that has logged in.</summary>
     public HttpClient Client { get; } = new();
 
     /// <summary>Starts it.</summary>
@@ -31,6 +34,7 @@ internal sealed class PageSite : IAsyncDisposable
         var site = new PageSite(source);
         await site._app.StartAsync();
         site.Client.BaseAddress = new Uri(HttpFront.Address(site._app)!);
+        (await site.Client.GetAsync(site.GetLoginUrl("page.css"))).EnsureSuccessStatusCode();
         return site;
     }
 
@@ -38,7 +42,16 @@ internal sealed class PageSite : IAsyncDisposable
     public Task Stop() => _app.StopAsync();
 
     public Task<BrowserPage> Open(Browser browser, string path, int width, string scheme) =>
-        BrowserPage.OpenAsync(browser, new Uri(Client.BaseAddress!, path), width, scheme);
+        BrowserPage.OpenAsync(browser, GetLoginUrl(path), width, scheme);
+
+    /// <summary>Returns the URL of a page with the current one-time secret.</summary>
+    public Uri GetLoginUrl(string path)
+    {
+        var url = new UriBuilder(new Uri(Client.BaseAddress!, path));
+        var separator = url.Query.Length > 0 ? "&" : "";
+        url.Query += $"{separator}{PageAccess.Parameter}={Access.Secret}";
+        return url.Uri;
+    }
 
     /// <summary>Clicks on what leads to another page, and waits for a condition there.</summary>
     public static async Task Follow(BrowserPage page, string link, string condition)
@@ -84,7 +97,6 @@ internal sealed class PageSite : IAsyncDisposable
         Client.Dispose();
         await _app.DisposeAsync();
         _board.Dispose();
-        (_source as IDisposable)?.Dispose();
         await ((_source as IAsyncDisposable)?.DisposeAsync() ?? ValueTask.CompletedTask);
         _folder.Dispose();
     }

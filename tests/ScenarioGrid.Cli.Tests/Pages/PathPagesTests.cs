@@ -62,7 +62,7 @@ public sealed class PathPagesTests : IAsyncLifetime
             })()
             """))!;
         Assert.EndsWith("/path?cell=0&path=3", next, StringComparison.Ordinal);
-        await using var other = await BrowserPage.OpenAsync(browser, new Uri(next), width, scheme);
+        await using var other = await _site.Open(browser, next, width, scheme);
         Assert.EndsWith("path 3", (string)(await other.EvaluateAsync(
             "document.querySelector('h2').textContent.trim()"))!, StringComparison.Ordinal);
         await _site.Sound(other, $"path-other-{width}-{scheme}");

@@ -120,7 +120,7 @@ public sealed class RunPagesTests(SmallRun small) : IAsyncLifetime
         await child.Says("Ctrl-C");
         child.Signal("INT");
 
-        Assert.StartsWith("http://127.0.0.1:", (await child.End()).Expect(Exit.Ok).Out, StringComparison.Ordinal);
+        Assert.Matches(@"^http://127\.0\.0\.1:\d+/\?secret=[\w-]{43}\n$", (await child.End()).Expect(Exit.Ok).Out);
     }
 
     private void Copy(string id)

@@ -3,6 +3,7 @@ namespace ScenarioGrid.Grains.Tests.Work;
 public sealed class ComputePoolTests
 {
     private static readonly TimeSpan s_patience = TimeSpan.FromSeconds(30);
+    private static readonly TimeSpan s_window = TimeSpan.FromSeconds(1);
 
     [Fact]
     public async Task Work_is_done_and_its_exception_is_told()
@@ -20,10 +21,11 @@ public sealed class ComputePoolTests
     public async Task A_pool_is_stuck_once_as_many_threads_as_it_has_cores_do_not_come_back()
     {
         using var release = new ManualResetEventSlim();
-        using var pool = new ComputePool(2, TimeSpan.FromMilliseconds(200), TimeProvider.System);
-        await Assert.ThrowsAsync<TimeoutException>(() => pool.Run(release.Wait).WaitAsync(s_patience));
+        var time = new ManualTime();
+        using var pool = new ComputePool(2, s_window, time);
+        await BlockUntilGivenUpAsync(pool, time, release);
         Assert.Equal(TimeSpan.Zero, pool.StuckFor);
-        await Assert.ThrowsAsync<TimeoutException>(() => pool.Run(release.Wait).WaitAsync(s_patience));
+        await BlockUntilGivenUpAsync(pool, time, release);
         Assert.True(pool.StuckFor > TimeSpan.Zero);
         release.Set();
         await Task.Run(() =>
@@ -54,7 +56,7 @@ public sealed class ComputePoolTests
         Assert.True(begun.Wait(s_patience));
         try
         {
-            await Task.Run(pool.Dispose).WaitAsync(TimeSpan.FromSeconds(10));
+            await Task.Run(pool.Dispose).WaitAsync(s_patience);
         }
         finally
         {
@@ -66,13 +68,27 @@ public sealed class ComputePoolTests
     public async Task Stuck_work_is_given_up_and_its_thread_replaced_while_the_others_go_on()
     {
         using var release = new ManualResetEventSlim();
-        var pool = new ComputePool(1, TimeSpan.FromMilliseconds(200), TimeProvider.System);
-        await Assert.ThrowsAsync<TimeoutException>(() => pool.Run(release.Wait).WaitAsync(s_patience));
+        var time = new ManualTime();
+        var pool = new ComputePool(1, s_window, time);
+        await BlockUntilGivenUpAsync(pool, time, release);
         var isDone = false;
         await pool.Run(() => isDone = true).WaitAsync(s_patience);
         Assert.Equal((true, 1, 1), (isDone, pool.Lost, pool.Threads));
         pool.Dispose();
         release.Set();
         Assert.Throws<ObjectDisposedException>(() => { _ = pool.Run(() => { }); });
+    }
+
+    private static async Task BlockUntilGivenUpAsync(ComputePool pool, ManualTime time, ManualResetEventSlim release)
+    {
+        var started = new TaskCompletionSource(TaskCreationOptions.RunContinuationsAsynchronously);
+        var work = pool.Run(() =>
+        {
+            started.SetResult();
+            release.Wait();
+        });
+        await started.Task;
+        time.Advance(2 * s_window);
+        await Assert.ThrowsAsync<TimeoutException>(() => work);
     }
 }

@@ -49,8 +49,10 @@ public sealed class TestFront : IAsyncDisposable
     /// <param name="time">Its clock; the machine's when left out.</param>
     /// <param name="hasTokens">Whether it asks for tokens.</param>
     /// <param name="logEverything">Whether it logs all that any part of it says.</param>
+    /// <param name="trustedProxy">The network whose forwarded headers it trusts; none when left out.</param>
     public static async Task<TestFront> Start(
-        HttpLimits? limits = null, TimeProvider? time = null, bool hasTokens = true, bool logEverything = false)
+        HttpLimits? limits = null, TimeProvider? time = null, bool hasTokens = true, bool logEverything = false,
+        string? trustedProxy = null)
     {
         var tokens = Path.GetTempFileName();
         var made = new Dictionary<Role, string>();
@@ -82,6 +84,7 @@ public sealed class TestFront : IAsyncDisposable
         builder.AddHttpFront(new HttpSettings(IPAddress.Loopback, 0, hasTokens ? tokens : null)
         {
             Hosts = ["grid.example"],
+            TrustedProxies = trustedProxy is null ? [] : [IPNetwork.Parse(trustedProxy)],
             Limits = limits
                 ?? new() { RequestsPerSecond = 10_000, SubmitsPerMinute = 10_000, FailuresPerMinute = 10_000 },
         });

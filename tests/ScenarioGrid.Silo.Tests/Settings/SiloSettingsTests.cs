@@ -33,6 +33,7 @@ public sealed class SiloSettingsTests : IDisposable
                 "SCENARIOGRID_REDIS_TLS", "SCENARIOGRID_REDIS_UNSAFE",
                 "SCENARIOGRID_CLUSTER_ID", "SCENARIOGRID_SERVICE_ID", "SCENARIOGRID_ADDRESS",
                 "SCENARIOGRID_SILO_PORT", "SCENARIOGRID_GATEWAY_PORT", "SCENARIOGRID_HTTP", "SCENARIOGRID_HOSTS",
+                "SCENARIOGRID_TRUSTED_PROXIES",
                 "SCENARIOGRID_TOKENS_FILE", "SCENARIOGRID_REQUESTS_PER_SECOND", "SCENARIOGRID_SUBMITS_PER_MINUTE",
                 "SCENARIOGRID_ORLEANS_DASHBOARD",
                 "SCENARIOGRID_WORKERS", "SCENARIOGRID_WINDOW_SECONDS", "SCENARIOGRID_RETENTION_DAYS",
@@ -55,6 +56,16 @@ public sealed class SiloSettingsTests : IDisposable
         Assert.Equal((IPAddress.Loopback, 8080), (settings.Http!.Address, settings.Http.Port));
         Assert.Null(settings.Http.TokensFile);
         Assert.Equal((20, 10), (settings.Http.Limits.RequestsPerSecond, settings.Http.Limits.SubmitsPerMinute));
+    }
+
+    [Fact]
+    public void Trusted_proxies_are_addresses_or_networks()
+    {
+        var proxies = Settings("--trusted-proxies", "10.0.0.0/8, 192.0.2.7,::1").Http!.TrustedProxies;
+
+        Assert.Equal(["10.0.0.0/8", "192.0.2.7/32", "::1/128"], proxies.Select(proxy => proxy.ToString()));
+        Assert.Empty(Settings().Http!.TrustedProxies);
+        Assert.Throws<SettingException>(() => Settings("--trusted-proxies", "ingress"));
     }
 
     [Theory]

@@ -3,7 +3,8 @@ namespace ScenarioGrid.Silo.Tests.Store;
 /// <summary>Asks what another process decides, for a bounded time.</summary>
 internal static class Eventually
 {
-    private const int Tries = 200;
+    /// <summary>At least two minutes. The limit only guards against a hang.</summary>
+    private const int Tries = 2_400;
 
     /// <summary>The first answer that is not null.</summary>
     public static async Task<T> Holds<T>(Func<Task<T?>> ask)

@@ -24,6 +24,14 @@ public class RedisOptionsTests
         Assert.InRange(options.AsyncTimeout + options.HeartbeatInterval.TotalMilliseconds, 1000, 5000);
     }
 
+    [Fact]
+    public void A_lost_connection_is_retried_within_5_seconds_however_long_the_outage()
+    {
+        var policy = RedisOptions.Parse("redis:6379").ReconnectRetryPolicy;
+
+        Assert.All([1, 10, 1000], attempt => Assert.True(policy.ShouldRetry(attempt, 5000)));
+    }
+
     [Theory]
     [InlineData("")]
     [InlineData("user=grid")]

@@ -1,3 +1,4 @@
+using ScenarioGrid.Grains;
 using ScenarioGrid.Silo.Tests.Logging;
 using StackExchange.Redis;
 
@@ -25,6 +26,35 @@ public sealed class RedisSafetyTests
         Assert.Null(await Problem(new RedisServer(redis: false)));
         Skip.IfNot(RedisServer.IsRedis, "needs redis-server");
         Assert.Null(await Problem(new RedisServer()));
+    }
+
+    [SkippableFact]
+    public async Task A_Redis_that_failed_to_replay_its_log_is_rejected()
+    {
+        Skip.IfNot(RedisServer.IsRedis, "needs redis-server");
+        var server = new RedisServer(
+            redis: true, "--user", "default", "off", "--user", "grid", "on", ">secret", "~*", "&*", "+@all");
+        var options = RedisOptions.Parse($"{server.Address},user=grid,password=secret");
+        await server.InitializeAsync();
+        try
+        {
+            await using (var store = await RedisStore.Open(options, "sg:test:"))
+            {
+                await store.Apply(new("record", 0, [1], new StoreEffect.Put("other", [1])));
+            }
+
+            server.Kill();
+            await server.Start();
+            await using var redis = await ConnectionMultiplexer.ConnectAsync(options);
+            await Eventually.Holds(async () =>
+                (await redis.GetServers()[0].InfoRawAsync())!.Contains("\nloading:0") ? redis : null);
+
+            Assert.Contains("users.acl", await RedisSafety.Problem(redis), StringComparison.Ordinal);
+        }
+        finally
+        {
+            await server.DisposeAsync();
+        }
     }
 
     [SkippableFact]

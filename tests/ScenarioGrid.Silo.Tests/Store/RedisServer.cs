@@ -12,7 +12,7 @@ namespace ScenarioGrid.Silo.Tests.Store;
 /// </summary>
 public sealed class RedisServer : IAsyncLifetime
 {
-    private const int Tries = 300;
+    private const int Tries = 2_400;
 
     private readonly string[] options;
     private readonly bool redis;

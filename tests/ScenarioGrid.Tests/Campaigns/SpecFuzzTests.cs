@@ -44,11 +44,10 @@ public class SpecFuzzTests
     {
         try
         {
-            var clock = Stopwatch.StartNew();
             var problems = new Problems();
-            var root = SpecReader.Read("fuzz.yaml", bytes, problems);
+            SpecNode? root = null;
+            var elapsed = WorkClock.Measure(() => root = SpecReader.Read("fuzz.yaml", bytes, problems));
             var lines = problems.Sorted().Select(p => p.ToString()).ToList();
-            var elapsed = clock.Elapsed;
 
             Assert.True(elapsed < s_slow, $"took {elapsed}");
             Assert.True(root is not null || lines.Count > 0, "neither a tree nor a problem");

@@ -1,4 +1,3 @@
-using System.Diagnostics;
 using System.Text;
 using ScenarioGrid.Campaigns;
 
@@ -169,11 +168,12 @@ public class SpecReaderTests
             var count = (262_144 - head.Length) / Encoding.UTF8.GetByteCount(unit);
             var bytes = Encoding.UTF8.GetBytes(head + string.Concat(Enumerable.Repeat(unit, count)));
             var allocated = GC.GetAllocatedBytesForCurrentThread();
-            var clock = Stopwatch.StartNew();
-            var (root, problems) = Spec.Read(bytes);
-            var milliseconds = clock.ElapsedMilliseconds;
+            var milliseconds = WorkClock.Measure(() =>
+            {
+                var (root, problems) = Spec.Read(bytes);
+                Assert.True(root is not null || problems.Length > 0, $"no answer for '{head}' + many '{unit}'");
+            }).TotalMilliseconds;
             allocated = GC.GetAllocatedBytesForCurrentThread() - allocated;
-            Assert.True(root is not null || problems.Length > 0, $"no answer for '{head}' + many '{unit}'");
             Assert.True(
                 milliseconds < 2_000 && allocated < 100_000_000,
                 $"'{head}' + many '{unit}' took {milliseconds} ms and {allocated} bytes");

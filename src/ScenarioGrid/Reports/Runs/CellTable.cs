@@ -11,7 +11,16 @@ namespace ScenarioGrid.Reports.Runs;
 /// </summary>
 public sealed class CellTable
 {
+    /// <summary>The largest number of columns that is stored or queried as one Parquet table.</summary>
+    /// <remarks>The Parquet library takes time quadratic in the number of columns. A system of 336 instances has about
+    /// 100,000 of them, and reading one part with all of them takes minutes.</remarks>
+    public const int MaxColumns = 10_000;
+
     private const string ErrorColumn = "error", PackedColumn = "packed";
+
+    /// <summary>The column of a wide table's part that holds the whole <see cref="CellResult"/> in binary form.
+    /// </summary>
+    private const string ResultColumn = "result";
 
     private static readonly string[] Fields = ["", "_ciLo", "_ciHi", "_se"];
 
@@ -38,45 +47,62 @@ public sealed class CellTable
     /// <summary>Names of the columns that people read: all but what is packed for comparisons.</summary>
     public IReadOnlyList<string> Columns => [.. _fields[..^1].Select(f => f.Name)];
 
+    /// <summary>Whether the table has more than <see cref="MaxColumns"/> columns.</summary>
+    public bool IsWide => _fields.Length > MaxColumns;
+
+    /// <summary>The number of leading columns: the cell, its settings, the paths and the error.</summary>
+    private int KeyColumns => 3 + _grid.Axes.Count;
+
     /// <summary>What stands in these columns behind the error: numbers, or nulls of a cell that failed.</summary>
     public IEnumerable<object?> Numbers(CellResult result)
     {
         ArgumentNullException.ThrowIfNull(result);
         return result.Error is not null
-            ? Enumerable.Repeat<object?>(null, _fields.Length - 1 - (3 + _grid.Axes.Count))
+            ? Enumerable.Repeat<object?>(null, _fields.Length - 1 - KeyColumns)
             : result.Estimates.SelectMany(e => new object?[] { e.Value, e.Low, e.High, e.StandardError })
                 .Concat(_partial.Select(m => (object?)result.At(m, 0, _campaign.Statistics.Count).Paths));
     }
 
-    /// <summary>Writes one row per result, in cell order.</summary>
-    public Task Write(Stream to, IReadOnlyList<CellResult> results) => SealedParquet.Write(to, _fields, async group =>
+    /// <summary>Writes one row per result, with all columns.</summary>
+    public Task Write(Stream to, IReadOnlyList<CellResult> results) => WriteColumnsAsync(to, results, _ => true);
+
+    /// <summary>Writes one row per result, with the cell, its settings, paths and error, and some other columns.
+    /// </summary>
+    /// <param name="to">Receives the Parquet file.</param>
+    /// <param name="results">The results, in cell order.</param>
+    /// <param name="isIncluded">Selects the other columns by name.</param>
+    public Task WriteColumnsAsync(Stream to, IReadOnlyList<CellResult> results, Func<string, bool> isIncluded)
     {
-        var settings = results.Select(r => _grid.Settings(r.Cell)).ToList();
-        var column = 0;
-        await Add(group, column++, results.Select(r => r.Cell).ToArray());
-        for (var axis = 0; axis < _grid.Axes.Count; axis++)
+        var columns = Enumerable.Range(KeyColumns, _fields.Length - KeyColumns)
+            .Where(column => isIncluded(_fields[column].Name))
+            .ToList();
+        DataField[] fields = [.. _fields[..KeyColumns], .. columns.Select(column => _fields[column])];
+        return SealedParquet.Write(to, fields, async group =>
         {
-            await Add(group, column++, settings.Select(s => s[axis]).ToArray());
-        }
-
-        await Add(group, column++, results.Select(r => r.Paths).ToArray());
-        await group.WriteAsync(_fields[column++], [.. results.Select(r => r.Error ?? "")]);
-        for (var estimate = 0; estimate < _campaign.Measures.Count * _campaign.Statistics.Count; estimate++)
-        {
-            for (var field = 0; field < Fields.Length; field++)
+            await WriteKeyColumnsAsync(group, results);
+            foreach (var column in columns)
             {
-                await Add(group, column++, results.Select(r => Part(r, estimate, field)).ToArray());
+                await WriteValueColumnAsync(group, column, results);
             }
-        }
+        }, SealedParquet.Compressed);
+    }
 
-        foreach (var measure in _partial)
+    /// <summary>Writes a part of a run, which <see cref="Read"/> reads back.</summary>
+    /// <remarks>A wide table has one binary column in place of its value columns.</remarks>
+    public Task WritePartAsync(Stream to, IReadOnlyList<CellResult> results)
+    {
+        if (!IsWide)
         {
-            await Add(group, column++, results.Select(r => r.Error is not null ? 0
-                : r.At(measure, 0, _campaign.Statistics.Count).Paths).ToArray());
+            return Write(to, results);
         }
 
-        await group.WriteAsync(_fields[column], [.. results.Select(Packed)]);
-    }, SealedParquet.Compressed);
+        var resultField = new DataField<byte[]>(ResultColumn);
+        return SealedParquet.Write(to, [.. _fields[..KeyColumns], resultField], async group =>
+        {
+            await WriteKeyColumnsAsync(group, results);
+            await group.WriteAsync(resultField, results.Select(result => result.ToBytes()).ToList());
+        }, SealedParquet.Compressed);
+    }
 
     /// <summary>Reads back the results of a part, bit for bit.</summary>
     /// <exception cref="InvalidDataException">The file is damaged, or has not the columns of the campaign.</exception>
@@ -88,8 +114,16 @@ public sealed class CellTable
             await using var reader = await ParquetReader.CreateAsync(file);
             using var group = reader.OpenRowGroupReader(0);
             var rows = (int)group.RowCount;
+            var fields = reader.Schema.GetDataFields();
+            if (fields[^1].Name == ResultColumn)
+            {
+                var results = new byte[]?[rows];
+                await group.ReadAsync(fields[^1], results.AsMemory());
+                return [.. results.Select(bytes => CellResult.Read(bytes))];
+            }
+
             var columns = new List<Array>();
-            foreach (var field in reader.Schema.GetDataFields())
+            foreach (var field in fields)
             {
                 if (field.Name is ErrorColumn or PackedColumn)
                 {
@@ -164,6 +198,42 @@ public sealed class CellTable
     private static string Packed(CellResult result) => result.Worlds.Count + result.Noise.Count == 0
         ? ""
         : Convert.ToBase64String((result with { Estimates = [] }).ToBytes());
+
+    private async Task WriteKeyColumnsAsync(ParquetRowGroupWriter group, IReadOnlyList<CellResult> results)
+    {
+        var settings = results.Select(r => _grid.Settings(r.Cell)).ToList();
+        var column = 0;
+        await Add(group, column++, results.Select(r => r.Cell).ToArray());
+        for (var axis = 0; axis < _grid.Axes.Count; axis++)
+        {
+            await Add(group, column++, settings.Select(s => s[axis]).ToArray());
+        }
+
+        await Add(group, column++, results.Select(r => r.Paths).ToArray());
+        await group.WriteAsync(_fields[column], [.. results.Select(r => r.Error ?? "")]);
+    }
+
+    private async Task WriteValueColumnAsync(ParquetRowGroupWriter group, int column, IReadOnlyList<CellResult> results)
+    {
+        var statistics = _campaign.Statistics.Count;
+        var estimateColumns = _campaign.Measures.Count * statistics * Fields.Length;
+        var position = column - KeyColumns;
+        if (position < estimateColumns)
+        {
+            var (estimate, field) = Math.DivRem(position, Fields.Length);
+            await Add(group, column, results.Select(r => Part(r, estimate, field)).ToArray());
+        }
+        else if (position < estimateColumns + _partial.Length)
+        {
+            var measure = _partial[position - estimateColumns];
+            var paths = results.Select(r => r.Error is null ? r.At(measure, 0, statistics).Paths : 0);
+            await Add(group, column, paths.ToArray());
+        }
+        else
+        {
+            await group.WriteAsync(_fields[column], [.. results.Select(Packed)]);
+        }
+    }
 
     private async Task Add<T>(ParquetRowGroupWriter group, int column, T[] values)
         where T : struct => await group.WriteAsync<T>(_fields[column], values.AsMemory());

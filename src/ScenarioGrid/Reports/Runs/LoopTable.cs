@@ -33,6 +33,11 @@ public static class LoopTable
     public static IReadOnlyList<CellLoop>? Read(RunFolder folder, IReadOnlyList<long> cells)
     {
         ArgumentNullException.ThrowIfNull(folder);
+        if (folder.IsInMemory)
+        {
+            return null;
+        }
+
         try
         {
             var loops = Read(PathIn(folder)).GetAwaiter().GetResult().Where(l => cells.Contains(l.Cell)).ToList();

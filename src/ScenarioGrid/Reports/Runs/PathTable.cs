@@ -30,7 +30,7 @@ public sealed class PathTable(RunFolder folder, RunFolder? earlier = null) : IPa
     public static double[]? Ranking(RunFolder folder, long cell)
     {
         ArgumentNullException.ThrowIfNull(folder);
-        return folder.Campaign is { Rare: null, Objectives: [var first, ..] }
+        return !folder.IsInMemory && folder.Campaign is { Rare: null, Objectives: [var first, ..] }
             && new PathTable(folder).Read(PathOf(folder, Expected, cell)) is [var world, ..]
             ? world.Values[first.Measure] : null;
     }

@@ -43,6 +43,7 @@ public sealed partial class RunFolder
                 _kept!.Clear();
                 Array.Clear(_has);
                 Count = 0;
+                ResultBytes = 0;
             }
         }
     }

@@ -16,7 +16,7 @@ public sealed partial class RunFolder
     private readonly ulong[] _has;
 
     /// <summary>True when the run has so many cells that their results never are in memory together.</summary>
-    public bool IsLarge => _grid.Count > KeptCellsMost;
+    public bool IsLarge => _grid.Count > KeptCellsMost || _exceedsMemoryLimit;
 
     /// <summary>Cells with a result.</summary>
     public long Count { get; private set; }
@@ -31,6 +31,7 @@ public sealed partial class RunFolder
     /// <exception cref="RunFolderException">A part is damaged.</exception>
     public IEnumerable<CellResult> Read()
     {
+        ThrowIfResultsWereDropped();
         for (var shard = 0; shard < Shards; shard++)
         {
             foreach (var result in ShardResults(shard).Values.OrderBy(r => r.Cell))
@@ -61,6 +62,12 @@ public sealed partial class RunFolder
     /// <exception cref="IOException">The disk is full; what was kept before is whole.</exception>
     public void Add(IReadOnlyList<CellResult> results)
     {
+        if (IsInMemory)
+        {
+            AddInMemory(results);
+            return;
+        }
+
         foreach (var shard in results.GroupBy(r => (int)(r.Cell / PartCells)))
         {
             Add(shard.Key, shard);
@@ -123,6 +130,7 @@ public sealed partial class RunFolder
 
         if (_kept is not null)
         {
+            ResultBytes += EstimateBytes(result) - EstimateBytes(_kept.GetValueOrDefault(result.Cell));
             _kept[result.Cell] = result;
         }
     }
@@ -256,6 +264,6 @@ public sealed partial class RunFolder
     {
         Directory.CreateDirectory(Path.Combine(FullPath, "cells"));
         AtomicFile.Write(PartPath(shard),
-            stream => _table.Write(stream, [.. results.OrderBy(r => r.Cell)]).GetAwaiter().GetResult());
+            stream => _table.WritePartAsync(stream, [.. results.OrderBy(r => r.Cell)]).GetAwaiter().GetResult());
     }
 }

@@ -19,10 +19,11 @@ public sealed partial class RunFolder : IDisposable
     private readonly CellTable _table;
     private RunManifest _manifest;
     private FileStream? _hold;
+    private string? _path;
 
-    private RunFolder(string path, Campaign campaign, RunManifest manifest)
+    private RunFolder(string? path, Campaign campaign, RunManifest manifest)
     {
-        FullPath = path;
+        _path = path;
         Campaign = campaign;
         _manifest = manifest;
         _grid = new CellGrid(campaign.Sweep, campaign.Seed);
@@ -31,7 +32,9 @@ public sealed partial class RunFolder : IDisposable
         _kept = IsLarge ? null : [];
     }
 
-    public string FullPath { get; private set; }
+    /// <summary>The path of the folder.</summary>
+    /// <exception cref="InvalidOperationException">The run is in memory. See <see cref="FindFile"/>.</exception>
+    public string FullPath => _path ?? throw new InvalidOperationException($"{Id} is in memory and has no folder");
 
     public string Id => _manifest.Run;
 
@@ -56,21 +59,7 @@ public sealed partial class RunFolder : IDisposable
         Directory.CreateDirectory(root);
         var text = Encoding.UTF8.GetBytes(campaign.Text);
         var draft = Path.Combine(root, $".{Guid.NewGuid():N}.partial");
-        var manifest = new RunManifest
-        {
-            Run = id ?? "",
-            Campaign = campaign.Name,
-            Engine = origin?.Engine ?? EngineVersion,
-            Seed = campaign.Seed,
-            Paths = campaign.Paths,
-            Cells = new CellGrid(campaign.Sweep, campaign.Seed).Count,
-            BlockPaths = blockPaths,
-            InputHash = HashOf(text),
-            Machine = origin is null ? MachineText : $"cluster {origin.Cluster}",
-            Cluster = origin is { CanBeFetched: true } ? origin.Cluster : null,
-            State = "running",
-            Attempts = [NewAttempt(nowUtc, 0)],
-        };
+        var manifest = CreateManifest(id, campaign, blockPaths, nowUtc, origin);
         Directory.CreateDirectory(draft);
         var folder = new RunFolder(draft, campaign, manifest);
         try
@@ -164,7 +153,7 @@ public sealed partial class RunFolder : IDisposable
             Doubtful = disputed,
             Attempts = [.. _manifest.Attempts.SkipLast(1), last],
         });
-        if (state == "completed" && Directory.Exists(Path.Combine(FullPath, "journal")))
+        if (state == "completed" && !IsInMemory && Directory.Exists(Path.Combine(FullPath, "journal")))
         {
             Directory.Delete(Path.Combine(FullPath, "journal"), recursive: true);
         }
@@ -208,6 +197,23 @@ public sealed partial class RunFolder : IDisposable
         return $"{engine[0].GetName().Version!.ToString(3)}+{HashOf(ids)[..8]}";
     }
 
+    private static RunManifest CreateManifest(
+        string? id, Campaign campaign, int blockPaths, DateTime nowUtc, RunOrigin? origin) => new()
+    {
+        Run = id ?? "",
+        Campaign = campaign.Name,
+        Engine = origin?.Engine ?? EngineVersion,
+        Seed = campaign.Seed,
+        Paths = campaign.Paths,
+        Cells = new CellGrid(campaign.Sweep, campaign.Seed).Count,
+        BlockPaths = blockPaths,
+        InputHash = HashOf(Encoding.UTF8.GetBytes(campaign.Text)),
+        Machine = origin is null ? MachineText : $"cluster {origin.Cluster}",
+        Cluster = origin is { CanBeFetched: true } ? origin.Cluster : null,
+        State = "running",
+        Attempts = [NewAttempt(nowUtc, 0)],
+    };
+
     private static RunAttempt NewAttempt(DateTime nowUtc, long known) =>
         new(nowUtc.ToString("yyyy-MM-ddTHH:mm:ssZ", CultureInfo.InvariantCulture), null, known, 0);
 
@@ -227,7 +233,7 @@ public sealed partial class RunFolder : IDisposable
             {
                 Save(_manifest with { Run = name });
                 Directory.Move(FullPath, path);
-                FullPath = path;
+                _path = path;
                 return;
             }
             catch (IOException) when (Directory.Exists(path) || File.Exists(path))
@@ -244,6 +250,9 @@ public sealed partial class RunFolder : IDisposable
     private void Save(RunManifest manifest)
     {
         _manifest = manifest;
-        AtomicFile.Write(Path.Combine(FullPath, "manifest.json"), s => s.Write(manifest.ToBytes()));
+        if (!IsInMemory)
+        {
+            AtomicFile.Write(Path.Combine(FullPath, "manifest.json"), s => s.Write(manifest.ToBytes()));
+        }
     }
 }

@@ -5,9 +5,11 @@ namespace ScenarioGrid.Reports.Runs;
 /// <summary>Sentences that a search left in a run for its report.</summary>
 public static class RunNotes
 {
+    private const string FileName = "notes.txt";
+
     /// <summary>The sentences; none where nothing was left.</summary>
     public static IReadOnlyList<string> Read(RunFolder folder) =>
-        File.Exists(PathIn(folder)) ? File.ReadAllLines(PathIn(folder)) : [];
+        folder.FindFile(FileName) is { } file ? File.ReadAllLines(file) : [];
 
     /// <summary>Leaves sentences.</summary>
     public static void Write(RunFolder folder, IReadOnlyList<string> sentences) =>
@@ -16,6 +18,6 @@ public static class RunNotes
     private static string PathIn(RunFolder folder)
     {
         ArgumentNullException.ThrowIfNull(folder);
-        return Path.Combine(folder.FullPath, "notes.txt");
+        return Path.Combine(folder.FullPath, FileName);
     }
 }

@@ -1,0 +1,86 @@
+using System.Net;
+using ScenarioGrid.Cli.Tests.Cluster;
+using ScenarioGrid.Grains;
+using ScenarioGrid.Silo;
+
+namespace ScenarioGrid.Cli.Tests.Pages;
+
+/// <summary>The pages of a cluster's campaign are computed in memory, within a limit.</summary>
+[Collection(SmallRun.Collection)]
+public sealed class ClusterReportTests(SmallRun run) : IAsyncLifetime
+{
+    private const string Id = "small-01";
+
+    private readonly FakeFront _front = new();
+    private SmallCampaign _small = null!;
+
+    public async Task InitializeAsync()
+    {
+        _small = await SmallCampaign.Of(run);
+        _front.Campaigns[Id] = FakeCampaign.Completed(_small.Submission, _small.Results);
+    }
+
+    public Task DisposeAsync() => Task.CompletedTask;
+
+    [Fact]
+    public async Task Every_page_of_a_campaign_is_served_from_one_transfer_into_memory()
+    {
+        var runs = CreateRuns(long.MaxValue);
+        await using var site = await PageSite.Start(runs);
+
+        string[] pages = ["report", "designs", "designs/0", "path", "map"];
+        foreach (var page in pages)
+        {
+            Assert.Equal(HttpStatusCode.OK, (await site.Client.GetAsync($"/runs/{Id}/{page}")).StatusCode);
+        }
+
+        Assert.True((await runs.Open(Id, Caller.Local, default)).IsInMemory);
+        Assert.Single(_front.Calls, call => call == nameof(ICampaignFront.Results));
+    }
+
+    [Fact]
+    public async Task New_results_do_not_change_a_run_that_a_page_is_reading()
+    {
+        var campaign = FakeCampaign.Running(_small.Submission);
+        _front.Campaigns[Id] = campaign;
+        var runs = CreateRuns(long.MaxValue);
+        campaign.Bring(_small.Results.Take(5));
+        var growing = await runs.Open(Id, Caller.Local, default);
+
+        campaign.Bring(_small.Results.Skip(5));
+        campaign.Complete(_small.Results);
+        var complete = await runs.Open(Id, Caller.Local, default);
+
+        Assert.Equal(5, growing.Count);
+        Assert.Equal(campaign.Status.ResultHash, complete.Manifest.ResultHash);
+    }
+
+    [Fact]
+    public async Task The_least_recently_used_run_is_evicted_to_make_room()
+    {
+        var bytes = (await CreateRuns(long.MaxValue).Open(Id, Caller.Local, default)).ResultBytes;
+        var runs = CreateRuns(bytes * 3 / 2);
+        _front.Campaigns["other"] = FakeCampaign.Completed(_small.Submission with { Id = "other" }, _small.Results);
+
+        var first = await runs.Open(Id, Caller.Local, default);
+        var other = await runs.Open("other", Caller.Local, default);
+
+        Assert.Same(other, await runs.Open("other", Caller.Local, default));
+        Assert.NotSame(first, await runs.Open(Id, Caller.Local, default));
+    }
+
+    [Fact]
+    public async Task A_campaign_above_the_memory_limit_has_no_report_but_can_be_edited()
+    {
+        await using var site = await PageSite.Start(CreateRuns(maxResultBytes: 1000));
+
+        var report = await site.Client.GetAsync($"/runs/{Id}/report");
+
+        Assert.Equal(HttpStatusCode.Conflict, report.StatusCode);
+        Assert.Contains($"scenariogrid show {Id}", await report.Content.ReadAsStringAsync(), StringComparison.Ordinal);
+        Assert.Equal(HttpStatusCode.OK, (await site.Client.GetAsync($"/try?run={Id}")).StatusCode);
+    }
+
+    private ClusterRuns CreateRuns(long maxResultBytes) =>
+        new(_front, "http://grid.example", TimeProvider.System) { MaxResultBytes = maxResultBytes };
+}

@@ -1,0 +1,49 @@
+using System.Net;
+using ScenarioGrid.Cli.Tests.Cluster;
+using ScenarioGrid.Silo;
+
+namespace ScenarioGrid.Cli.Tests.Pages;
+
+/// <summary>Other users of the machine cannot use the pages of <c>scenariogrid ui</c>.</summary>
+public sealed class PageAccessTests : IAsyncLifetime
+{
+    private readonly FakeFront _front = new();
+    private PageSite _site = null!;
+
+    public async Task InitializeAsync() =>
+        _site = await PageSite.Start(new ClusterRuns(_front, "http://grid.example", TimeProvider.System));
+
+    public async Task DisposeAsync() => await _site.DisposeAsync();
+
+    [Theory]
+    [InlineData("GET", "/")]
+    [InlineData("GET", "/?secret=")]
+    [InlineData("GET", "/cluster?secret=guess")]
+    [InlineData("GET", "/events?after=0")]
+    [InlineData("POST", "/try")]
+    [InlineData("POST", "/runs/small-01/cancel")]
+    public async Task A_request_without_the_secret_never_reaches_the_cluster(string method, string path)
+    {
+        using var stranger = new HttpClient { BaseAddress = _site.Client.BaseAddress };
+        using var request = new HttpRequestMessage(new HttpMethod(method), path);
+
+        Assert.Equal(HttpStatusCode.Forbidden, (await stranger.SendAsync(request)).StatusCode);
+        Assert.Empty(_front.Calls);
+    }
+
+    [Fact]
+    public async Task A_URL_admits_only_the_first_browser_that_opens_it()
+    {
+        var url = _site.GetLoginUrl("reference?text=oracle");
+        using var first = new HttpClient();
+        using var second = new HttpClient();
+
+        var admitted = await first.GetAsync(url);
+
+        Assert.Equal(HttpStatusCode.OK, admitted.StatusCode);
+        Assert.Equal("/reference?text=oracle", admitted.RequestMessage!.RequestUri!.PathAndQuery);
+        Assert.Equal(HttpStatusCode.Forbidden, (await second.GetAsync(url)).StatusCode);
+        Assert.Equal(HttpStatusCode.OK, (await first.GetAsync(url)).StatusCode);
+        Assert.Equal(HttpStatusCode.OK, (await second.GetAsync(_site.GetLoginUrl(""))).StatusCode);
+    }
+}
