@@ -21,7 +21,8 @@ public static class UiCommand
         };
         var cluster = ClusterOption.Create("show the campaigns of this cluster instead of a folder");
         var command = new Command("ui", "See runs in a browser as they go, begin new ones, and ask what they found. It "
-            + "prints a URL that admits one browser on this machine, and runs until Ctrl-C.\n\nExample: scenariogrid ui")
+            + "prints a URL that admits one browser on this machine, and runs until Ctrl-C.\n\n"
+            + "Example: scenariogrid ui")
         {
             runs, port, cluster,
         };

@@ -40,10 +40,7 @@ public sealed partial class RunFolder
             if (Count == _grid.Count)
             {
                 _damaged.UnionWith(Enumerable.Range(0, Shards));
-                _kept!.Clear();
-                Array.Clear(_has);
-                Count = 0;
-                ResultBytes = 0;
+                _index.Clear();
             }
         }
     }
@@ -52,7 +49,7 @@ public sealed partial class RunFolder
     {
         try
         {
-            var results = await _table.Read(PartPath(shard));
+            var results = await _table.Read(ShardFiles.GetPartPath(shard));
             return results.Select(r => r.Cell).SequenceEqual(
                 Enumerable.Range(0, CellsOf(shard)).Select(i => First(shard) + i))
                 ? results
@@ -60,7 +57,7 @@ public sealed partial class RunFolder
         }
         catch (InvalidDataException e)
         {
-            throw Damaged(PartPath(shard), e.Message);
+            throw Damaged(ShardFiles.GetPartPath(shard), e.Message);
         }
     }
 

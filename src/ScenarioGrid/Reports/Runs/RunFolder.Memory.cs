@@ -1,23 +1,17 @@
-using System.Runtime.CompilerServices;
 using ScenarioGrid.Campaigns;
-using ScenarioGrid.Measures;
 
 namespace ScenarioGrid.Reports.Runs;
 
 /// <content>A run that exists only in memory, for processes that have no disk to spare.</content>
 public sealed partial class RunFolder
 {
-    /// <summary>The approximate size of an array or a small object without its contents, in bytes.</summary>
-    private const int ObjectBytes = 32;
-
-    private long _maxResultBytes = long.MaxValue;
-    private bool _exceedsMemoryLimit;
+    private long _maxResultBytes;
 
     /// <summary>Whether the run exists only in memory. Such a run reads and writes no file.</summary>
     public bool IsInMemory => _path is null;
 
     /// <summary>The approximate memory that the results occupy, in bytes. Zero for a large run.</summary>
-    public long ResultBytes { get; private set; }
+    public long ResultBytes => _index.Bytes;
 
     /// <summary>Creates an in-memory run for results that a cluster has computed.</summary>
     /// <param name="id">The ID of the campaign on the cluster.</param>
@@ -29,7 +23,7 @@ public sealed partial class RunFolder
     /// are projected to exceed it, the run drops them and counts as large (<see cref="IsLarge"/>).</param>
     public static RunFolder CreateInMemory(
         string id, Campaign campaign, int blockPaths, DateTime nowUtc, RunOrigin origin, long maxResultBytes) =>
-        new(null, campaign, CreateManifest(id, campaign, blockPaths, nowUtc, origin))
+        new(null, campaign, RunManifest.Create(id, campaign, blockPaths, nowUtc, origin))
         {
             _maxResultBytes = maxResultBytes,
         };
@@ -55,42 +49,6 @@ public sealed partial class RunFolder
         {
             throw new RunFolderException($"the results of {Id} are too large for this server's memory. "
                 + $"Fetch them to your machine with: scenariogrid show {Id} --cluster ADDRESS");
-        }
-    }
-
-    private static long EstimateBytes(CellResult? result)
-    {
-        if (result is null)
-        {
-            return 0;
-        }
-
-        long estimates = result.Estimates.Length + result.Worlds.Sum(world => world.Length);
-        long residuals = result.Noise.Sum(noise => noise.Length);
-        var objects = 4 + result.Worlds.Count + result.Noise.Count;
-        return estimates * Unsafe.SizeOf<Estimate>() + residuals * sizeof(float) + objects * ObjectBytes;
-    }
-
-    private void AddInMemory(IReadOnlyList<CellResult> results)
-    {
-        if (IsLarge || results.Count == 0)
-        {
-            return;
-        }
-
-        foreach (var result in results)
-        {
-            Mark(result);
-        }
-
-        var projectedBytes = (double)ResultBytes / Count * _grid.Count;
-        if (projectedBytes > _maxResultBytes)
-        {
-            _exceedsMemoryLimit = true;
-            _kept!.Clear();
-            Array.Clear(_has);
-            Count = 0;
-            ResultBytes = 0;
         }
     }
 }

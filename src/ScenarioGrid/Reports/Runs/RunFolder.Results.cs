@@ -12,14 +12,13 @@ public sealed partial class RunFolder
     public const long KeptCellsMost = 200_000;
 
     private readonly Dictionary<int, (Journal Journal, Dictionary<long, CellResult> Results)> _open = [];
-    private readonly Dictionary<long, CellResult>? _kept;
-    private readonly ulong[] _has;
+    private readonly ResultIndex _index;
 
     /// <summary>True when the run has so many cells that their results never are in memory together.</summary>
-    public bool IsLarge => _grid.Count > KeptCellsMost || _exceedsMemoryLimit;
+    public bool IsLarge => !_index.HoldsResults;
 
     /// <summary>Cells with a result.</summary>
-    public long Count { get; private set; }
+    public long Count => _index.Count;
 
     /// <summary>All results at once, in cell order. For a large run read them one by one: <see cref="Read"/>.</summary>
     public IReadOnlyList<CellResult> Results => [.. Read()];
@@ -48,7 +47,7 @@ public sealed partial class RunFolder
         var (first, count) = (First(shard), CellsOf(shard));
         for (var cell = first; cell < first + count; cell++)
         {
-            if (!Has(cell))
+            if (!_index.Contains(cell))
             {
                 return false;
             }
@@ -64,7 +63,7 @@ public sealed partial class RunFolder
     {
         if (IsInMemory)
         {
-            AddInMemory(results);
+            _index.AddWithinLimit(results, _maxResultBytes);
             return;
         }
 
@@ -75,6 +74,8 @@ public sealed partial class RunFolder
     }
 
     private int Shards => (int)((_grid.Count + PartCells - 1) / PartCells);
+
+    private ShardFiles ShardFiles => new(FullPath, Shards);
 
     private void Add(int shard, IEnumerable<CellResult> results)
     {
@@ -98,7 +99,7 @@ public sealed partial class RunFolder
         {
             // What makes its shard whole goes straight into the part.
             Directory.CreateDirectory(Path.Combine(FullPath, "journal"));
-            open = (open.Journal ?? new Journal(JournalPath(shard)), known);
+            open = (open.Journal ?? new Journal(ShardFiles.GetJournalPath(shard)), known);
             _open[shard] = open;
             open.Journal.Add(fresh.Values);
         }
@@ -106,7 +107,7 @@ public sealed partial class RunFolder
         foreach (var result in fresh.Values)
         {
             known[result.Cell] = result;
-            Mark(result);
+            _index.Add(result);
         }
 
         if (isWhole)
@@ -114,24 +115,7 @@ public sealed partial class RunFolder
             WritePart(shard, known.Values);
             open.Journal?.Dispose();
             _open.Remove(shard);
-            DeleteJournal(shard);
-        }
-    }
-
-    private bool Has(long cell) => (_has[cell / 64] >> (int)(cell % 64) & 1) != 0;
-
-    private void Mark(CellResult result)
-    {
-        if (!Has(result.Cell))
-        {
-            _has[result.Cell / 64] |= 1UL << (int)(result.Cell % 64);
-            Count++;
-        }
-
-        if (_kept is not null)
-        {
-            ResultBytes += EstimateBytes(result) - EstimateBytes(_kept.GetValueOrDefault(result.Cell));
-            _kept[result.Cell] = result;
+            ShardFiles.DeleteJournal(shard);
         }
     }
 
@@ -143,22 +127,7 @@ public sealed partial class RunFolder
             return open.Results;
         }
 
-        if (_kept is null)
-        {
-            return ReadShard(shard).GetAwaiter().GetResult();
-        }
-
-        var results = new Dictionary<long, CellResult>();
-        var first = First(shard);
-        for (var cell = first; cell < first + CellsOf(shard); cell++)
-        {
-            if (_kept.TryGetValue(cell, out var result))
-            {
-                results[cell] = result;
-            }
-        }
-
-        return results;
+        return IsLarge ? ReadShard(shard).GetAwaiter().GetResult() : _index.GetRange(First(shard), CellsOf(shard));
     }
 
     /// <summary>Finds out what is there. Parts of a large run are not read, as long as nobody wants to mend it: they
@@ -168,23 +137,23 @@ public sealed partial class RunFolder
     {
         // Journals first: a run that goes on may turn one into a part while we read, never a part into a journal.
         var journals = new Dictionary<int, IReadOnlyList<CellResult>>();
-        foreach (var shard in Numbers("journal", "shard-", ".journal"))
+        foreach (var shard in ShardFiles.FindJournals())
         {
-            journals[shard] = Journal.Read(JournalPath(shard)).Results;
+            journals[shard] = Journal.Read(ShardFiles.GetJournalPath(shard)).Results;
         }
 
-        foreach (var shard in Numbers("cells", "part-", ".parquet"))
+        foreach (var shard in ShardFiles.FindParts())
         {
             try
             {
-                if (_kept is null && isMended)
+                if (IsLarge && isMended)
                 {
-                    CheckFile(PartPath(shard));
+                    CheckFile(ShardFiles.GetPartPath(shard));
                 }
 
-                (_kept is not null ? await ReadPart(shard)
+                (!IsLarge ? await ReadPart(shard)
                     : Enumerable.Range(0, CellsOf(shard)).Select(i => new CellResult(First(shard) + i, [], null)))
-                    .ToList().ForEach(Mark);
+                    .ToList().ForEach(_index.Add);
             }
             catch (RunFolderException) when (isMended)
             {
@@ -195,10 +164,10 @@ public sealed partial class RunFolder
         // What a journal has beside a part came later: a cell that was tried again.
         foreach (var result in journals.Values.SelectMany(r => r))
         {
-            Mark(result);
+            _index.Add(result);
         }
 
-        if (_kept is not null)
+        if (!IsLarge)
         {
             CheckAll(isMended);
         }
@@ -207,8 +176,8 @@ public sealed partial class RunFolder
     private async Task<Dictionary<long, CellResult>> ReadShard(int shard)
     {
         var results = new Dictionary<long, CellResult>();
-        var journal = Journal.Read(JournalPath(shard)).Results;
-        IReadOnlyList<CellResult> part = File.Exists(PartPath(shard)) ? await ReadPart(shard) : [];
+        var journal = Journal.Read(ShardFiles.GetJournalPath(shard)).Results;
+        IReadOnlyList<CellResult> part = File.Exists(ShardFiles.GetPartPath(shard)) ? await ReadPart(shard) : [];
         foreach (var result in part.Concat(journal))
         {
             results[result.Cell] = result;
@@ -219,51 +188,26 @@ public sealed partial class RunFolder
 
     private static long First(int shard) => (long)shard * PartCells;
 
-    /// <summary>Numbers of the shards that have a file in a folder of the run.</summary>
-    private IEnumerable<int> Numbers(string folder, string before, string after)
-    {
-        var path = Path.Combine(FullPath, folder);
-        foreach (var file in Directory.Exists(path) ? Directory.GetFiles(path, before + "*" + after) : [])
-        {
-            if (int.TryParse(Path.GetFileName(file)[before.Length..^after.Length], out var shard) && shard < Shards)
-            {
-                yield return shard;
-            }
-        }
-    }
-
     /// <summary>Writes the parts of shards whose last result was kept just before the process died.</summary>
     private void WriteWholeShards()
     {
-        foreach (var shard in Numbers("journal", "shard-", ".journal").ToList())
+        foreach (var shard in ShardFiles.FindJournals().ToList())
         {
             var results = ShardResults(shard);
             if (results.Count == CellsOf(shard))
             {
                 WritePart(shard, results.Values);
-                DeleteJournal(shard);
+                ShardFiles.DeleteJournal(shard);
             }
         }
     }
-
-    private void DeleteJournal(int shard)
-    {
-        if (File.Exists(JournalPath(shard)))
-        {
-            File.Delete(JournalPath(shard));
-        }
-    }
-
-    private string JournalPath(int shard) => Path.Combine(FullPath, "journal", $"shard-{shard}.journal");
-
-    private string PartPath(int shard) => Path.Combine(FullPath, "cells", $"part-{shard}.parquet");
 
     private int CellsOf(int shard) => (int)Math.Min(PartCells, _grid.Count - First(shard));
 
     private void WritePart(int shard, IEnumerable<CellResult> results)
     {
         Directory.CreateDirectory(Path.Combine(FullPath, "cells"));
-        AtomicFile.Write(PartPath(shard),
+        AtomicFile.Write(ShardFiles.GetPartPath(shard),
             stream => _table.WritePartAsync(stream, [.. results.OrderBy(r => r.Cell)]).GetAwaiter().GetResult());
     }
 }

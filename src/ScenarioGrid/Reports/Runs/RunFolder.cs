@@ -1,4 +1,3 @@
-using System.Globalization;
 using System.Reflection;
 using System.Runtime.InteropServices;
 using System.Security.Cryptography;
@@ -28,8 +27,7 @@ public sealed partial class RunFolder : IDisposable
         _manifest = manifest;
         _grid = new CellGrid(campaign.Sweep, campaign.Seed);
         _table = new CellTable(campaign, _grid);
-        _has = new ulong[(_grid.Count + 63) / 64];
-        _kept = IsLarge ? null : [];
+        _index = new ResultIndex(_grid.Count);
     }
 
     /// <summary>The path of the folder.</summary>
@@ -59,7 +57,7 @@ public sealed partial class RunFolder : IDisposable
         Directory.CreateDirectory(root);
         var text = Encoding.UTF8.GetBytes(campaign.Text);
         var draft = Path.Combine(root, $".{Guid.NewGuid():N}.partial");
-        var manifest = CreateManifest(id, campaign, blockPaths, nowUtc, origin);
+        var manifest = RunManifest.Create(id, campaign, blockPaths, nowUtc, origin);
         Directory.CreateDirectory(draft);
         var folder = new RunFolder(draft, campaign, manifest);
         try
@@ -115,10 +113,10 @@ public sealed partial class RunFolder : IDisposable
     public void Resume(DateTime nowUtc)
     {
         Hold();
-        _damaged.ToList().ForEach(shard => File.Delete(PartPath(shard)));
+        _damaged.ToList().ForEach(shard => File.Delete(ShardFiles.GetPartPath(shard)));
         _damaged.Clear();
         WriteWholeShards();
-        RunAttempt[] attempts = [.. _manifest.Attempts, NewAttempt(nowUtc, Count)];
+        RunAttempt[] attempts = [.. _manifest.Attempts, RunAttempt.Start(nowUtc, Count)];
         Save(_manifest with { State = "running", Status = null, Attempts = attempts });
     }
 
@@ -196,26 +194,6 @@ public sealed partial class RunFolder : IDisposable
         var ids = engine.SelectMany(a => a.ManifestModule.ModuleVersionId.ToByteArray()).ToArray();
         return $"{engine[0].GetName().Version!.ToString(3)}+{HashOf(ids)[..8]}";
     }
-
-    private static RunManifest CreateManifest(
-        string? id, Campaign campaign, int blockPaths, DateTime nowUtc, RunOrigin? origin) => new()
-    {
-        Run = id ?? "",
-        Campaign = campaign.Name,
-        Engine = origin?.Engine ?? EngineVersion,
-        Seed = campaign.Seed,
-        Paths = campaign.Paths,
-        Cells = new CellGrid(campaign.Sweep, campaign.Seed).Count,
-        BlockPaths = blockPaths,
-        InputHash = HashOf(Encoding.UTF8.GetBytes(campaign.Text)),
-        Machine = origin is null ? MachineText : $"cluster {origin.Cluster}",
-        Cluster = origin is { CanBeFetched: true } ? origin.Cluster : null,
-        State = "running",
-        Attempts = [NewAttempt(nowUtc, 0)],
-    };
-
-    private static RunAttempt NewAttempt(DateTime nowUtc, long known) =>
-        new(nowUtc.ToString("yyyy-MM-ddTHH:mm:ssZ", CultureInfo.InvariantCulture), null, known, 0);
 
     /// <summary>Gives a draft its name. A folder of that name is never empty, so moving onto it fails.</summary>
     private void MoveTo(string root, string? id)

@@ -1,6 +1,10 @@
+using System.Globalization;
+using System.Text;
 using System.Text.Json;
 using System.Text.Json.Serialization;
 using ScenarioGrid.Assessment;
+using ScenarioGrid.Campaigns;
+using ScenarioGrid.Cells;
 
 namespace ScenarioGrid.Reports.Runs;
 
@@ -81,6 +85,24 @@ public sealed record RunManifest
     }
 
     public byte[] ToBytes() => JsonSerializer.SerializeToUtf8Bytes(this, ManifestJson.Default.RunManifest);
+
+    /// <summary>Creates the manifest of a run that starts now. See <see cref="RunFolder.Create"/>.</summary>
+    internal static RunManifest Create(
+        string? id, Campaign campaign, int blockPaths, DateTime nowUtc, RunOrigin? origin) => new()
+    {
+        Run = id ?? "",
+        Campaign = campaign.Name,
+        Engine = origin?.Engine ?? RunFolder.EngineVersion,
+        Seed = campaign.Seed,
+        Paths = campaign.Paths,
+        Cells = new CellGrid(campaign.Sweep, campaign.Seed).Count,
+        BlockPaths = blockPaths,
+        InputHash = RunFolder.HashOf(Encoding.UTF8.GetBytes(campaign.Text)),
+        Machine = origin is null ? RunFolder.MachineText : $"cluster {origin.Cluster}",
+        Cluster = origin is { CanBeFetched: true } ? origin.Cluster : null,
+        State = "running",
+        Attempts = [RunAttempt.Start(nowUtc, 0)],
+    };
 }
 
 /// <summary>One start of a run.</summary>
@@ -88,7 +110,12 @@ public sealed record RunManifest
 /// <param name="Seconds">How long it ran; null while it runs or when it was killed.</param>
 /// <param name="CellsKnown">Results that were there before.</param>
 /// <param name="CellsComputed">Results it added.</param>
-public sealed record RunAttempt(string StartedUtc, double? Seconds, long CellsKnown, long CellsComputed);
+public sealed record RunAttempt(string StartedUtc, double? Seconds, long CellsKnown, long CellsComputed)
+{
+    /// <summary>Creates an attempt that starts now.</summary>
+    internal static RunAttempt Start(DateTime nowUtc, long cellsKnown) =>
+        new(nowUtc.ToString("yyyy-MM-ddTHH:mm:ssZ", CultureInfo.InvariantCulture), null, cellsKnown, 0);
+}
 
 /// <summary>Where the results of a fetched run come from.</summary>
 /// <param name="Cluster">Address of the cluster.</param>

@@ -1,0 +1,40 @@
+namespace ScenarioGrid.Reports.Runs;
+
+/// <summary>The files of a run's shards: a journal while a shard is incomplete, then a Parquet part.</summary>
+/// <param name="runPath">The run's folder.</param>
+/// <param name="shards">The number of shards of the run.</param>
+internal sealed class ShardFiles(string runPath, int shards)
+{
+    /// <summary>Returns the path of a shard's journal.</summary>
+    public string GetJournalPath(int shard) => Path.Combine(runPath, "journal", $"shard-{shard}.journal");
+
+    /// <summary>Returns the path of a shard's part.</summary>
+    public string GetPartPath(int shard) => Path.Combine(runPath, "cells", $"part-{shard}.parquet");
+
+    /// <summary>Returns the shards that have a journal.</summary>
+    public IEnumerable<int> FindJournals() => FindShards("journal", "shard-", ".journal");
+
+    /// <summary>Returns the shards that have a part.</summary>
+    public IEnumerable<int> FindParts() => FindShards("cells", "part-", ".parquet");
+
+    /// <summary>Deletes a shard's journal if it exists.</summary>
+    public void DeleteJournal(int shard)
+    {
+        if (File.Exists(GetJournalPath(shard)))
+        {
+            File.Delete(GetJournalPath(shard));
+        }
+    }
+
+    private IEnumerable<int> FindShards(string folder, string prefix, string suffix)
+    {
+        var path = Path.Combine(runPath, folder);
+        foreach (var file in Directory.Exists(path) ? Directory.GetFiles(path, prefix + "*" + suffix) : [])
+        {
+            if (int.TryParse(Path.GetFileName(file)[prefix.Length..^suffix.Length], out var shard) && shard < shards)
+            {
+                yield return shard;
+            }
+        }
+    }
+}
