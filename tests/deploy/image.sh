@@ -69,7 +69,7 @@ run_build_stage() (
 
 # compose_block NAME: prints the lines below a key of docker-compose.yml.
 compose_block() {
-  awk -v key="$1:" '$1 == key && !done { indent = match($0, /[^ ]/); inside = 1; next }
+  awk -v key="$1:" '$1 == key && $2 !~ /^[^&]/ && !done { indent = match($0, /[^ ]/); inside = 1; next }
     inside && NF && match($0, /[^ ]/) <= indent { inside = 0; done = 1 } inside' docker-compose.yml
 }
 
