@@ -1,4 +1,8 @@
+using ScenarioGrid.Assessment;
 using ScenarioGrid.Campaigns;
+using ScenarioGrid.Cells;
+using ScenarioGrid.Frontiers;
+using ScenarioGrid.Measures;
 using ScenarioGrid.Models.Kernel;
 using ScenarioGrid.Reports;
 using ScenarioGrid.Searches;
@@ -26,11 +30,17 @@ public sealed record Breaking(
     public bool IsIncomplete =>
         FailedCases.Any(failed => failed.Distance < (Nearest?.World.Distance ?? double.PositiveInfinity));
 
+    /// <summary>The assessment of the configuration in the base case.</summary>
+    public required RunAssessment BaseCase { get; init; }
+
+    /// <summary>The status of the base case, unless the search itself is incomplete.</summary>
+    public RunStatus Status => BaseCase.Status.GivenProgress(isFinished: !IsIncomplete, disputedCells: 0);
+
     /// <summary>Returns the sentences that describe the result, with a warning if stress cases failed.</summary>
     /// <param name="subject">Name of the configuration, such as "Today's settings".</param>
     public IReadOnlyList<string> Describe(string subject)
     {
-        var sentences = Words.Sentences(subject, Alone, Together);
+        List<string> sentences = [.. DescribeBaseCase(), .. Words.Sentences(subject, Alone, Together)];
         if (FailedCases.Count == 0)
         {
             return sentences;
@@ -73,10 +83,15 @@ public sealed record Breaking(
             throw new CommandException(Exit.Failed, $"the base case could not be computed: {error}");
         }
 
+        var baseCase = AssessBaseCase(tried!, expected.Result);
         var alone = expected.Breaks ? [] : await search.Alone();
         var together = expected.Breaks || hardships.Count < 2 ? null : await search.Together(alone);
         var words = new BreakWords(campaign, tried!, hardships, expected);
-        return new Breaking(hardships, expected, alone, together, words) { FailedCases = failedCases };
+        return new Breaking(hardships, expected, alone, together, words)
+        {
+            BaseCase = baseCase,
+            FailedCases = failedCases,
+        };
     }
 
     /// <summary>Value of every uncertainty that moves, as a campaign file says it.</summary>
@@ -88,6 +103,31 @@ public sealed record Breaking(
         campaign.Worlds.Axes.Index().Where(a => hardships.Any(h => h.Steps[a.Index] != 0)).Select(a => Text(
             a.Item, campaign.Worlds.Expected[a.Index]
                 + shares.Zip(hardships).Sum(h => h.First * h.Second.Steps[a.Index])));
+
+    private static RunAssessment AssessBaseCase(Campaign campaign, CellResult result)
+    {
+        var grid = new CellGrid(campaign.Sweep, campaign.Seed);
+        var assessor = new RunAssessor(
+            cellCount: 1, currentCell: null, baseCase => Frontier.Measured(campaign, grid, baseCase));
+        assessor.Add(result);
+        return assessor.Assess(isFinished: true, disputedCells: 0);
+    }
+
+    /// <summary>Returns a warning if the search starts from a base case that is not known to pass.</summary>
+    private IEnumerable<string> DescribeBaseCase()
+    {
+        if (BaseCase.Status == RunStatus.Undecided)
+        {
+            yield return $"{Verdicts.Label(BaseCase.Status)}: the paths do not show whether the base case meets its "
+                + "limits. Run more paths with --paths.";
+        }
+
+        foreach (var attack in BaseCase.Findings.Where(finding => finding.Code == FindingCode.AttackNotTested))
+        {
+            yield return $"{Verdicts.Label(BaseCase.Status)}: {attack.Subject} cannot work in this scenario. "
+                + "'scenariogrid run' explains why.";
+        }
+    }
 
     /// <summary>A campaign that decides nothing: each world is a package, with the setting in it.</summary>
     private static Campaign InWorlds(Campaign campaign, double[]? settings, IEnumerable<string>[] worlds)

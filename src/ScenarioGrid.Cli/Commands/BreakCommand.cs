@@ -1,4 +1,5 @@
 using System.CommandLine;
+using ScenarioGrid.Assessment;
 using ScenarioGrid.Campaigns;
 using ScenarioGrid.Cells;
 using ScenarioGrid.Searches;
@@ -46,12 +47,7 @@ public static class BreakCommand
                 var who = number is null ? "The settings as written" : number == campaign.Current ? "Today's settings"
                     : FormattableString.Invariant($"The settings of cell {number}");
                 Print(found!, who, rounds.Engine!, parsed.GetValue(output) == "json", terminal);
-                if (found!.IsIncomplete)
-                {
-                    return Exit.Failed;
-                }
-
-                return found.Expected.Breaks ? Exit.Threshold : Exit.Ok;
+                return Exit.FromStatus(found!.Status);
             }, stop);
         });
         return command;
@@ -65,6 +61,7 @@ public static class BreakCommand
         {
             JsonOut.Print(json =>
             {
+                json.WriteString("status", found.Status.ToCode());
                 json.Strings("sentences", sentences);
                 json.WriteString("engine", engine);
                 json.WriteNumber("failedCases", found.FailedCases.Count);

@@ -68,6 +68,20 @@ public sealed class VerdictTests(SmallRun small) : IDisposable
         (await ConsoleRun.Of("compare", $"{Id}:0", $"{Id}:2", "--runs", Runs)).Expect(Exit.Failed);
     }
 
+    [Theory]
+    [InlineData("not-tested", "paths=64")]
+    [InlineData("undecided", "paths=8")]
+    public async Task A_reverse_stress_test_does_not_pass_a_base_case_that_run_would_not_pass(
+        string status, string setting)
+    {
+        var file = Repository.Path("tests", "cases", "attack-too-late.yaml");
+
+        var ended = await ConsoleRun.Of(
+            "break", file, "--set", setting, "--set", "across={pump.budget: [6M USD]}", "--runs", Runs, "-o", "json");
+
+        Assert.Equal(status, GetStatus(Parse(ended.Expect(Exit.Undecided).Out)));
+    }
+
     [Fact]
     public async Task An_interrupted_run_whose_cells_pass_so_far_is_incomplete()
     {
