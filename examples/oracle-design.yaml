@@ -17,7 +17,7 @@ scenario:
            arbitrageTiming: next-tick}
     book: {kind: constant-product-venue, chain: ethereum, market: token, liquidity: 50M USD, fee: 5 bps}
     router: {kind: optimal-router, chain: ethereum, venues: [pool, book]}
-    twap: {kind: twap-oracle, chain: ethereum, venue: pool, cadence: 15s, breakLimit: 10}
+    twap: {kind: twap-oracle, chain: ethereum, venue: pool, cadence: 15s}
     vaults: {kind: cdp-lending, chain: ethereum, oracle: twap, router: router, debt: 15M USD, positionSize: 20k USD,
              utilisationStart: 60 %, cohorts: 32, liquidationThreshold: 78 %}
   stress:

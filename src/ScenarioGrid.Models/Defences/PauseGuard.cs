@@ -7,11 +7,11 @@ namespace ScenarioGrid.Models.Defences;
 /// <para>Per path and tick of h seconds:</para>
 /// <code>
 /// usual   = exponential average of the price, half of it older than memory
-/// alarm   = price below usual (1 - fall), or |ln(oracle / market)| above deviation while the oracle is fresh
+/// alarm   = price below usual (1 - fall), or |ln(oracle / market)| above deviation while the oracle is valid
 /// </code>
 /// <para>Shapes: every lane is [paths]. A pause begins in the tick after the decision. It stops bad trades and good
-/// ones: a lender that is paused in a lasting fall liquidates later, and worse. A price that nobody may use is no
-/// alarm: else an oracle that is paused while the market moves on would keep itself paused.</para>
+/// ones: a lender that is paused in a lasting fall liquidates later, and worse. A halted oracle raises no alarm
+/// during the guardians' own pause. Otherwise an oracle that they have paused would keep itself paused.</para>
 /// <para>Source: own derivation; the defaults are assumptions.</para>
 /// </remarks>
 [Component("pause-guard")]
@@ -42,8 +42,11 @@ public sealed class PauseGuard(PauseGuard.Parameters p) : Component
     /// <summary>Distance of the oracle from the market, in ln price.</summary>
     public Lane<Number> OracleError { get; } = Lane.Input<Number>("oracle.error", absent: 0);
 
-    /// <summary>1 while the price of the oracle may be used.</summary>
-    public Lane<Fraction> OracleIsFresh { get; } = Lane.Input<Fraction>("oracle.isFresh", absent: 1);
+    /// <summary>1 while the oracle returns a price, 0 while a call to it reverts.</summary>
+    public Lane<Fraction> OracleIsValid { get; } = Lane.Input<Fraction>("oracle.isValid", absent: 1);
+
+    /// <summary>1 while the oracle is halted.</summary>
+    public Lane<Fraction> OracleIsHalted { get; } = Lane.Input<Fraction>("oracle.isHalted", absent: 0);
 
     /// <summary>Guardians.</summary>
     public Responders Responders { get; } = new(p.Responders);
@@ -61,7 +64,8 @@ public sealed class PauseGuard(PauseGuard.Parameters p) : Component
 
     protected override void Step(in Tick tick, int i)
     {
-        var isOff = (OracleIsFresh[i] > 0.5) & (Vec.Abs(OracleError[i]) > p.Deviation);
+        var isOwnHalt = (OracleIsHalted[i] > 0.5) & (Responders.IsPaused[i] > 0.5);
+        var isOff = (OracleIsValid[i] > 0.5) & !isOwnHalt & (Vec.Abs(OracleError[i]) > p.Deviation);
         var alarm = (Price[i] < (1 - p.Fall) * Usual[i]) | isOff;
         Usual[i] += _forgotten * (Price[i] - Usual[i]);
 

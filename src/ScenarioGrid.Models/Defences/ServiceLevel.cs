@@ -5,7 +5,7 @@ namespace ScenarioGrid.Models.Defences;
 /// <remarks>
 /// <para>Per path and tick of h seconds, for each part of the system; 0 marks its value after the first tick:</para>
 /// <code>
-/// part    = min(is up, price is fresh, share answered, backing, 1 - haircut,
+/// part    = min(is up, price is fresh and accurate, share answered, backing, 1 - haircut,
 ///               depth / (depthNeeded depth0),  (wait0 + patience) / wait)     of what it tells, and at most 1
 /// q       = least part                                                        the service level
 /// lost    = sum (1 - q) h                                                     the area above the curve of q
@@ -45,8 +45,11 @@ public sealed class ServiceLevel(ServiceLevel.Parameters p) : Component
     /// <summary>1 while a chain makes blocks, a venue takes orders, or a host answers.</summary>
     public LaneList<Fraction> IsUp { get; } = Lane.Inputs<Fraction>("parts.isUp?", absent: 1);
 
-    /// <summary>1 while the price of an oracle may be used.</summary>
+    /// <summary>1 while the price of an oracle is up to date.</summary>
     public LaneList<Fraction> IsFresh { get; } = Lane.Inputs<Fraction>("parts.isFresh?", absent: 1);
+
+    /// <summary>1 while the price of an oracle is within its falseLimit of the market.</summary>
+    public LaneList<Fraction> IsAccurate { get; } = Lane.Inputs<Fraction>("parts.isAccurate?", absent: 1);
 
     /// <summary>Share of requests that are answered.</summary>
     public LaneList<Fraction> Availability { get; } = Lane.Inputs<Fraction>("parts.availability?", absent: 1);
@@ -156,7 +159,8 @@ public sealed class ServiceLevel(ServiceLevel.Parameters p) : Component
         }
 
         var needed = p.DepthNeeded * DepthStart[part][i];
-        var isOpen = Vec.Min(IsUp[part][i], Vec.Min(IsFresh[part][i], Availability[part][i]));
+        var hasGoodPrice = Vec.Min(IsFresh[part][i], IsAccurate[part][i]);
+        var isOpen = Vec.Min(IsUp[part][i], Vec.Min(hasGoodPrice, Availability[part][i]));
         var isSolvent = Vec.Min(Backing[part][i], 1 - Haircut[part][i]);
         var isDeep = Vec.Select(depth < needed, depth / needed, 1);
         var isInTime = Vec.Min((WaitStart[part][i] + p.Patience) / Vec.Max(wait, 1), 1);

@@ -28,15 +28,16 @@ public enum ToxicRule
 ///             g x y b h / (P (x + g q)^2) &gt;= 1 + margin + flash fee + gas of one position / its r
 /// loop gain   G = c |dP/dS| = 2 Q / (w x): Q tokens become liquidatable when P falls by the share w
 /// </code>
-/// <para>A cohort is liquidated as a share of its positions and then averaged again. While the oracle is not fresh or
-/// the chain is down nobody borrows, defends or liquidates. An insolvent position is seized at C P / b, so keepers earn
-/// on it too. The treasury is not part of the waterfall. Depositors stay unless a turnover or a run speed is
-/// set.</para>
+/// <para>A cohort is liquidated as a share of its positions and then averaged again. Aave does not check the age of a
+/// price, so a stale feed stops nothing unless maxPriceAge is set. Borrowing, defence and liquidation stop while the
+/// price is rejected or the chain is down. An insolvent position is seized at C P / b, so keepers earn on it too. The
+/// treasury is not part of the waterfall. Depositors stay unless a turnover or a run speed is set.</para>
 /// <para>Other assets of Aave v3, as loan-to-value, liquidationThreshold, liquidationBonus: DAI 75 / 80 / 5 %, USDC
 /// 80 / 85 / 5 %, AAVE 50 / 65 / 10 %; borrowGap is the difference of the first two. Rates: stableOne rateKink 90 %,
 /// rateSlopeHigh 60 %; volatileOne 45 %, rateSlope 7 %, 300 %.</para>
 /// <para>Source: aave-v3-core (LiquidationLogic.sol, DefaultReserveInterestRateStrategy.sol, MathUtils.sol,
-/// PriceOracleSentinel.sol) and aave-v3-deploy for defaults; keepers, borrowers and loop gain: own derivation.</para>
+/// AaveOracle.sol, PriceOracleSentinel.sol) and aave-v3-deploy for defaults; keepers, borrowers and loop gain: own
+/// derivation.</para>
 /// </remarks>
 [Component("cdp-lending")]
 public sealed class CdpLending(CdpLending.Parameters p) : Component

@@ -6,18 +6,19 @@ namespace ScenarioGrid.Models.Lending;
 /// <summary>Lending whose protocol absorbs accounts that fail, and sells their collateral from a store front: Compound
 /// v3.</summary>
 /// <remarks>
-/// <para>Collateral C, debt D, oracle price P; LF liquidation factor, sf store front, g, x, y 1 - fee and reserves of
-/// the venue, h what keepers want per dollar (margin and flash fee):</para>
+/// <para>Collateral C, debt D, oracle price P, market price M; LF liquidation factor, sf store front, g, x, y 1 - fee
+/// and reserves of the venue, h what keepers want per dollar (margin and flash fee):</para>
 /// <code>
 /// absorb      where C P liquidationThreshold &lt; D: D -> 0, the account is credited max(C P LF - D, 0);
-///             bad debt max(D - C P, 0); the rest is the cost of the collateral
+///             bad debt max(D - C M, 0); the rest is the cost of the collateral
 /// sale        while reserves less that cost are below the target, at P (1 - sf (1 - LF)), of q tokens until the next
 ///             one pays no more: g x y / (x + g q)^2 = ask (1 + h), if the profit is above the gas
 /// result      proceeds less cost to the reserve; a loss goes down the waterfall
 /// supply      deposits earn a curve of their own; the reserve gets the difference to what borrowers pay
 /// </code>
 /// <para>The insurance fund is the reserves at the start. Absorbing costs gas and needs no capital; keepers do it where
-/// the discount on the position is above the gas.</para>
+/// the market value of a position exceeds the store front's price for it by more than the gas. Comet does not check the
+/// age of a price.</para>
 /// <para>Other collateral: WBTC 70 / 77 / 95 %, COMP 65 / 70 / 93 %, UNI 75 / 81 / 93 %, LINK 79 / 85 / 93 % as
 /// borrowFactor / liquidationThreshold / liquidationFactor.</para>
 /// <para>Source: comet, Comet.sol (absorbInternal, buyCollateral, quoteCollateral) and the configuration of mainnet
@@ -132,18 +133,18 @@ public sealed class CompoundLending(CompoundLending.Parameters p) : Component
         var (desk, position, credits) = (Loans.Open(tick, i), default(Position), Vec.Zero);
         while (Loans.Next(ref position, ref desk, i))
         {
-            var value = position.Collateral * desk.Price;
+            var oracleValue = position.Collateral * desk.Price;
 
-            // What the store front will give away on one position pays for the gas.
-            var discount = value / position.Debt * position.Size * (p.StoreFront * (1 - p.LiquidationFactor));
+            // The keeper's margin on buying one position from the store front must pay for the gas.
+            var marginPerToken = desk.MarketPrice - AskPrice(desk.Price, p.LiquidationFactor, p.StoreFront);
+            var discount = position.Collateral / position.Debt * position.Size * marginPerToken;
             var allowed = position.Under & desk.CanAct & (discount >= desk.GasCost);
             var share = Vec.Where(allowed, desk.Room(position));
-            var (gone, _) = desk.TakeOut(ref position, share);
-            var worth = share * value;
-            var lost = Vec.Max(gone - worth, 0);
+            var (gone, taken) = desk.TakeOut(ref position, share);
+            var lost = Vec.Max(gone - taken * desk.MarketPrice, 0);
             desk.Absorbed += gone - lost;
             desk.BadDebt += lost;
-            credits += Vec.Max(worth * p.LiquidationFactor - gone, 0);
+            credits += Vec.Max(share * oracleValue * p.LiquidationFactor - gone, 0);
         }
 
         Inventory[i] += desk.Seized;

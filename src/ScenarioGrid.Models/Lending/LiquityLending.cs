@@ -4,26 +4,28 @@ namespace ScenarioGrid.Models.Lending;
 
 /// <summary>Positions without interest that mint a stablecoin, backed by a stability pool: Liquity v1.</summary>
 /// <remarks>
-/// <para>Collateral C, debt D, oracle price P, coins S in the pool, supply = all debt, TCR = all C P / all D:</para>
+/// <para>Collateral C, debt D, oracle price P, market price M, coins S in the pool, supply = all debt, TCR = all C P /
+/// all D:</para>
 /// <code>
 /// liquidate   where C P &lt; minimumRatio D; the liquidator gets gasShare of C and the gas compensation
 /// pool        min(D, S) is burned from the pool, which gets its part of the collateral: product P' = P (1 - Q/S),
-///             sum S' = S + P E/Q; depositors bear max(Q - E P, 0) and sell a share of what they gain
+///             sum S' = S + P E/Q; depositors bear max(Q - E M, 0) and sell a share of what they gain
 /// beyond      the rest of debt and collateral goes to all other positions in proportion to their collateral, which
 ///             become fewer and larger; the last one is never liquidated
 /// recovery    while TCR &lt; criticalRatio also where C P &lt; min(TCR, criticalRatio) D, by the pool alone, which
 ///             gets at most minimumRatio D of the collateral; the rest is the owner's.  Where C P &lt;= D the pool
 ///             is spared, and all goes to the other positions
 /// coin        d ln c = -reversion ln c dt + volatility dW + impact redeemed/supply
-/// redeem      while c &lt; 1 - feeFloor - base - margin - flash fee: a dollar of collateral for a coin, lowest ratio
-///             first, until the fee that redemptions raise eats the profit;
+/// redeem      while c &lt; (1 - feeFloor - base) min(M, spot) / P - margin - flash fee: 1 / P tokens for a coin,
+///             lowest ratio first, until the fee that redemptions raise eats the profit;
 ///             base' = base d^minutes + redeemed/(beta supply)
 /// borrow      a new loan L adds L (1 + min(feeFloor + base, borrowingFeeMax)) to the debt; in recovery mode L alone
 /// </code>
 /// <para>Cash is room for new coins; the coins of the borrowing fee are minted beside it, for stakers who keep them. A
 /// loss of the pool counts as bad debt that insurance has met: the pool is the insurance. Redeemers sell what they get,
 /// and touch no position that can be liquidated. What the last position lacks counts at the end; the debt of an
-/// attacker who is the only borrower is lost.</para>
+/// attacker who is the only borrower is lost. Liquity keeps operating on its last good price, however old. For its
+/// fallback to a second feed, use a composite-oracle with the rule liquity.</para>
 /// <para>Source: liquity/dev, TroveManager.sol, BorrowerOperations.sol, StabilityPool.sol, FeeArithmeticTest.js; R.
 /// Pardoe and R. Lauko, "Scalable reward distribution with compounding stakes", for the pool; coin, refill and
 /// redeemers: own derivation.</para>
@@ -80,10 +82,11 @@ public sealed class LiquityLending(LiquityLending.Parameters p) : Component
         /// <summary>Rise of the log of the coin's price per share of the supply redeemed (assumption).</summary>
         [Bounds(0, 100)] public Quantity<Number> RedemptionImpact { get; init; } = new(1);
 
-        /// <summary>No fund, interest or ceiling to speak of.</summary>
+        /// <summary>No fund and no interest. Liquity has no debt ceiling, so the room for new coins is the largest that
+        /// utilisationStart allows: 19 times the debt.</summary>
         public Loans.Parameters Loans { get; init; } = new()
         {
-            LoanPool = new() { InsuranceStart = new(0), UtilisationStart = new(0.5) }, RateElsewhere = new(0),
+            LoanPool = new() { InsuranceStart = new(0), UtilisationStart = new(0.05) }, RateElsewhere = new(0),
         };
 
         internal LoanRules Rules => new(1 / MinimumRatio, 1 / MinimumRatio, MinimumRatio - 1, RateCurve.Flat(0))
@@ -195,8 +198,8 @@ public sealed class LiquityLending(LiquityLending.Parameters p) : Component
     private Vec LoanFee(int i) =>
         Vec.Where(RecoveryMode[i] < 0.5, FeeAt(BaseRate[i], p.FeeFloor, p.BorrowingFeeMax));
 
-    /// <summary>All debt, and the value of all collateral.</summary>
-    private (Vec Debt, Vec Value) System(int i) => (Loans.AllDebt(i), Loans.AllValue(i));
+    /// <summary>All debt, and the value of all collateral at the oracle price.</summary>
+    private (Vec Debt, Vec Value) System(int i) => (Loans.AllDebt(i), Loans.AllCollateral(i) * Loans.OraclePrice[i]);
 
     private Mask InRecovery(int i)
     {
@@ -212,6 +215,8 @@ public sealed class LiquityLending(LiquityLending.Parameters p) : Component
         var last = p.Loans.Borrowers.PositionSize * PositionGrowth[i];
         var pool = new Relief { Coins = PoolCoins[i], Debt = debt, Last = last };
         desk.Ratio = Vec.Where(InRecovery(i), Vec.Min(value / debt, p.CriticalRatio));
+        var marketRatio = Loans.AllCollateral(i) * desk.MarketPrice / debt;
+        desk.RatioAtMarket = Vec.Where(marketRatio < p.CriticalRatio, marketRatio);
         while (Loans.Next(ref position, ref desk, i))
         {
             position.Size *= position.Number > 1 ? PositionGrowth[i] : 1;
@@ -229,7 +234,7 @@ public sealed class LiquityLending(LiquityLending.Parameters p) : Component
 
         // What is spread over other positions is not lost to the owners as a whole, nor is a claim.
         var spread = Vec.Max(desk.Seized - desk.Sold - pool.Tokens - pool.Claimed, 0);
-        Loans.BonusPaid[i] -= (spread + pool.Claimed) * desk.Price;
+        Loans.BonusPaid[i] -= (spread + pool.Claimed) * desk.MarketPrice;
         if ((pool.Spread > 0).Any)
         {
             Spread(pool.Spread, spread, i);
@@ -242,7 +247,7 @@ public sealed class LiquityLending(LiquityLending.Parameters p) : Component
     {
         var value = q.Collateral * desk.Price;
         var isFailing = value * (1 / p.MinimumRatio) < q.Debt;
-        var pay = p.GasCompensation + value / q.Debt * q.Size * p.GasShare;
+        var pay = p.GasCompensation + q.Collateral * desk.MarketPrice / q.Debt * q.Size * p.GasShare;
 
         // Positions come whole: less than one and a half are the last one.
         var left = pool.Debt - pool.Burned - pool.Spread;
@@ -259,7 +264,7 @@ public sealed class LiquityLending(LiquityLending.Parameters p) : Component
         var toPool = (taken - forKeeper - claim) * Vec.Where(gone > 0, burned / gone);
         desk.Sold += forKeeper;
         desk.Absorbed += burned;
-        pool.Lost += Vec.Max(burned - toPool * desk.Price, 0);
+        pool.Lost += Vec.Max(burned - toPool * desk.MarketPrice, 0);
         pool.Coins = Vec.Max(pool.Coins - burned, 0);
         pool.Burned += burned;
         pool.Tokens += toPool;
@@ -304,7 +309,9 @@ public sealed class LiquityLending(LiquityLending.Parameters p) : Component
     {
         Redeemed[i] = 0;
         var keepers = Loans.Liquidators;
-        var gap = 1 - CoinPrice[i] - p.FeeFloor - BaseRate[i] - p.Loans.Liquidators.KeeperMargin
+        var marketPrice = Loans.MarketPrice(i);
+        var proceedsPerCoin = Vec.Min(marketPrice, Loans.SaleValue(i)) / Loans.OraclePrice[i];
+        var gap = proceedsPerCoin * (1 - p.FeeFloor - BaseRate[i]) - CoinPrice[i] - p.Loans.Liquidators.KeeperMargin
             - p.Loans.Liquidators.FlashFee;
         var open = (gap > 0) & (supply > 0) & Loans.IsOpen(i);
         if (open.None)
@@ -314,7 +321,7 @@ public sealed class LiquityLending(LiquityLending.Parameters p) : Component
 
         // Each share of the supply raises the fee by 1/beta and the price of the coin by the impact.
         open &= tick.Uniform(RedeemDraw, i) < keepers.Chance(tick, i);
-        var rise = 1 / p.Beta + p.RedemptionImpact;
+        var rise = proceedsPerCoin / p.Beta + p.RedemptionImpact;
         var wanted = Vec.Where(open, Vec.Min(Vec.Min(gap / rise, 1) * supply, keepers.CapitalLeft(i)));
         var profit = wanted * (gap - 0.5 * rise * wanted / supply);
         var (debt, tokens) = TakeLowest(Vec.Where(profit > keepers.GasCost(i), wanted), i);
@@ -327,6 +334,7 @@ public sealed class LiquityLending(LiquityLending.Parameters p) : Component
         var cost = debt * CoinPrice[i] * (1 + p.Loans.Liquidators.FlashFee)
             + Vec.Where(debt > 0, keepers.GasCost(i));
         Loans.Resell(tokens, tokens * (1 - fee), debt, cost, i);
+        Loans.BonusPaid[i] += Vec.Max(tokens * marketPrice - debt, 0);
         Redeemed[i] = debt;
         BaseRate[i] = raised;
         CoinLog[i] += part * p.RedemptionImpact;

@@ -11,7 +11,8 @@ namespace ScenarioGrid.Models.Lending;
 /// waterfall   reserve (fees and penalties), surplus buffer, minted tokens at a stressed price, holders
 /// </code>
 /// <para>Cash is room under the debt ceiling. With an oracle that is an hour late (the security module) vaults are
-/// barked at a price that the market has left. Keepers of flips need capital, those of clips may borrow it.</para>
+/// barked at a price that the market has left. Keepers of flips need capital, those of clips may borrow it. Maker
+/// does not check the age of a price.</para>
 /// <para>Maker of 2020: auction flip, hole 1e12, insuranceStart 500k USD. LIQ-2.0: the defaults.</para>
 /// <para>Source: dss, cat.sol and dog.sol.</para>
 /// </remarks>
@@ -77,7 +78,10 @@ public sealed class MakerLending(MakerLending.Parameters p) : Component
             Auctions.Proceed(tick, Loans, out var sale, i);
             var cost = sale.Paid * (1 + p.Loans.Liquidators.FlashFee) + sale.Gas;
             Loans.Resell(sale.Taken + sale.Back, sale.Taken, sale.Paid, cost, i);
-            Loans.BonusPaid[i] += sale.Taken * Loans.OraclePrice[i] - sale.Paid;
+
+            // Proceeds above the debt are the penalty, which the owner loses too.
+            var debtRepaid = sale.Paid - sale.Surplus;
+            Loans.BonusPaid[i] += sale.Taken * Loans.MarketPrice(i) - debtRepaid;
             Loans.LoanPool.Reserve[i] += sale.Surplus;
             Recovered[i] += sale.Paid;
             Returned[i] += sale.Back;
@@ -101,7 +105,7 @@ public sealed class MakerLending(MakerLending.Parameters p) : Component
             tabs += gone * (1 + p.Penalty);
         }
 
-        Loans.BonusPaid[i] -= desk.Seized * desk.Price - desk.Absorbed;
+        Loans.BonusPaid[i] -= desk.Seized * desk.MarketPrice - desk.Absorbed;
         Auctions.Put(Loans, desk, p.Penalty, i);
         Loans.Book(desk, i);
     }

@@ -1,5 +1,6 @@
 using ScenarioGrid.Models.Formulas.Pricing;
 using ScenarioGrid.Models.Parts.Credit;
+using ScenarioGrid.Models.Parts.Prices;
 using ScenarioGrid.Models.Parts.Trading;
 
 namespace ScenarioGrid.Models.Margin;
@@ -34,7 +35,7 @@ namespace ScenarioGrid.Models.Margin;
 [Component("perpetual-margin")]
 public sealed class PerpetualMargin(PerpetualMargin.Parameters p) : Component
 {
-    private const int KeeperDraw = 0, OwnerDraw = 1;
+    private const int KeeperDraw = 0;
     private const double EightHoursPerYear = 1095;
 
     /// <summary>Point of the liquidity ladder that the venue's depth is taken from: 200 bps.</summary>
@@ -125,6 +126,9 @@ public sealed class PerpetualMargin(PerpetualMargin.Parameters p) : Component
         /// <summary>Value of one position; its liquidation pays one gas bill (assumption).</summary>
         [Bounds(100, 1e9)] public Quantity<Usd> PositionSize { get; init; } = new(20_000);
 
+        /// <summary>The check of the oracle price.</summary>
+        public PriceCheckParameters PriceCheck { get; init; } = new();
+
         public Keepers.Parameters Keepers { get; init; } =
             new() { KeeperLatency = new(2), LiquidationGas = new(500_000) };
     }
@@ -141,17 +145,16 @@ public sealed class PerpetualMargin(PerpetualMargin.Parameters p) : Component
     [Loop(nameof(Liquidated), nameof(Waterfall.BadDebt))]
     public Orders<Usd> Purchases { get; } = new("router");
 
-    /// <summary>1 while the oracle's price may be used.</summary>
-    public Lane<Fraction> OracleIsFresh { get; } = Lane.Input<Fraction>("oracle.isFresh");
+    public PriceCheck PriceCheck { get; } = new(p.PriceCheck);
+
+    public MarginCalls MarginCalls { get; } =
+        new(2 * (int)p.Cohorts, p.InitialMargin * p.MaintenanceFraction * p.CallLevel, p.InitialMargin);
 
     /// <summary>Share of the insurance fund that is lost for good from outside, as by a theft.</summary>
     public Lane<Fraction> ReserveLoss { get; } = Lane.Dial<Fraction>(0);
 
     /// <summary>Share of the fund that was lost from outside before this tick.</summary>
     public Lane<Fraction> ReserveLost { get; } = Lane.State<Fraction>();
-
-    /// <summary>Cash that each cohort can still add after a call; 0 for those who do not answer.</summary>
-    public Lane<Usd> CohortCash { get; } = Lane.State<Usd>(0, 2 * (int)p.Cohorts);
 
     /// <summary>Tokens ordered to be closed whose price is not known yet.</summary>
     public Lane<Token> InFlight { get; } = Lane.State<Token>();
@@ -165,13 +168,10 @@ public sealed class PerpetualMargin(PerpetualMargin.Parameters p) : Component
     /// <summary>The same with the money of the start of fund and vault: all the capital that safety takes.</summary>
     [Bounds(0)] public Lane<Fraction> CapitalPerNotional { get; } = Lane.Output<Fraction>(0, Over.Final);
 
-    /// <summary>Margin that owners added after a call.</summary>
-    [Enters("usd")] [Bounds(0)] public Lane<Usd> MarginAdded { get; } = Lane.Output<Usd>(0, Over.Total);
-
     /// <summary>Value of long and short positions closed in the venue, at the price they got.</summary>
     [Harm(IsLost = false)] [Bounds(0)] public Lane<Usd> Liquidated { get; } = Lane.Output<Usd>(0, Over.Total);
 
-    /// <summary>Value of positions below their maintenance margin that were not closed in the tick.</summary>
+    /// <summary>Market value of positions below their maintenance margin that were not closed in the tick.</summary>
     [Bounds(0)] public Lane<Usd> LateLiquidations { get; } = Lane.Output<Usd>(0, Over.Max);
 
     /// <summary>Money of the insurance fund.</summary>
@@ -194,7 +194,7 @@ public sealed class PerpetualMargin(PerpetualMargin.Parameters p) : Component
             var margin = value * Math.Clamp(1 / wanted, p.InitialMargin, 1) * (isCross ? 1 + p.OwnerCash : 1);
             margins += row < _cohorts ? margin : 0;
             Accounts.Open(row, value, margin, i);
-            CohortCash[row, i] = Vec.Where(
+            MarginCalls.CohortCash[row, i] = Vec.Where(
                 tick.PathUniform(row, i) < (isCross ? 0 : p.Attentive), margin * p.OwnerCash);
         }
 
@@ -208,14 +208,16 @@ public sealed class PerpetualMargin(PerpetualMargin.Parameters p) : Component
 
     protected override void Step(in Tick tick, int i)
     {
-        Keepers.GasUsed[i] = Sales.Order[i] = Purchases.Order[i] = MarginAdded[i] = Liquidated[i] =
+        Keepers.GasUsed[i] = Sales.Order[i] = Purchases.Order[i] = Liquidated[i] =
             LateLiquidations[i] = Accounts.AdlNotional[i] = Gone[i] = 0;
+        PriceCheck.Update(tick, i);
+        Accounts.ForcedClosures.Reset(i);
         Settle(i);
 
         // Funding between longs and shorts, and what the fund loses from outside.
         Vec price = Accounts.OraclePrice[i], cap = p.FundingCap;
         var premium = (Sales.Spot[i] / price - 1) * EightHoursPerYear;
-        FundingRate[i] = Vec.Where((OracleIsFresh[i] > 0.5) & (Sales.IsUp[i] > 0.5),
+        FundingRate[i] = Vec.Where(PriceCheck.IsAccepted(i) & (Sales.IsUp[i] > 0.5),
             Vec.Clamp(premium + p.FundingInterest, -cap, cap));
         Accounts.Funding[i] += price * FundingRate[i] * tick.Years;
 
@@ -226,13 +228,14 @@ public sealed class PerpetualMargin(PerpetualMargin.Parameters p) : Component
         Gone[i] += taken;
         ReserveLost[i] = level;
 
-        if (AnswerCalls(tick, i).Any)
+        MarginCalls.Answer(tick, Accounts, Keepers.IsOpen(i), _reacts, i);
+        if (Accounts.HasLiquidatable(_maintenance, i).Any)
         {
             Liquidate(tick, i);
         }
 
         Accounts.Survey(_maintenance, p.OpenInterest, i);
-        MarginPerNotional[i] += MarginAdded[i] * (0.5 / p.OpenInterest);
+        MarginPerNotional[i] += MarginCalls.MarginAdded[i] * (0.5 / p.OpenInterest);
         CapitalPerNotional[i] = MarginPerNotional[i] + (p.InsuranceStart + p.BackstopStart) * (0.5 / p.OpenInterest);
         if (tick.IsLast)
         {
@@ -289,43 +292,12 @@ public sealed class PerpetualMargin(PerpetualMargin.Parameters p) : Component
         return Vec.Max(-delta, 0);
     }
 
-    /// <summary>Owners who watch add margin up to the initial one. Tells where anybody was below the maintenance
-    /// margin.</summary>
-    private Mask AnswerCalls(in Tick tick, int i)
-    {
-        Vec price = Accounts.OraclePrice[i], net = Accounts.NetPrice(i);
-        Mask isUp = Keepers.IsOpen(i), under = price < 0;
-        for (var row = 0; row < 2 * _cohorts; row++)
-        {
-            var value = Vec.Abs(Accounts.CohortSize[row, i]) * price;
-            var equity = Accounts.Equity(row, net, i);
-            under |= equity < value * _maintenance;
-
-            // Nobody adds to a position that is worth nothing.
-            var called = (equity < value * (_maintenance * p.CallLevel)) & (equity > 0)
-                & (CohortCash[row, i] > 0) & isUp;
-            if (called.None)
-            {
-                continue;
-            }
-
-            var wanted = Vec.Max(value * p.InitialMargin - equity, 0);
-            var paid = Vec.Where(called & (tick.Uniform(OwnerDraw + row, i) < _reacts),
-                Vec.Min(wanted, CohortCash[row, i]));
-            Accounts.CohortBalance[row, i] += paid;
-            CohortCash[row, i] -= paid;
-            MarginAdded[i] += paid;
-        }
-
-        return under;
-    }
-
-    /// <summary>Keepers order what must be closed while the price is fresh, chain and venue are up, and the fee on a
-    /// position pays for its gas.</summary>
+    /// <summary>Keepers order what must be closed while the price is accepted, chain and venue are up, and the fee on
+    /// a position pays for its gas.</summary>
     private void Liquidate(in Tick tick, int i)
     {
         var blocks = Keepers.Blocks[i];
-        var acts = (OracleIsFresh[i] > 0.5) & Keepers.IsOpen(i) & (Sales.IsUp[i] > 0.5)
+        var acts = PriceCheck.IsAccepted(i) & Keepers.IsOpen(i) & (Sales.IsUp[i] > 0.5)
             & (Keepers.Cost(i) <= p.LiquidationFee * p.PositionSize)
             & (tick.Uniform(KeeperDraw, i) < Keepers.Reacting(tick.Seconds, i) * Keepers.Included(blocks, i));
         var share = 1 - LaneMath.Pow(1 - p.ClosePerBlock, blocks);
@@ -344,7 +316,7 @@ public sealed class PerpetualMargin(PerpetualMargin.Parameters p) : Component
         var quote = Purchases.Pool(i, DepthPoint);
         Purchases.Order[i] = Vec.Where(wanted > 0,
             ConstantProduct.In(wanted, quote, quote / Sales.Spot[i], 1 - Sales.Fee[i]));
-        Keepers.GasUsed[i] = (Sales.Order[i] + wanted) * Accounts.OraclePrice[i]
+        Keepers.GasUsed[i] = (Sales.Order[i] + wanted) * Accounts.MarketPrice(i)
             * (p.Keepers.LiquidationGas / p.PositionSize);
     }
 
@@ -378,8 +350,10 @@ public sealed class PerpetualMargin(PerpetualMargin.Parameters p) : Component
             var ordered = Vec.Where(under,
                 Vec.Max(Vec.Min(wanted - beyond[k], RoomUntil(limit, isSale: first == 0, i) - orders), 0));
             Accounts.Ordered[first + k, i] = ordered;
+            Accounts.NoteOrder(first + k, ordered + beyond[k] > 0, _maintenance, i);
             orders += ordered;
-            LateLiquidations[i] += Vec.Where(under, Vec.Max(held - waiting - ordered - beyond[k], 0) * price);
+            var lateTokens = Vec.Max(held - waiting - ordered - beyond[k], 0);
+            LateLiquidations[i] += Vec.Where(under, lateTokens * Accounts.MarketPrice(i));
         }
 
         InFlight[i] += orders;

@@ -1,3 +1,6 @@
+using ScenarioGrid.Models.Parts.Credit;
+using ScenarioGrid.Models.Parts.Prices;
+
 namespace ScenarioGrid.Models.Margin;
 
 /// <summary>Perpetual positions that open and close at an oracle's price against a pool of liquidity, which pays
@@ -6,12 +9,13 @@ namespace ScenarioGrid.Models.Margin;
 /// <para>On each side, long and short, q tokens were opened for C dollars; P is the price of the oracle:</para>
 /// <code>
 /// asked     = volume exp(-fee / feeTolerance) h exp(burst Z - burst^2 / 2) / 2 a side, more of it long after a rise
-/// opened    = min(asked, cap - q P, reserveFactor pool - q P) where the price may be used
+/// opened    = min(asked, cap - q P, reserveFactor pool - q P) where the price is accepted
 /// closed    = share 1 - exp(-h / holdingTime) of each side, at P; all of it once its loss is its margin
 /// profit    = q P - C of longs, C - q P of shorts; a loss is at most the margin C / leverage
 /// sniped    = min(informedVolume h, cap) (|M / P - 1| - 2 fee)+           M: price of the market, which P follows late
 /// pool'     = pool + fee (opened + closed) + borrowFee q P h - profits paid - sniped - what manipulators take
 /// </code>
+/// <para>Traders follow the trend of M, and the measures value open positions at M.</para>
 /// <para>Nobody trades with anybody, and the price does not answer: who moves it elsewhere is paid here. Sources: GMX
 /// v2 (open interest against a pool, borrowing fee 0.2 a year at full use, fee of 5 to 7 bps); Synthetix. Volume and
 /// holding time: own assumptions.</para>
@@ -28,6 +32,9 @@ public sealed class PoolPerpetuals(PoolPerpetuals.Parameters p) : Component
 
     public sealed record Parameters
     {
+        /// <summary>The check of the oracle price.</summary>
+        public PriceCheckParameters PriceCheck { get; init; } = new();
+
         /// <summary>Money of the providers at the start.</summary>
         [Bounds(1e3, 1e12)] public Quantity<Usd> Pool { get; init; } = new(100e6);
 
@@ -69,11 +76,11 @@ public sealed class PoolPerpetuals(PoolPerpetuals.Parameters p) : Component
     /// <summary>Price of the oracle.</summary>
     public Lane<UsdPerToken> OraclePrice { get; } = Lane.Input<UsdPerToken>("oracle.price");
 
-    /// <summary>1 while that price may be used.</summary>
-    public Lane<Fraction> OracleIsFresh { get; } = Lane.Input<Fraction>("oracle.isFresh");
+    public PriceCheck PriceCheck { get; } = new(p.PriceCheck);
 
-    /// <summary>Price of the market; 0 where none is named, and then nobody knows more than the oracle.</summary>
-    public Lane<UsdPerToken> MarketPrice { get; } = Lane.Input<UsdPerToken>("market.price", absent: 0);
+    public Valuation Valuation { get; } = new("market.price");
+
+    public ForcedClosures ForcedClosures { get; } = new();
 
     /// <summary>1 while the chain makes blocks.</summary>
     public Lane<Fraction> ChainIsUp { get; } = Lane.Input<Fraction>("chain.isUp", absent: 1);
@@ -96,7 +103,7 @@ public sealed class PoolPerpetuals(PoolPerpetuals.Parameters p) : Component
     /// <summary>Log of the price that a day forgets.</summary>
     public Lane<Number> Trend { get; } = Lane.State<Number>();
 
-    /// <summary>Price of the last tick.</summary>
+    /// <summary>Market price of the last tick.</summary>
     public Lane<UsdPerToken> PriceLast { get; } = Lane.State<UsdPerToken>(1);
 
     /// <summary>Money of the providers.</summary>
@@ -111,7 +118,7 @@ public sealed class PoolPerpetuals(PoolPerpetuals.Parameters p) : Component
     /// <summary>Fee on opening and on closing.</summary>
     [Bounds(0, 0.05)] public Lane<Fraction> Fee { get; } = Lane.Output<Fraction>(p.TradeFee);
 
-    /// <summary>Value of the larger side.</summary>
+    /// <summary>Market value of the larger side.</summary>
     [Bounds(0)] public Lane<Usd> OpenInterest { get; } = Lane.Output<Usd>(0, Over.Mean);
 
     /// <summary>What the pool would have if everything were closed, over the start: its loss; below 0 a gain.</summary>
@@ -145,7 +152,7 @@ public sealed class PoolPerpetuals(PoolPerpetuals.Parameters p) : Component
     protected override void Start(in Tick tick, int i)
     {
         Pool[i] = p.Pool;
-        PriceLast[i] = OraclePrice[i];
+        PriceLast[i] = Valuation.MarketPrice(OraclePrice[i], i);
         Room[i] = Most(i);
     }
 
@@ -158,9 +165,12 @@ public sealed class PoolPerpetuals(PoolPerpetuals.Parameters p) : Component
     protected override void Step(in Tick tick, int i)
     {
         var price = OraclePrice[i];
-        Trend[i] = Trend[i] * _kept + LaneMath.Log(price / PriceLast[i]);
-        PriceLast[i] = price;
-        var isOpen = (OracleIsFresh[i] > 0.5) & (ChainIsUp[i] > 0.5) & (Halted[i] < 0.5);
+        var marketPrice = Valuation.MarketPrice(price, i);
+        Trend[i] = Trend[i] * _kept + LaneMath.Log(marketPrice / PriceLast[i]);
+        PriceLast[i] = marketPrice;
+        PriceCheck.Update(tick, i);
+        ForcedClosures.Reset(i);
+        var isOpen = PriceCheck.IsAccepted(i) & (ChainIsUp[i] > 0.5) & (Halted[i] < 0.5);
         var wanted = _volume * tick.Seconds
             * LaneMath.Exp(p.Burst * tick.Normal(DemandDraw, i) - 0.5 * p.Burst * p.Burst);
         var longs = Vec.Clamp(0.5 + p.Momentum * Trend[i], 0, 1);
@@ -170,6 +180,8 @@ public sealed class PoolPerpetuals(PoolPerpetuals.Parameters p) : Component
         for (var side = Long; side <= Short; side++)
         {
             var isWiped = isOpen & (GainOf(i, side, price) <= Entry[side, i] / -p.Leverage);
+            var marketEquity = GainOf(i, side, marketPrice) + Entry[side, i] / p.Leverage;
+            ForcedClosures.Record(Vec.Where(isWiped, Size[side, i] * marketPrice), marketEquity, marketEquity > 0, i);
             paid += Close(i, side, price, Vec.Select(isWiped, 1, Vec.Where(isOpen, _closing)));
             var asked = Asked[i] * (side == Long ? longs : 1 - longs);
             var opened = Vec.Min(asked, RoomOf(i, side));
@@ -179,11 +191,11 @@ public sealed class PoolPerpetuals(PoolPerpetuals.Parameters p) : Component
             Fees[i] += opened * p.TradeFee + Size[side, i] * price * (p.BorrowFee * tick.Years);
         }
 
-        var late = Vec.Where(MarketPrice[i] > 0, Vec.Abs(MarketPrice[i] / price - 1) - 2 * p.TradeFee);
+        var late = Vec.Abs(marketPrice / price - 1) - 2 * p.TradeFee;
         Sniped[i] = Vec.Where(isOpen, Vec.Min(p.InformedVolume * tick.Seconds, Most(i)) * Vec.Max(late, 0));
         RefusedShare[i] = Vec.Where(Asked[i] > 0, Vec.Min(refused / Asked[i], 1));
         Settle(i, paid + Sniped[i]);
-        Publish(i, price);
+        Publish(i, marketPrice);
     }
 
     /// <summary>Closes a share of a side; what the pool pays for it.</summary>

@@ -1,6 +1,7 @@
 using ScenarioGrid.Models.Formulas.Pricing;
 using ScenarioGrid.Models.Parts.Credit;
 using ScenarioGrid.Models.Parts.Options;
+using ScenarioGrid.Models.Parts.Prices;
 using ScenarioGrid.Models.Parts.Trading;
 
 namespace ScenarioGrid.Models.Margin;
@@ -8,13 +9,14 @@ namespace ScenarioGrid.Models.Margin;
 /// <summary>Exchange of options and perpetuals that takes margin by leg, by account, or by the worst of many scenarios
 /// of the whole portfolio.</summary>
 /// <remarks>
-/// <para>E is the equity of an account (see <see cref="OptionAccounts"/>), M its maintenance margin by
-/// <see cref="OptionMargin"/>:</para>
+/// <para>E is the equity of an account at the oracle price and V that at the market price (see
+/// <see cref="OptionAccounts"/>), M its maintenance margin by <see cref="OptionMargin"/>:</para>
 /// <code>
 /// isolated    options and perpetuals of one owner are two accounts
 /// E below M   a slice f of account and positions goes to liquidators, who pay
-///             f E - discount f M - what hedging the slice costs them in the venues;   the fund pays what is below 0
-/// at the end  accounts with E below 0 are taken over whole, whether anybody could liquidate them or not
+///             f V - discount f M - what hedging the slice costs them in the venues, and at most the opening price of
+///             the auction, f max(E - discount M, 0);   the fund pays what is below 0
+/// at the end  accounts with V below 0 are taken over whole, whether anybody could liquidate them or not
 /// makers      trade their delta away in perpetuals at every interval, against arbitrageurs who go to the venues
 /// </code>
 /// <para>Source: Derive (auctions, socialising), Hyperliquid (deleveraging). Own choice: who trades. Left out: margin
@@ -40,6 +42,7 @@ public sealed class PortfolioMargin : Component
         _traders = new(p.Book, p.Traders, p.Margin.MarginModel == MarginModel.Isolated);
         Book = new(p.Book);
         Margin = new(p.Margin);
+        PriceCheck = new(p.PriceCheck);
         OptionAccounts = new(p.Accounts, _traders, _levels);
         Maintenance = Lane.State<Usd>(0, _traders.Kinds);
     }
@@ -57,6 +60,9 @@ public sealed class PortfolioMargin : Component
 
         /// <summary>Who bears losses.</summary>
         public OptionAccountParameters Accounts { get; init; } = new();
+
+        /// <summary>The check of the oracle price.</summary>
+        public PriceCheckParameters PriceCheck { get; init; } = new();
 
         /// <summary>Time between two looks at what each portfolio needs.</summary>
         [Bounds(1, 604_800)] public Quantity<Second> RiskInterval { get; init; } = new(600);
@@ -89,8 +95,9 @@ public sealed class PortfolioMargin : Component
     [Loop(nameof(Liquidated), nameof(Waterfall.BadDebt))]
     public Orders<Usd> Purchases { get; } = new("router");
 
-    /// <summary>1 while the oracle's price may be used.</summary>
-    public Lane<Fraction> OracleIsFresh { get; } = Lane.Input<Fraction>("oracle.isFresh");
+    public PriceCheck PriceCheck { get; }
+
+    public ForcedClosures ForcedClosures { get; } = new();
 
     /// <summary>1 while the chain makes blocks.</summary>
     public Lane<Fraction> ChainIsUp { get; } = Lane.Input<Fraction>("chain.isUp", absent: 1);
@@ -152,35 +159,34 @@ public sealed class PortfolioMargin : Component
         _isScan = tick.Ends(_p.RiskInterval);
         _isHedge = tick.Ends(_p.MakerInterval);
         _least = tick.IsLast ? 0 : double.NegativeInfinity;
-        if (_isScan)
-        {
-            Margin.Begin(Book);
-        }
+        Margin.Begin(Book);
     }
 
     protected override void Step(in Tick tick, int i)
     {
         Sales.Settle(i);
         Purchases.Settle(i);
+        PriceCheck.Update(tick, i);
+        ForcedClosures.Reset(i);
         OptionAccounts.Mark(i, Book);
         if (_isScan)
         {
             Ask(i, stackalloc Vec[Maintenance.Rows]);
         }
 
-        var isOpen = (OracleIsFresh[i] > 0.5) & (ChainIsUp[i] > 0.5) & (Halted[i] < 0.5) & (Sales.IsUp[i] > 0.5);
+        var isOpen = PriceCheck.IsAccepted(i) & (ChainIsUp[i] > 0.5) & (Halted[i] < 0.5) & (Sales.IsUp[i] > 0.5);
         var flow = _isHedge ? HedgeMakers(i, isOpen) : Vec.Zero;
         flow += Liquidate(i, isOpen, -LaneMath.Expm1(-tick.Seconds / _p.AuctionTime));
         Sales.Send(i, -flow);
         Purchases.Send(i, flow * Purchases.Spot[i]);
-        HedgeFlow[i] = Vec.Abs(flow) * OptionAccounts.OraclePrice[i];
+        HedgeFlow[i] = Vec.Abs(flow) * OptionAccounts.MarketPrice(i);
         OptionAccounts.Report(i);
         var lost = OptionAccounts.Waterfall.BadDebt[i] - OptionAccounts.Waterfall.InsuranceDraw[i];
         Haircut[i] = Vec.Clamp(lost / (CapitalPerNotional[i] * _p.Traders.OpenInterest), 0, 1);
         var makers = Vec.Zero;
         for (var a = 0; a < _levels; a++)
         {
-            makers += OptionAccounts.Equity(i, a);
+            makers += OptionAccounts.MarketEquity(i, a);
         }
 
         MakersLoss[i] = 1 - makers / MakersStart[i];
@@ -189,18 +195,39 @@ public sealed class PortfolioMargin : Component
     /// <summary>Works out what every kind of trader needs to open and to keep a whole account.</summary>
     private void Ask(int i, Span<Vec> initial)
     {
-        Span<Vec> perpetuals = stackalloc Vec[initial.Length], maintenance = stackalloc Vec[initial.Length];
+        Span<Vec> maintenance = stackalloc Vec[initial.Length];
+        ComputeMargins(i, OptionAccounts.OraclePrice[i], initial, maintenance);
+        for (var k = 0; k < initial.Length; k++)
+        {
+            Maintenance[k, i] = maintenance[k];
+        }
+    }
+
+    /// <summary>Computes both margins of every kind of trader, in dollars. The book must be marked at the
+    /// price.</summary>
+    private void ComputeMargins(int i, Vec price, Span<Vec> initial, Span<Vec> maintenance)
+    {
+        Span<Vec> perpetuals = stackalloc Vec[initial.Length];
         for (var k = 0; k < initial.Length; k++)
         {
             perpetuals[k] = OptionAccounts.Perpetuals[k, i];
         }
 
-        Margin.Ask(Book, i, OptionAccounts.OraclePrice[i], _traders.Options, perpetuals, initial, maintenance);
+        Margin.Ask(Book, i, price, _traders.Options, perpetuals, initial, maintenance);
         for (var k = 0; k < initial.Length; k++)
         {
             initial[k] *= OptionAccounts.Unit[i];
-            Maintenance[k, i] = maintenance[k] * OptionAccounts.Unit[i];
+            maintenance[k] *= OptionAccounts.Unit[i];
         }
+    }
+
+    /// <summary>Computes the maintenance margins that would apply if the oracle showed the market price.</summary>
+    private void ComputeMarketMaintenance(int i, Span<Vec> maintenance)
+    {
+        var marketPrice = OptionAccounts.MarketPrice(i);
+        Book.ValueAll(i, marketPrice);
+        ComputeMargins(i, marketPrice, stackalloc Vec[maintenance.Length], maintenance);
+        Book.ValueAll(i, OptionAccounts.OraclePrice[i]);
     }
 
     /// <summary>Makers trade their delta away.</summary>
@@ -221,7 +248,7 @@ public sealed class PortfolioMargin : Component
         for (var a = first; a < first + _levels; a++)
         {
             var tokens = change * OptionAccounts.Unit[i] * OptionAccounts.Share[a, i];
-            var paid = (tokens + Vec.Abs(tokens) * cost) * OptionAccounts.OraclePrice[i];
+            var paid = (tokens + Vec.Abs(tokens) * cost) * OptionAccounts.MarketPrice(i);
             OptionAccounts.Balance[a, i] -= paid;
             OptionAccounts.Outside[i] += paid;
         }
@@ -243,22 +270,33 @@ public sealed class PortfolioMargin : Component
     {
         Span<Vec> slices = stackalloc Vec[OptionAccounts.Balance.Rows];
         var flow = Vec.Zero;
+        var isLiquidating = false;
         for (var a = 0; a < slices.Length; a++)
         {
             var (equity, kind, share) = (OptionAccounts.Equity(i, a), a / _levels, OptionAccounts.Share[a, i]);
             var needed = share * Maintenance[kind, i];
             var taken = Margin.Takes(i, equity, needed, _p.Discount * needed, share * _traders.Size(kind));
-            slices[a] = Vec.Select(equity < _least, 1, Vec.Where(isOpen & (share > 1e-6), pace * taken));
+            var isWrittenOff = OptionAccounts.MarketEquity(i, a) < _least;
+            slices[a] = Vec.Select(isWrittenOff, 1, Vec.Where(isOpen & (share > 1e-6), pace * taken));
+            isLiquidating |= (slices[a] > 0).Any;
             flow -= slices[a] * OptionAccounts.Delta(i, a);
         }
 
         Liquidated[i] = 0;
-        var (cost, loss) = (CostOf(i, flow) * OptionAccounts.OraclePrice[i], Vec.Zero);
+        if (!isLiquidating)
+        {
+            return flow;
+        }
+
+        Span<Vec> marketMaintenance = stackalloc Vec[Maintenance.Rows];
+        ComputeMarketMaintenance(i, marketMaintenance);
+        var cost = CostOf(i, flow) * OptionAccounts.MarketPrice(i);
+        var loss = Vec.Zero;
         for (var a = 0; a < slices.Length; a++)
         {
             if ((slices[a] > 0).Any)
             {
-                loss += TakeOver(i, a, slices[a], cost);
+                loss += TakeOver(i, a, slices[a], cost, marketMaintenance[a / _levels]);
             }
         }
 
@@ -267,11 +305,19 @@ public sealed class PortfolioMargin : Component
 
     /// <summary>Positions and balance of a slice go together; what the account gets for them stays with it.</summary>
     /// <returns>What liquidators must be paid to take it.</returns>
-    private Vec TakeOver(int i, int account, Vec slice, Vec cost)
+    private Vec TakeOver(int i, int account, Vec slice, Vec cost, Vec marketMaintenance)
     {
         var (kind, share) = (account / _levels, OptionAccounts.Share[account, i]);
-        var bid = slice * (OptionAccounts.Equity(i, account) - _p.Discount * share * Maintenance[kind, i]
-            - Vec.Abs(OptionAccounts.Delta(i, account)) * cost);
+        var discount = _p.Discount * share * Maintenance[kind, i];
+        var marketEquity = OptionAccounts.MarketEquity(i, account);
+        var openingPrice = Vec.Max(OptionAccounts.Equity(i, account) - discount, 0);
+        var valueToBidder = marketEquity - discount - Vec.Abs(OptionAccounts.Delta(i, account)) * cost;
+        var bid = slice * Vec.Min(valueToBidder, openingPrice);
+
+        var marketValue = slice * share * _traders.Size(kind) * OptionAccounts.Unit[i] * OptionAccounts.MarketPrice(i);
+        var isHealthyAtMarket = marketEquity >= share * marketMaintenance;
+        ForcedClosures.Record(marketValue, slice * marketEquity - Vec.Max(bid, 0), isHealthyAtMarket, i);
+
         var given = slice * OptionAccounts.Balance[account, i];
         OptionAccounts.Balance[account, i] += Vec.Max(bid, 0) - given;
         OptionAccounts.Outside[i] += given - bid;

@@ -1,5 +1,7 @@
 using ScenarioGrid.Models.Formulas.Pricing;
+using ScenarioGrid.Models.Parts.Credit;
 using ScenarioGrid.Models.Parts.Options;
+using ScenarioGrid.Models.Parts.Prices;
 using ScenarioGrid.Models.Parts.Trading;
 
 namespace ScenarioGrid.Models.Options;
@@ -16,6 +18,8 @@ namespace ScenarioGrid.Models.Options;
 ///            above gammaLimit the rest is bought back
 /// ruined   : equity below the maintenance margin; everything is bought back, and nothing sold any more
 /// </code>
+/// <para>The exchange settles expired options and checks the margin at the oracle price. The vault trades, hedges and
+/// is valued at the market price P. At the end it also counts as ruined if it is below the margin at P.</para>
 /// <para>Sources: auctions of weekly options by Ribbon Finance (gov.ribbon.finance, RGP-10: bidders failed, and puts
 /// brought 35 % of their price); margin by Derive. Shares and spread: own assumptions.</para>
 /// </remarks>
@@ -44,6 +48,9 @@ public sealed class OptionVault(OptionVault.Parameters p) : Component
     {
         /// <summary>What it sells.</summary>
         public Side Sells { get; init; }
+
+        /// <summary>The check of the oracle price.</summary>
+        public PriceCheckParameters PriceCheck { get; init; } = new();
 
         /// <summary>Life of what it sells.</summary>
         [Bounds(3600, 31_536_000)] public Quantity<Second> Tenor { get; init; } = new(14 * 86_400);
@@ -96,11 +103,12 @@ public sealed class OptionVault(OptionVault.Parameters p) : Component
         Expiries = new(1), Strikes = new(2), Tenor = p.Tenor, RollTime = p.RollTime, StrikeSpacing = p.StrikeDistance,
     });
 
-    /// <summary>Price of the underlying.</summary>
+    /// <summary>Price at which the exchange settles options and checks the margin.</summary>
     public Lane<UsdPerToken> OraclePrice { get; } = Lane.Input<UsdPerToken>("oracle.price");
 
-    /// <summary>1 while that price may be used.</summary>
-    public Lane<Fraction> OracleIsFresh { get; } = Lane.Input<Fraction>("oracle.isFresh");
+    public PriceCheck PriceCheck { get; } = new(p.PriceCheck);
+
+    public Valuation Valuation { get; } = new("surface/market.price");
 
     /// <summary>1 while the chain makes blocks.</summary>
     public Lane<Fraction> ChainIsUp { get; } = Lane.Input<Fraction>("chain.isUp", absent: 1);
@@ -153,7 +161,7 @@ public sealed class OptionVault(OptionVault.Parameters p) : Component
         (Cash[i], Size[i], IsRuined[i]) = (p.Capital, 0, 0);
         Premium[i] = GivenAway[i] = Unsold[i] = 0;
         Performance.Start(i);
-        Book.Open(tick, i, OraclePrice[i]);
+        Book.Open(tick, i, MarketPrice(i));
         var all = Vec.Zero <= 0;
         Auction(i, all, all);
         Publish(tick, i);
@@ -169,29 +177,44 @@ public sealed class OptionVault(OptionVault.Parameters p) : Component
             Premium[i] = GivenAway[i] = Unsold[i] = 0;
         }
 
-        var isOpen = (OracleIsFresh[i] > 0.5) & (ChainIsUp[i] > 0.5);
+        PriceCheck.Update(tick, i);
+        var isOpen = PriceCheck.IsAccepted(i) & (ChainIsUp[i] > 0.5);
+        var marketPrice = MarketPrice(i);
         Cash[i] += HedgeProfit[i];
         if (Book.Ends(0))
         {
-            Book.Settle(i, 0, OraclePrice[i]);
-            BuyBack(i, Size[i], p.RollTime > 0 ? p.Spread : 0);
-            Book.List(i, 0, OraclePrice[i]);
-            Book.Value(i, 0, OraclePrice[i]);
+            var isBoughtBack = p.RollTime > 0;
+            Book.Settle(i, 0, isBoughtBack ? marketPrice : OraclePrice[i]);
+            BuyBack(i, Size[i], isBoughtBack ? p.Spread : 0);
+            Book.List(i, 0, marketPrice);
+            Book.Value(i, 0, marketPrice);
             Auction(i, isOpen, tick.Uniform(FaultDraw, i) >= p.FaultShare);
         }
 
         Book.Value(i, 0, OraclePrice[i]);
+        var isShort = PriceCheck.IsAccepted(i) & IsBelowMargin(i, OraclePrice[i]);
+        Book.Value(i, 0, marketPrice);
         Publish(tick, i);
+        var isRuined = tick.IsLast ? isShort | IsBelowMargin(i, marketPrice) : isShort;
+        IsRuined[i] = Vec.Max(IsRuined[i], isRuined.AsOne());
         var tooMuch = Vec.Where(Gamma[i] > p.GammaLimit, 1 - p.GammaLimit / Gamma[i]);
-        var margin = p.MaintenanceMargin * (_sold[0] + _sold[1]) * Size[i] * OraclePrice[i];
-        var isShort = (Size[i] > 0) & (Performance.Worth[i] < margin);
-        IsRuined[i] = Vec.Max(IsRuined[i], isShort.AsOne());
         var bought = Vec.Where(isOpen, Size[i] * Vec.Select(isShort, 1, tooMuch));
         if ((bought > 0).Any)
         {
             BuyBack(i, bought, p.Spread);
             Publish(tick, i);
         }
+    }
+
+    private Vec MarketPrice(int i) => Valuation.MarketPrice(OraclePrice[i], i);
+
+    /// <summary>Returns the paths on which the equity is below the margin. The book must be marked at the
+    /// price.</summary>
+    private Mask IsBelowMargin(int i, Vec price)
+    {
+        var equity = Cash[i] - Size[i] * Pair(i, Book.Mark);
+        var margin = p.MaintenanceMargin * (_sold[0] + _sold[1]) * Size[i] * price;
+        return (Size[i] > 0) & (equity < margin);
     }
 
     /// <summary>What put and call have together, of those that it sells.</summary>
@@ -208,7 +231,7 @@ public sealed class OptionVault(OptionVault.Parameters p) : Component
     private void Auction(int i, Mask isOpen, Mask works)
     {
         var bid = Vec.Select(works, 1 - p.Spread, Math.Min(p.LowBid, 1 - p.Spread));
-        var offered = Vec.Where((IsRuined[i] < 0.5) & (Cash[i] > 0), p.Leverage * Cash[i] / OraclePrice[i]);
+        var offered = Vec.Where((IsRuined[i] < 0.5) & (Cash[i] > 0), p.Leverage * Cash[i] / MarketPrice(i));
         var isSold = isOpen & (bid >= p.ReservePrice);
         Size[i] = Vec.Where(isSold, offered);
         var worth = Size[i] * Pair(i, Book.Mark);
@@ -223,17 +246,18 @@ public sealed class OptionVault(OptionVault.Parameters p) : Component
         Delta[i] = Size[i] * Pair(i, Book.Delta);
         Performance.Follow(i, Cash[i] - Size[i] * Pair(i, Book.Mark));
         var (years, theta) = (Book.Years(0), Vec.Zero);
+        var price = MarketPrice(i);
         Bend[i] = Vega[i] = 0;
         for (var c = 0; c < _sold.Length; c++)
         {
-            var greeks = OptionGreeks.Of(OraclePrice[i], Book.Strike[c, i], years,
+            var greeks = OptionGreeks.Of(price, Book.Strike[c, i], years,
                 Book.Deviation[c, i] / Math.Sqrt(years), 0, 0, Book.Sign(c));
-            Bend[i] += _sold[c] * greeks.Gamma * OraclePrice[i];
+            Bend[i] += _sold[c] * greeks.Gamma * price;
             Vega[i] += Size[i] * _sold[c] * greeks.Vega;
             theta += _sold[c] * greeks.Theta;
         }
 
         Decay[i] = Size[i] * Vec.Max(-theta, 0) * tick.Years;
-        Gamma[i] = Size[i] * OraclePrice[i] * Bend[i] / Vec.Max(Performance.Worth[i], 0.01 * p.Capital);
+        Gamma[i] = Size[i] * price * Bend[i] / Vec.Max(Performance.Worth[i], 0.01 * p.Capital);
     }
 }

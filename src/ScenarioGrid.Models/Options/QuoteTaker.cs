@@ -1,6 +1,7 @@
 using ScenarioGrid.Models.Formulas.Pricing;
 using ScenarioGrid.Models.Formulas.Probability;
 using ScenarioGrid.Models.Parts.Options;
+using ScenarioGrid.Models.Parts.Prices;
 using ScenarioGrid.Models.Parts.Trading;
 
 namespace ScenarioGrid.Models.Options;
@@ -37,6 +38,9 @@ public sealed class QuoteTaker(QuoteTaker.Parameters p) : Component
 
     public sealed record Parameters
     {
+        /// <summary>The check of the oracle price.</summary>
+        public PriceCheckParameters PriceCheck { get; init; } = new();
+
         /// <summary>Time to the nearer expiry; the other is four times as far.</summary>
         [Bounds(3600, 7_884_000)] public Quantity<Second> Tenor { get; init; } = new(7 * 86_400);
 
@@ -82,6 +86,8 @@ public sealed class QuoteTaker(QuoteTaker.Parameters p) : Component
     /// <summary>What trades cost on the chain.</summary>
     public GasBill GasBill { get; } = new();
 
+    public PriceCheck PriceCheck { get; } = new(p.PriceCheck, acceptsMarket: true);
+
     /// <summary>Price that the venue goes by.</summary>
     public Lane<UsdPerToken> OraclePrice { get; } = Lane.Input<UsdPerToken>("oracle.price");
 
@@ -122,12 +128,13 @@ public sealed class QuoteTaker(QuoteTaker.Parameters p) : Component
     protected override void Step(in Tick tick, int i)
     {
         Profit[i] = MakersLoss[i] = Mispricing[i] = VolatilityError[i] = Trades[i] = 0;
+        PriceCheck.Update(tick, i);
         if (!_isDue)
         {
             return;
         }
 
-        var isOpen = (ChainIsUp[i] > 0.5) & (Halted[i] < 0.5);
+        var isOpen = PriceCheck.IsAccepted(i) & (ChainIsUp[i] > 0.5) & (Halted[i] < 0.5);
         Vec size = p.Depth * Math.Max(p.Interval, tick.Seconds), gas = GasBill.Of(i, p.TradeGas);
         for (var e = 0; e < Expiries; e++)
         {

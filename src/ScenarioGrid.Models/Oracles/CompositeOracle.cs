@@ -4,7 +4,7 @@ namespace ScenarioGrid.Models.Oracles;
 
 /// <summary>One price out of several oracles: their median, or a first one with a second to fall back on.</summary>
 /// <remarks>
-/// <para>A source is frozen when its price is older than freezeAge, broken when it is not fresh and not frozen, else
+/// <para>A source is frozen when its price is older than freezeAge, broken when it reverts and is not frozen, else
 /// live. p is the price of the first source, q of the second; without a second one it counts as broken.</para>
 /// <code>
 /// median     of the prices of the sources that are live (mean of the middle two), if there are sourcesMin
@@ -17,6 +17,8 @@ namespace ScenarioGrid.Models.Oracles;
 ///            4 p, q untrusted   p broken or jumped -> 2;  both live and agree -> 0
 /// jumped     (max - min)/max &gt; breakLimit of the last two prices of p;   agree: (max - min)/min at most agreement
 /// price      = that of the source used, else the last good one, which is not fresh but frozen
+/// reverts    where no source is used, except under Liquity's rule, which returns the last good price; and with a
+///            gracePeriod, during an outage of the chain or a halt and for that long afterwards
 /// fresh      = a source is used, and the chain up and no halt for gracePeriod at least
 /// </code>
 /// <para>Sources are read as they were at the end of the last tick. Without a market, errors are told against the
@@ -74,8 +76,8 @@ public sealed class CompositeOracle(CompositeOracle.Parameters p) : Component
     /// <summary>Prices of the sources.</summary>
     public LaneList<UsdPerToken> SourcePrice { get; } = Lane.Inputs<UsdPerToken>("sources.price");
 
-    /// <summary>1 while a source may be used.</summary>
-    public LaneList<Fraction> SourceIsFresh { get; } = Lane.Inputs<Fraction>("sources.isFresh");
+    /// <summary>1 while a source returns a price, 0 while a call to it reverts.</summary>
+    public LaneList<Fraction> SourceIsValid { get; } = Lane.Inputs<Fraction>("sources.isValid");
 
     /// <summary>Ages of the prices.</summary>
     public LaneList<Second> SourceAge { get; } = Lane.Inputs<Second>("sources.age");
@@ -121,7 +123,15 @@ public sealed class CompositeOracle(CompositeOracle.Parameters p) : Component
         var takes = up & choice.IsGood;
         var fresh = takes & (SinceUp[i] >= p.GracePeriod);
         UsesFallback[i] = (takes & choice.IsSecond).AsOne();
-        OracleAnswer.Publish(tick, i, choice.Price, choice.Age, takes, fresh, up & !fresh, Fair(i));
+        var hasPrice = p.Rule == Rule.Liquity ? Every : choice.IsGood;
+        var status = new OracleStatus
+        {
+            Updates = takes,
+            IsFresh = fresh,
+            IsFrozen = up & !fresh,
+            Reverts = !hasPrice | (SinceUp[i] < p.GracePeriod),
+        };
+        OracleAnswer.Publish(tick, i, choice.Price, choice.Age, status, Fair(i));
     }
 
     /// <summary>Market price, or what the first source takes for it.</summary>
@@ -140,9 +150,9 @@ public sealed class CompositeOracle(CompositeOracle.Parameters p) : Component
 
     private Mask IsFrozen(int source, int i) => SourceAge[source][i] > p.FreezeAge;
 
-    private Mask IsBroken(int source, int i) => SourceIsFresh[source][i] < 0.5 & !IsFrozen(source, i);
+    private Mask IsBroken(int source, int i) => SourceIsValid[source][i] < 0.5 & !IsFrozen(source, i);
 
-    private Mask IsLive(int source, int i) => SourceIsFresh[source][i] >= 0.5 & !IsFrozen(source, i);
+    private Mask IsLive(int source, int i) => SourceIsValid[source][i] >= 0.5 & !IsFrozen(source, i);
 
     /// <summary>Median of the live sources, and the age of the oldest of them.</summary>
     private Choice Median(int i, bool all)

@@ -12,7 +12,8 @@ namespace ScenarioGrid.Models.Oracles;
 /// yield   = min(implied, yieldLimit)                set once every updateInterval
 /// linear    price = face (1 - yield T)              compound  price = face exp(-yield T)
 /// face    = what the token would be paid now; that of the start where isPegged
-/// fresh   = where the feed is; a linear discount needs none between two updates
+/// valid, fresh = where the feed is; a linear discount needs no feed between two updates
+/// age     = age of the feed's price at the last update, plus the time since
 /// </code>
 /// <para>A discount that is seldom set, or has a low limit, does not see that yields jump, and liquidates nobody for
 /// it. Where the peg is trusted, nobody sees either that less stands behind the token.</para>
@@ -60,7 +61,13 @@ public sealed class DiscountOracle(DiscountOracle.Parameters p) : Component
     /// <summary>Price that the feed answers.</summary>
     public Lane<UsdPerToken> FeedPrice { get; } = Lane.Input<UsdPerToken>("feed.price");
 
-    /// <summary>1 while that price may be used.</summary>
+    /// <summary>1 while the feed returns a price, 0 while a call to it reverts.</summary>
+    public Lane<Fraction> FeedIsValid { get; } = Lane.Input<Fraction>("feed.isValid", absent: 1);
+
+    /// <summary>Age of the feed's price.</summary>
+    public Lane<Second> FeedAge { get; } = Lane.Input<Second>("feed.age", absent: 0);
+
+    /// <summary>1 while the feed's price is up to date.</summary>
     public Lane<Fraction> FeedIsFresh { get; } = Lane.Input<Fraction>("feed.isFresh");
 
     /// <summary>Time that the feed averages over; 0 for one that does not.</summary>
@@ -78,7 +85,7 @@ public sealed class DiscountOracle(DiscountOracle.Parameters p) : Component
     /// <summary>What it would have been paid at the start.</summary>
     public Lane<UsdPerToken> FaceStart { get; } = Lane.State<UsdPerToken>(1);
 
-    /// <summary>Time since the yield was set.</summary>
+    /// <summary>Age of the price from which the yield was set.</summary>
     public Lane<Second> YieldAge { get; } = Lane.State<Second>();
 
     /// <summary>Yield that the price is reckoned by.</summary>
@@ -95,12 +102,19 @@ public sealed class DiscountOracle(DiscountOracle.Parameters p) : Component
 
     protected override void Step(in Tick tick, int i)
     {
-        var fresh = FeedIsFresh[i] > 0.5;
-        var updates = fresh & ((Vec)(_isUpdate ? 1 : 0) > 0) & OracleAnswer.IsOpen(i);
+        var isFeedValid = FeedIsValid[i] > 0.5;
+        var updates = isFeedValid & ((Vec)(_isUpdate ? 1 : 0) > 0) & OracleAnswer.IsOpen(i);
         Yield[i] = Vec.Select(updates, Implied(i), Yield[i]);
-        YieldAge[i] = Vec.Select(updates, 0, YieldAge[i] + tick.Seconds);
-        var usable = p.Discount == Rule.Linear ? (Vec)1 > 0 : fresh;
-        OracleAnswer.Publish(tick, i, Price(i), YieldAge[i], usable, usable, default, MarketPrice[i]);
+        YieldAge[i] = Vec.Select(updates, FeedAge[i], YieldAge[i] + tick.Seconds);
+        var isLinear = (Vec)(p.Discount == Rule.Linear ? 1 : 0) > 0;
+        var isValid = isLinear | isFeedValid;
+        var status = new OracleStatus
+        {
+            Updates = isValid,
+            IsFresh = isValid & (isLinear | (FeedIsFresh[i] > 0.5)),
+            Reverts = !isValid,
+        };
+        OracleAnswer.Publish(tick, i, Price(i), YieldAge[i], status, MarketPrice[i]);
     }
 
     private Vec Implied(int i)

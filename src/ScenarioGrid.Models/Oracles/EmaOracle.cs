@@ -10,8 +10,9 @@ namespace ScenarioGrid.Models.Oracles;
 /// z(t)  = z(t-1) + clip(ln(s/P0) - z(t-1), +-truncation * ln 1.0001 a block of 12 s)   where touched, else z(t-1)
 /// a     = 1 - 2^(-h/halfLife)                               time constant halfLife / ln 2
 /// e(t)  = e(t-1) + a (f - e(t-1))                           f = z (geometric) or exp(z) - 1 (arithmetic)
-/// price = P0 exp(e) or P0 (1 + e)                           while fresh, else as it was
-/// fresh = chain up, touched within freezeAge, |ln price/s| at most deviationLimit (a guard: what it refuses is frozen)
+/// price = P0 exp(e) or P0 (1 + e)                           while the chain is up and valid, else as it was
+/// valid = |ln price/s| at most deviationLimit (an optional guard that Curve does not have)
+/// fresh = valid, chain up, and touched within staleAge
 /// </code>
 /// <para>Unlike a window, the average never forgets a price, and has no ring that could be too short. An untouched pool
 /// lets it drift to the last price. A tick touches the pool with probability 1 - exp(-h/touchInterval).</para>
@@ -81,9 +82,16 @@ public sealed class EmaOracle(EmaOracle.Parameters p) : Component
         var f = p.Mean == Average.Geometric ? z : LaneMath.Expm1(z);
         Mean[i] += _weight * (f - Mean[i]);
         var mean = PoolRecord.SpotStart[i] * (p.Mean == Average.Geometric ? LaneMath.Exp(Mean[i]) : 1 + Mean[i]);
-        Mask open = PoolRecord.IsOpen(i), near = PoolRecord.IsNear(i, mean);
-        OracleAnswer.Publish(
-            tick, i, mean, PoolRecord.Untouched[i], open & near, open & near, open & !near, PoolRecord.Fair(i));
+        var isOpen = PoolRecord.IsOpen(i);
+        var isNear = PoolRecord.IsNear(i, mean);
+        var status = new OracleStatus
+        {
+            Updates = isOpen & isNear,
+            IsFresh = isOpen & isNear & PoolRecord.IsRecent(i),
+            IsFrozen = isOpen & !isNear,
+            Reverts = !isNear,
+        };
+        OracleAnswer.Publish(tick, i, mean, PoolRecord.Untouched[i], status, PoolRecord.Fair(i));
     }
 
     /// <summary>Returns the largest move of the recorded log-price in a tick; infinite without truncation.</summary>

@@ -14,7 +14,7 @@ namespace ScenarioGrid.Models.Oracles;
 /// prize    = (1 - min(m, 1/m)) of what the lenders can lend: the rest is left behind as collateral
 /// disputed = a false assertion must be refuted within W, in the blocks of the chain; what is disputed, rightly or not,
 ///            is void, and somebody asserts anew
-/// fresh    = chain up and price younger than maxAge
+/// fresh    = chain up and price younger than staleAge;  a stale price is still returned
 /// </code>
 /// <para>Short windows let false prices through while watchers sleep or builders censor; long ones let lenders value
 /// collateral at what it was worth hours ago.</para>
@@ -30,7 +30,7 @@ public sealed class OptimisticOracle(OptimisticOracle.Parameters p) : Component
 
     private readonly double _gain = 1 - Math.Min(p.FalseMultiple, 1 / p.FalseMultiple);
 
-    public sealed record Parameters : IChecked
+    public sealed record Parameters
     {
         /// <summary>False assertions, and who refutes them.</summary>
         public DisputesParameters Disputes { get; init; } = new()
@@ -48,13 +48,9 @@ public sealed class OptimisticOracle(OptimisticOracle.Parameters p) : Component
         /// <summary>Cost of a watcher: 30,000 USD a year (own assumption).</summary>
         [Bounds(0, 1)] public Quantity<UsdPerSecond> WatcherCost { get; init; } = new(30_000 / Tick.YearSeconds);
 
-        /// <summary>Age from which on the price is not used (own assumption).</summary>
-        [Bounds(1, 31_536_000)] public Quantity<Second> MaxAge { get; init; } = new(86_400);
-
-        public IEnumerable<(string Parameter, string Message)> Check() => Disputes.Window > MaxAge
-            ? [("maxAge", $"maxAge is {MaxAge.Value:0.##} s, but a price is {Disputes.Window.Value:0.##} s old when "
-                + "its window ends, and so never used; make it longer, or the window shorter")]
-            : [];
+        /// <summary>Age from which the price counts as stale in staleTime and in service levels (assumed). It stops no
+        /// protocol: set maxPriceAge on the lender or exchange for that.</summary>
+        [Bounds(1, 31_536_000)] public Quantity<Second> StaleAge { get; init; } = new(86_400);
     }
 
     /// <summary>False assertions, and who refutes them.</summary>
@@ -124,8 +120,8 @@ public sealed class OptimisticOracle(OptimisticOracle.Parameters p) : Component
         var disputed = (Disputes.IsGriefed[i] > 0) | (isLie & !won & (Disputes.ClaimIsLive[i] <= 0));
         Standing[i] += Vec.Where(!isLie, running);
         var settles = won | (!isLie & !disputed & (Standing[i] >= p.Disputes.Window));
-        OracleAnswer.Publish(tick, i, Asserted[i], p.Disputes.Window, settles,
-            up & (OracleAnswer.Age[i] <= p.MaxAge), won & !won, MarketPrice[i]);
+        var status = new OracleStatus { Updates = settles, IsFresh = up & (OracleAnswer.Age[i] <= p.StaleAge) };
+        OracleAnswer.Publish(tick, i, Asserted[i], p.Disputes.Window, status, MarketPrice[i]);
         FalseAccepted[i] = Vec.Select(won, 1, FalseAccepted[i]);
         Stolen[i] += Vec.Where(won, Tvl[i]);
         Disputed[i] = disputed.AsOne();

@@ -20,7 +20,8 @@ namespace ScenarioGrid.Models.Oracles;
 /// lands    after latency + congestionShare * chain delay; not while the chain is down or its gas above gasPriceMax
 /// halted   nothing is sent, lands or is paid for, and the security module stands still
 /// price    = last landed;  with osmDelay the one that had landed at the full osmDelay before the last full one
-/// fresh    = chain up and no halt for gracePeriod (a guard: frozen), and the last landed at most staleAge old
+/// reverts  with a gracePeriod only: during an outage of the chain or a halt, and for that long afterwards
+/// fresh    = chain up, no halt, no revert, and the last landed at most staleAge old;  a stale price is still returned
 /// </code>
 /// <para>Nodes fail and come back as two-state chains that are up nodeAvailability of the time, in outages of
 /// nodeOutage on average. Fewer than half of the nodes that vote, whatever they say, keep the median among honest
@@ -101,7 +102,8 @@ public sealed class PushFeed(PushFeed.Parameters p) : Component
         [Bounds(1e-9, 1e12, AllowsNone = true)]
         public Quantity<UsdPerToken> MaxAnswer { get; init; } = new(Quantity.None);
 
-        /// <summary>Age from which the answer is not used, 14,400 s (Liquity).</summary>
+        /// <summary>Age from which the price counts as stale in staleTime and in service levels, 14,400 s (Liquity).
+        /// It stops no protocol: set maxPriceAge on the lender or exchange for that.</summary>
         [Bounds(1, 2_592_000)] public Quantity<Second> StaleAge { get; init; } = new(14_400);
 
         /// <summary>Delay of a security module that takes the price over at full multiples of it; 0 is none (Maker:
@@ -329,6 +331,13 @@ public sealed class PushFeed(PushFeed.Parameters p) : Component
         SinceUp[i] = running;
         var inGrace = up & (running < p.GracePeriod);
         var fresh = up & !inGrace & (LandedAge[i] <= _staleAge);
-        OracleAnswer.Publish(tick, i, answer, age, up, fresh, inGrace, MarketPrice[i]);
+        var status = new OracleStatus
+        {
+            Updates = up,
+            IsFresh = fresh,
+            IsFrozen = inGrace,
+            Reverts = running < p.GracePeriod,
+        };
+        OracleAnswer.Publish(tick, i, answer, age, status, MarketPrice[i]);
     }
 }

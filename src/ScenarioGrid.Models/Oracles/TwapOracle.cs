@@ -12,18 +12,18 @@ namespace ScenarioGrid.Models.Oracles;
 /// f(t)    = z (geometric) or exp(z) - 1 (arithmetic)
 /// A(now)  = A(now - h) + f h                       stored on a grid of times, one every cadence seconds
 /// mean    = (A(now) - A(now - window)) / window    linear between two times of the grid
-/// price   = P0 exp(mean) or P0 (1 + mean)          while fresh, else as it was
+/// price   = P0 exp(mean) or P0 (1 + mean)          while the chain is up and valid, else as it was
 /// median  = that of z at the last n times of the grid, n = 2 floor(window / (2 cadence)) + 1
 /// whole   = wholeTicks records floor(ln s / ln 1.0001) and rounds the mean tick down, as Uniswap v3 does
-/// fresh   = buffer at least as old as the window, chain up, touched within freezeAge, fewer touches in the window
-///           than the pool keeps observations (cardinality), |mean/last mean - 1| at most breakLimit, |ln mean/s| at
-///           most deviationLimit; the last two are guards: a price that they refuse counts as frozen
+/// valid   = buffer at least as old as the window, fewer touches in the window than the pool keeps observations
+///           (cardinality), |mean/last mean - 1| at most breakLimit, |ln mean/s| at most deviationLimit; the last two
+///           are optional guards that Uniswap does not have: a price that they reject counts as frozen
+/// fresh   = valid, chain up, and touched within staleAge
 /// </code>
 /// <para>Before the start the venue stood at P0. A tick touches the pool with probability 1 - exp(-h/touchInterval). An
 /// observation is written in every touched block.</para>
 /// <para>Sources: Uniswap v2 (arithmetic) and v3 (geometric, ticks, cardinality) oracles; the limit of 9116 ticks a
-/// block is that of the truncated oracle (Uniswap v4 hook); freezing after 14,400 s and breaking at 50 % are those of
-/// Liquity's PriceFeed; the median: own choice.</para>
+/// block is that of the truncated oracle (Uniswap v4 hook); the median: own choice.</para>
 /// </remarks>
 [Component("twap-oracle")]
 public sealed class TwapOracle(TwapOracle.Parameters p) : Component
@@ -75,10 +75,10 @@ public sealed class TwapOracle(TwapOracle.Parameters p) : Component
         /// v3.</summary>
         [Bounds(1, 65_535, Whole = true)] public Quantity<Count> Cardinality { get; init; } = new(65_535);
 
-        /// <summary>Relative change of the mean in one tick at which it is not used, 50 % (Liquity); none is no
-        /// limit.</summary>
+        /// <summary>Relative change of the mean in one tick at which the oracle reverts (Liquity's feed: 50 %); none is
+        /// no limit, as in Uniswap.</summary>
         [Bounds(0.0001, 10, AllowsNone = true)]
-        public Quantity<Fraction> BreakLimit { get; init; } = new(0.5);
+        public Quantity<Fraction> BreakLimit { get; init; } = new(Quantity.None);
 
         /// <inheritdoc/>
         public IEnumerable<(string Parameter, string Message)> Check()
@@ -169,20 +169,26 @@ public sealed class TwapOracle(TwapOracle.Parameters p) : Component
     {
         Record(tick, i);
         var mean = MeanOf(i);
-        var open = PoolRecord.IsOpen(i);
+        var coversWindow = (Vec)(_isOldEnough ? 1 : 0) > 0;
         if (Touched.Count > 1)
         {
-            open &= Touches[i] - Then(Touched, i) + _unseen < p.Cardinality - 0.5;
+            coversWindow &= Touches[i] - Then(Touched, i) + _unseen < p.Cardinality - 0.5;
         }
 
         var breakFactor = 1 + p.BreakLimit;
         var sound = (mean <= LastMean[i] * breakFactor) & (mean >= LastMean[i] * (2 - breakFactor))
             & PoolRecord.IsNear(i, mean);
         LastMean[i] = mean;
-        var isOld = (Vec)(_isOldEnough ? 1 : 0) > 0;
-        var isFresh = open & sound & isOld;
-        OracleAnswer.Publish(
-            tick, i, mean, PoolRecord.Untouched[i], isFresh, isFresh, open & !sound & isOld, PoolRecord.Fair(i));
+        var isOpen = PoolRecord.IsOpen(i);
+        var isValid = coversWindow & sound;
+        var status = new OracleStatus
+        {
+            Updates = isOpen & isValid,
+            IsFresh = isOpen & isValid & PoolRecord.IsRecent(i),
+            IsFrozen = isOpen & coversWindow & !sound,
+            Reverts = !isValid,
+        };
+        OracleAnswer.Publish(tick, i, mean, PoolRecord.Untouched[i], status, PoolRecord.Fair(i));
     }
 
     private void Record(in Tick tick, int i)

@@ -1,3 +1,5 @@
+using ScenarioGrid.Models.Parts.Credit;
+using ScenarioGrid.Models.Parts.Prices;
 using ScenarioGrid.Models.Parts.Trading;
 
 namespace ScenarioGrid.Models.Portfolios;
@@ -14,6 +16,8 @@ namespace ScenarioGrid.Models.Portfolios;
 /// liquidated once value is below maintenance of the tokens' worth: it owes dollars where w is above 1
 /// error      root of the variance per year of (value's return - w* r)
 /// </code>
+/// <para>The portfolio is valued and rebalanced at the market price P. Only its lenders use the oracle, to decide on a
+/// liquidation.</para>
 /// <para>Sources: Moreira and Muir, "Volatility-managed portfolios" (2017); floor: Black and Jones, "Simplifying
 /// portfolio insurance" (1987); band: M. Taksar, M. Klass and D. Assaf, "A diffusion model for optimal portfolio
 /// selection in the presence of brokerage fees" (1988), for small costs.</para>
@@ -54,6 +58,9 @@ public sealed class BalancedPortfolio(BalancedPortfolio.Parameters p) : Componen
         /// <summary>When it trades.</summary>
         public RebalancerParameters Rebalancing { get; init; } = new();
 
+        /// <summary>The lenders' check of the oracle price.</summary>
+        public PriceCheckParameters PriceCheck { get; init; } = new();
+
         /// <summary>Interest on what it owes.</summary>
         [Bounds(0, 10)] public Quantity<PerYear> BorrowRate { get; init; } = new(0.06);
 
@@ -68,10 +75,14 @@ public sealed class BalancedPortfolio(BalancedPortfolio.Parameters p) : Componen
     /// <summary>How it did.</summary>
     public Performance Performance { get; } = new(p.Value);
 
-    /// <summary>Price that it goes by.</summary>
+    public PriceCheck PriceCheck { get; } = new(p.PriceCheck, acceptsMarket: true);
+
+    public Valuation Valuation { get; } = new(acceptsMarket: true);
+
+    /// <summary>Price by which its lenders liquidate it.</summary>
     public Lane<UsdPerToken> OraclePrice { get; } = Lane.Input<UsdPerToken>("oracle.price");
 
-    /// <summary>Price of the last tick.</summary>
+    /// <summary>Market price of the last tick.</summary>
     public Lane<UsdPerToken> PriceLast { get; } = Lane.State<UsdPerToken>(1);
 
     /// <summary>Variance per year that it goes by.</summary>
@@ -100,10 +111,10 @@ public sealed class BalancedPortfolio(BalancedPortfolio.Parameters p) : Componen
     protected override void Start(in Tick tick, int i)
     {
         Variance[i] = MarketVariance[i];
-        PriceLast[i] = OraclePrice[i];
+        PriceLast[i] = Valuation.MarketPrice(OraclePrice[i], i);
         Performance.Start(i);
         var target = Target[i] = TargetOf(i);
-        Rebalancer.Tokens[i] = target * p.Value / OraclePrice[i];
+        Rebalancer.Tokens[i] = target * p.Value / PriceLast[i];
         Rebalancer.Cash[i] = (1 - target) * p.Value;
     }
 
@@ -115,11 +126,13 @@ public sealed class BalancedPortfolio(BalancedPortfolio.Parameters p) : Componen
 
     protected override void Step(in Tick tick, int i)
     {
+        PriceCheck.Update(tick, i);
         Rebalancer.Settle(i);
         var (tokens, cash) = (Rebalancer.Tokens[i], Rebalancer.Cash[i]);
         cash = Rebalancer.Cash[i] -= Vec.Max(-cash, 0) * (p.BorrowRate * tick.Years);
 
-        Vec price = OraclePrice[i], move = LaneMath.Log(price / PriceLast[i]);
+        var price = Valuation.MarketPrice(OraclePrice[i], i);
+        var move = LaneMath.Log(price / PriceLast[i]);
         PriceLast[i] = price;
         Variance[i] = _kept * Variance[i] + (1 - _kept) / tick.Years * move * move;
         Vec before = Performance.Worth[i], worth = cash + tokens * price;
@@ -149,7 +162,9 @@ public sealed class BalancedPortfolio(BalancedPortfolio.Parameters p) : Componen
     private void Trade(int i, Vec price)
     {
         Vec worth = Performance.Worth[i], target = Target[i], held = Rebalancer.Expected(i, price);
-        var isBroke = (IsLiquidated[i] > 0.5) | (worth < p.MaintenanceMargin * held * price);
+        var equityAtOracle = Rebalancer.Cash[i] + Rebalancer.Tokens[i] * OraclePrice[i];
+        var isBelowMargin = equityAtOracle < p.MaintenanceMargin * held * OraclePrice[i];
+        var isBroke = (IsLiquidated[i] > 0.5) | (PriceCheck.IsAccepted(i) & isBelowMargin);
         IsLiquidated[i] = isBroke.AsOne();
 
         var size = Vec.Max(worth, 1e-9) / price;

@@ -96,13 +96,14 @@ public sealed class Wiring
 
     private static bool HasRowsFor(PortInfo theirs, PortInfo port) => port.IsTable || theirs.Rows == port.Rows;
 
-    /// <summary>True when a kind has all that a slot needs of who is named in it; where not all have each port, one of
-    /// them.</summary>
+    /// <summary>Returns true if a kind has every port that a slot requires. If all ports of the slot are optional, the
+    /// kind must have one of them.</summary>
     public static bool Fits(ComponentKind kind, SlotInfo slot)
     {
         ArgumentNullException.ThrowIfNull(slot);
         var ports = slot.Ports.Where(p => p.Route!.Slots.Count == 1).ToLookup(p => p.Route!.IsOptional);
-        return ports[false].All(p => Takes(kind, p)) && (!ports[true].Any() || ports[true].Any(p => Takes(kind, p)));
+        var hasOnlyOptionalPorts = ports[true].Any() && !ports[false].Any();
+        return hasOnlyOptionalPorts ? ports[true].Any(p => Takes(kind, p)) : ports[false].All(p => Takes(kind, p));
     }
 
     /// <summary>The instances with one of them in the place of another, wherever that is named.</summary>

@@ -58,7 +58,7 @@ public class PauseGuardTests
     {
         var (guard, harness) = Run(Prompt, 100);
         harness.Set(guard.OracleError, 0.3).Step();
-        harness.Set(guard.OracleIsFresh, 0).Step(59);
+        harness.Set(guard.OracleIsHalted, 1).Step(59);
         Assert.Equal(1, guard.Responders.IsPaused.Span[0]);
         harness.Step();
         Assert.Equal(0, guard.Responders.IsPaused.Span[0]);

@@ -14,7 +14,7 @@ public class ParameterBoundsTests
     [InlineData("proof-of-stake-chain", "feeDenominator", 250)]
     [InlineData("proof-of-stake-chain", "referenceBaseFee", 1e-6)]
     [InlineData("proof-of-stake-chain", "slot", 0.1)]
-    [InlineData("twap-oracle", "freezeAge", 90_000)]
+    [InlineData("twap-oracle", "staleAge", 90_000)]
     [InlineData("weighted-venue", "weightBase", 0.99)]
     [InlineData("service-pool", "cancelShare", 0.9)]
     public void Settings_in_production_are_allowed(string kind, string parameter, double value)

@@ -8,12 +8,12 @@ namespace ScenarioGrid.Models.Tests.Lending;
 public class CdpLendingRuleTests
 {
     [Fact]
-    public void Nothing_moves_while_the_oracle_is_stale_or_the_chain_is_down()
+    public void Nothing_moves_while_the_oracle_reverts_or_the_chain_is_down()
     {
         foreach (var halts in new[] { false, true })
         {
             var rig = new LendingRig(new CdpLending.Parameters());
-            rig.Set(halts ? rig.Lending.Liquidators.Keepers.ChainIsUp : rig.Lending.OracleIsFresh, 0);
+            rig.Set(halts ? rig.Lending.Liquidators.Keepers.ChainIsUp : rig.Lending.PriceCheck.OracleIsValid, 0);
             rig.Step(_ => 100);
             rig.Step(_ => 100);
             Assert.Equal(0, rig.Total[0]);
@@ -66,7 +66,8 @@ public class CdpLendingRuleTests
         high.Step(_ => 200);
         Assert.Equal(0.725, low.Lending.CapitalEfficiency.Span[0], 1e-12);
         Assert.Equal(0.805, high.Lending.CapitalEfficiency.Span[0], 1e-12);
-        Assert.True(high.Lending.CollateralValue.Span[0] < low.Lending.CollateralValue.Span[0]);
+        Assert.True(high.Lending.CollateralMeasures.CollateralValue.Span[0]
+            < low.Lending.CollateralMeasures.CollateralValue.Span[0]);
     }
 
     [Fact]

@@ -59,7 +59,8 @@ internal static class LendingCases
     {
         rig.Set(rig.Lending.AttackCollateral, tick == 6 ? 20_000 : 0);
         rig.Set(rig.Lending.AttackDebt, tick == 6 ? 1e9 : 0);
-        rig.Set(rig.Lending.OracleIsFresh, tick % 13 == 7 ? 0 : 1);
+        rig.Set(rig.Lending.PriceCheck.OracleIsValid, tick % 13 == 7 ? 0 : 1);
+        rig.Set(rig.Lending.PriceCheck.OracleAge, tick % 11 == 9 ? 86_400 : 0);
         rig.Set(rig.Lending.Liquidators.Keepers.ChainIsUp, tick % 17 == 5 ? 0 : 1);
         rig.Set(rig.Lending.Liquidators.Keepers.GasBill.GasPrice, c.GasPrice);
         rig.Step(path => 200 * Math.Exp(c.Depth * (Math.Cos(c.Frequency * tick + 0.3 * path) - 1) * 0.6));

@@ -39,7 +39,7 @@ internal sealed class LendingRig
         Array.Fill(_oracle, price);
         Array.Fill(_x, poolQuote / price);
         Array.Fill(_y, poolQuote);
-        _harness.Set(Lending.OraclePrice, price).Set(Lending.OracleIsFresh, 1).Set(Lending.Liquidators.Sales.Fee, 0.003)
+        _harness.Set(Lending.OraclePrice, price).Set(Lending.Liquidators.Sales.Fee, 0.003)
             .Set(Lending.Liquidators.Sales.IsUp, 1).Set(Lending.Liquidators.Sales.Latency,
             latency).Set(Lending.Liquidators.Keepers.GasBill.GasPrice, gasPrice)
             .Set(Lending.Liquidators.Keepers.GasBill.NativePrice, price).Set(Lending.Liquidators.Keepers.Inclusion,

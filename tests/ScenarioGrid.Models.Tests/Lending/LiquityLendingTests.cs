@@ -176,6 +176,7 @@ public class LiquityLendingTests
         rig.Set(lending.BaseRate, baseRate);
         rig.Set(lending.RecoveryMode, recovery);
         rig.Start();
+        var roomAtStart = lending.Loans.LoanPool.Cash.Span[0];
         rig.Step(_ => 200);
 
         // Demand of 10 a year on 100M for 300 s.
@@ -183,7 +184,7 @@ public class LiquityLendingTests
         Assert.Equal(lent, lending.Loans.LoanPool.UsdOut.Span[0], 1e-6);
         Assert.Equal(lent * fee, lending.BorrowingFees.Span[0], 1e-6);
         Assert.Equal(100e6 + lent * (1 + fee), lending.Loans.Debt.Span[0], 1e-6);
-        Assert.Equal(100e6 - lent, lending.Loans.LoanPool.Cash.Span[0], 1e-6);
+        Assert.Equal(roomAtStart - lent, lending.Loans.LoanPool.Cash.Span[0], 1e-6);
         Assert.Equal(lending.Loans.Debt.Span[0], Positions(lending.Loans).Sum(q => q.Debt)
             * lending.Loans.Borrowers.Index.Span[0], 1e-3);
     }
@@ -210,10 +211,10 @@ public class LiquityLendingTests
             TargetHealth = 2, RatioHeadroom = 1.2,
         });
         var (lending, _) = Run(bots, 1e12, 210, 210);
-        var lent = lending.Loans.LoanPool.Cash.Span[0];
-        Assert.True(lent < 100e6);
-        Assert.Equal((100e6 - lent) * 0.005, lending.BorrowingFees.Span[0], 1e-3);
-        Assert.Equal(200e6 - lent + lending.BorrowingFees.Span[0], lending.Loans.Debt.Span[0], 1e-3);
+        var lent = 19 * 100e6 - lending.Loans.LoanPool.Cash.Span[0];
+        Assert.True(lent > 1);
+        Assert.Equal(lent * 0.005, lending.BorrowingFees.Span[0], 1e-3);
+        Assert.Equal(100e6 + lent + lending.BorrowingFees.Span[0], lending.Loans.Debt.Span[0], 1e-3);
         Assert.Equal(lending.Loans.Debt.Span[0], Positions(lending.Loans).Sum(q => q.Debt)
             * lending.Loans.Borrowers.Index.Span[0], 1e-3);
     }
@@ -229,7 +230,7 @@ public class LiquityLendingTests
         var rig = new LendingRig(lending, seconds: 86_400, paths: Paths);
         for (var day = 0; day < 30; day++)
         {
-            rig.Set(rig.Lending.OracleIsFresh, 0);
+            rig.Set(rig.Lending.PriceCheck.OracleIsValid, 0);
             rig.Step(_ => 200);
         }
 

@@ -30,7 +30,7 @@ internal sealed class MarginRig
         House = new PerpetualMargin(parameters);
         _harness = new Harness(House, paths, seconds, count);
         _waiting = new (double, double)[_harness.Paths];
-        _harness.Set(House.OracleIsFresh, 1).Set(House.Sales.IsUp, 1).Set(House.Purchases.IsUp, 1)
+        _harness.Set(House.PriceCheck.OracleIsValid, 1).Set(House.Sales.IsUp, 1).Set(House.Purchases.IsUp, 1)
             .Set(House.Sales.Latency, 1).Set(House.Keepers.ChainIsUp, 1).Set(House.Keepers.Inclusion, 1)
             .Set(House.Keepers.Blocks, 60).Set(House.Keepers.GasBill.NativePrice, 1);
         Depth = depth;
@@ -82,7 +82,8 @@ internal sealed class MarginRig
             _sales.Enqueue(House.Sales.Order.Span.ToArray());
             _purchases.Enqueue(House.Purchases.Order.Span.ToArray());
             Books.Check();
-            foreach (var lane in new Lane[] { House.Liquidated, House.Accounts.AdlNotional, House.MarginAdded })
+            Lane[] totalled = [House.Liquidated, House.Accounts.AdlNotional, House.MarginCalls.MarginAdded];
+            foreach (var lane in totalled)
             {
                 Totals[lane] = Totals.GetValueOrDefault(lane) + lane.Span[0];
             }

@@ -60,7 +60,7 @@ public partial class PerpetualMarginTests
         // Venue and mark price stand still at 100: longs with a margin of 10 owe 40 at a market price of 50.
         var rig = new MarginRig(Plain, count: 2);
         rig.Set(rig.House.Sales.IsUp, 0);
-        rig.Set(rig.House.Accounts.Valuation.VenueMarket, 50);
+        rig.Set(rig.House.Accounts.Valuation.NamedMarketPrice, 50);
         rig.Step(100, ticks: 2);
         Assert.Equal(40e6, rig.House.Accounts.Waterfall.BadDebt.Span[0], tolerance: 1);
     }
@@ -142,7 +142,7 @@ public partial class PerpetualMarginTests
         rig.Set(rig.House.Keepers.ChainIsUp, 0);
         rig.Step(92, ticks: 3);
         rig.Set(rig.House.Keepers.ChainIsUp, 1);
-        rig.Set(rig.House.OracleIsFresh, 0);
+        rig.Set(rig.House.PriceCheck.OracleIsValid, 0);
         rig.Step(92, ticks: 3);
         Assert.Equal(0, rig.Totals[rig.House.Liquidated]);
         Assert.Equal(92e6, rig.House.LateLiquidations.Span[0], tolerance: 1);

@@ -53,9 +53,9 @@ public class PoolPerpetualsTests
     public void A_late_price_is_taken_off()
     {
         var (exchange, harness) = Run(Calm with { TradeFee = new(0.001), InformedVolume = new(1e6 / Hour) });
-        harness.Set(exchange.MarketPrice, 1.02).Step();
+        harness.Set(exchange.Valuation.NamedMarketPrice, 1.02).Step();
         Assert.Equal(1e6 * (0.02 - 0.002), Value(exchange.Sniped), 1e-3);
-        harness.Set(exchange.MarketPrice, 1.0015).Step();
+        harness.Set(exchange.Valuation.NamedMarketPrice, 1.0015).Step();
         Assert.Equal(0, Value(exchange.Sniped));
     }
 
@@ -73,7 +73,7 @@ public class PoolPerpetualsTests
     private static (PoolPerpetuals Exchange, Harness Harness) Run(PoolPerpetuals.Parameters p)
     {
         var exchange = new PoolPerpetuals(p);
-        var harness = new Harness(exchange, seconds: Hour).Set(exchange.OraclePrice, 1).Set(exchange.OracleIsFresh, 1);
+        var harness = new Harness(exchange, seconds: Hour).Set(exchange.OraclePrice, 1);
         return (exchange, harness.Start());
     }
 }

@@ -120,7 +120,7 @@ public class PortfolioMarginTests
         var harness = new Harness(exchange, seconds: 60, count: count)
             .Set(smile.Now, 0.64).Set(smile.Later, 0.64).Set(smile.Return, 1).Set(smile.Fading, 365)
             .Set(smile.Curvature, 0.65).Set(smile.Skew, -0.37).Set(smile.Decay, 0.09)
-            .Set(exchange.OptionAccounts.OraclePrice, Start).Set(exchange.OracleIsFresh, 1)
+            .Set(exchange.OptionAccounts.OraclePrice, Start).Set(exchange.PriceCheck.OracleIsValid, 1)
             .Set(exchange.Sales.Reserve, 5e6).Set(exchange.Purchases.Reserve, 1e10)
             .Set(exchange.Sales.IsUp, 1).Set(exchange.Sales.Spot, Start).Set(exchange.Sales.Latency, 1)
             .Set(exchange.Sales.Fill, 1).Set(exchange.Purchases.Fill, 1)

@@ -11,6 +11,20 @@ public class CompositeOracleTests
 
     private static readonly Parameters Fallback = new() { Rule = Rule.Fallback };
 
+    [Theory]
+    [InlineData(CompositeOracle.Rule.Median, 0)]
+    [InlineData(CompositeOracle.Rule.Fallback, 0)]
+    [InlineData(CompositeOracle.Rule.Liquity, 1)]
+    public void Only_the_rule_of_Liquity_returns_the_last_good_price_when_all_sources_are_frozen(
+        CompositeOracle.Rule rule, double isValid)
+    {
+        var rig = new Rig(new() { Rule = rule }, 2).Tell(0, 90, age: 20_000).Tell(1, 90, age: 20_000);
+
+        rig.Step();
+
+        Assert.Equal((100, false, isValid), (rig.Price, rig.IsFresh, rig.Oracle.OracleAnswer.IsValid.Span[0]));
+    }
+
     [Fact]
     public void The_median_is_that_of_the_fresh_sources() =>
         Gen.Select(Gen.Double[1, 100].Array[5], Gen.Bool.Array[5]).Sample((prices, fresh) =>
@@ -41,7 +55,7 @@ public class CompositeOracleTests
     [Fact]
     public void A_median_with_too_few_sources_is_frozen()
     {
-        var rig = new Rig(new(), 3).Tell(0, 90).Tell(1, 90, isFresh: false).Tell(2, 90, age: 20_000);
+        var rig = new Rig(new(), 3).Tell(0, 90).Tell(1, 90, isValid: false).Tell(2, 90, age: 20_000);
         rig.Step();
         Assert.Equal((100, false, 12), (rig.Price, rig.IsFresh, rig.Oracle.OracleAnswer.FrozenTime.Span[0]));
     }
@@ -113,7 +127,7 @@ public class CompositeOracleTests
         var rig = new Rig(Liquity, 1);
         rig.Tell(0, 101).Step();
         Assert.Equal((4, 101), (rig.Oracle.Status.Span[0], rig.Price));
-        rig.Tell(0, 102, isFresh: false).Step();
+        rig.Tell(0, 102, isValid: false).Step();
         Assert.Equal((2, 101, false), (rig.Oracle.Status.Span[0], rig.Price, rig.IsFresh));
     }
 
@@ -136,7 +150,7 @@ public class CompositeOracleTests
     {
         var rig = new Rig(Liquity, 2);
         rig.Harness.Set(rig.Oracle.OracleAnswer.Halted, 1);
-        rig.Tell(0, 101, isFresh: false).Step();
+        rig.Tell(0, 101, isValid: false).Step();
         Assert.Equal((0, 0), (rig.Oracle.Status.Span[0], rig.Oracle.UsesFallback.Span[0]));
         Assert.Equal((100, false), (rig.Price, rig.IsFresh));
     }
@@ -149,7 +163,7 @@ public class CompositeOracleTests
         rig.Harness.Set(rig.Oracle.MarketPrice, 0).Set(rig.Oracle.SourceError[0], Math.Log(1.25));
         rig.Tell(0, 100).Tell(1, 101).Step();
         Assert.Equal(Math.Log(1.25), rig.Oracle.OracleAnswer.Error.Span[0], tolerance: 1e-12);
-        rig.Tell(0, 100, isFresh: false).Step();
+        rig.Tell(0, 100, isValid: false).Step();
         Assert.Equal(Math.Log(101 / 80.0), rig.Oracle.OracleAnswer.Error.Span[0], tolerance: 1e-12);
     }
 
@@ -175,10 +189,10 @@ public class CompositeOracleTests
 
         public bool IsFresh => Oracle.OracleAnswer.IsFresh.Span[0] == 1;
 
-        public Rig Tell(int source, double price, bool isFresh = true, double age = 60)
+        public Rig Tell(int source, double price, bool isValid = true, double age = 60)
         {
             Harness.Set(Oracle.SourcePrice[source], price).Set(Oracle.SourceAge[source], age)
-                .Set(Oracle.SourceIsFresh[source], isFresh ? 1 : 0);
+                .Set(Oracle.SourceIsValid[source], isValid ? 1 : 0);
             return this;
         }
 

@@ -66,7 +66,7 @@ public class DiscountOracleTests
         double IsFresh(Parameters p)
         {
             var (oracle, harness) = Make(p, 0.1, 90 * Day);
-            harness.Set(oracle.FeedIsFresh, 0).Step();
+            harness.Set(oracle.FeedIsFresh, 0).Set(oracle.FeedIsValid, 0).Step();
             return oracle.OracleAnswer.IsFresh.Span[0];
         }
 

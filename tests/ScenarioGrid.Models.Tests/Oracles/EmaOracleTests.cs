@@ -83,7 +83,7 @@ public class EmaOracleTests
     [Fact]
     public void An_untouched_pool_drifts_to_its_last_price_and_goes_stale()
     {
-        var (oracle, harness) = Make(OfLog with { Record = OfLog.Record with { FreezeAge = new(1200) } });
+        var (oracle, harness) = Make(OfLog with { Record = OfLog.Record with { StaleAge = new(1200) } });
         harness.Step(5).Set(oracle.PoolRecord.VenueSpot, 1.2 * Price).Step().Set(oracle.PoolRecord.ChainIsUp,
             0).Step(200);
         Assert.Equal(0, oracle.OracleAnswer.IsFresh.Span[0]);

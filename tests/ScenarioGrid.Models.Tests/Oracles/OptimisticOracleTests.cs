@@ -59,13 +59,6 @@ public class OptimisticOracleTests
     }
 
     [Fact]
-    public void A_window_longer_than_a_price_lasts_is_refused()
-    {
-        Assert.Empty((Bare with { MaxAge = Bare.Disputes.Window }).Check());
-        Assert.Equal(["maxAge"], (Bare with { MaxAge = new(Minute) }).Check().Select(c => c.Parameter));
-    }
-
-    [Fact]
     public void A_dispute_costs_a_window_and_not_more()
     {
         var (oracle, harness) = Run(Bare);
@@ -77,11 +70,12 @@ public class OptimisticOracleTests
     }
 
     [Fact]
-    public void A_price_that_is_too_old_is_not_used()
+    public void A_price_that_is_too_old_is_stale_but_still_returned()
     {
-        var (oracle, harness) = Run(Bare with { MaxAge = new(15 * Minute) });
+        var (oracle, harness) = Run(Bare with { StaleAge = new(15 * Minute) });
         harness.Step(8).Set(oracle.ChainIsUp, 0).Step(10);
         Assert.Equal(0, oracle.OracleAnswer.IsFresh.Span[0]);
+        Assert.Equal(1, oracle.OracleAnswer.IsValid.Span[0]);
         harness.Set(oracle.ChainIsUp, 1).Step(3);
         Assert.Equal(1, oracle.OracleAnswer.IsFresh.Span[0]);
     }

@@ -174,11 +174,19 @@ public partial class TwapOracleTests
     }
 
     [Fact]
-    public void A_mean_that_jumps_is_not_used()
+    public void A_mean_that_jumps_is_returned_as_in_Uniswap()
     {
         var (oracle, harness) = Make(Arithmetic with { Window = new(12) });
         harness.Step(10).Set(oracle.PoolRecord.VenueSpot, 1.6 * Price).Step();
-        Assert.Equal((0, Price), (Value(oracle.OracleAnswer.IsFresh), Value(oracle.OracleAnswer.Price)));
+        Assert.Equal((1, 1.6 * Price), (Value(oracle.OracleAnswer.IsValid), Value(oracle.OracleAnswer.Price)));
+    }
+
+    [Fact]
+    public void A_mean_that_jumps_beyond_a_break_limit_is_not_used()
+    {
+        var (oracle, harness) = Make(Arithmetic with { Window = new(12), BreakLimit = new(0.5) });
+        harness.Step(10).Set(oracle.PoolRecord.VenueSpot, 1.6 * Price).Step();
+        Assert.Equal((0, Price), (Value(oracle.OracleAnswer.IsValid), Value(oracle.OracleAnswer.Price)));
         harness.Step();
         Assert.Equal((1, 1.6 * Price), (Value(oracle.OracleAnswer.IsFresh), Value(oracle.OracleAnswer.Price)));
     }
@@ -187,7 +195,7 @@ public partial class TwapOracleTests
     public void A_pool_that_nobody_touches_freezes_its_oracle()
     {
         var (oracle, harness) = Make(
-            Geometric with { Record = Geometric.Record with { TouchInterval = new(86_400), FreezeAge = new(120) } },
+            Geometric with { Record = Geometric.Record with { TouchInterval = new(86_400), StaleAge = new(120) } },
                 paths: 64);
         harness.Set(oracle.PoolRecord.VenueSpot, 1.1 * Price).Step(11);
         var stale = oracle.OracleAnswer.IsFresh.Span.ToArray().Count(f => f == 0);

@@ -13,6 +13,7 @@ namespace ScenarioGrid.Models.Parts.Credit;
 /// deleveraging   bankrupt positions are closed at the price at which E = 0 against winners, by rank
 /// socialising    all winners lose the same share of their profit; what is left falls on who took positions over
 /// </code>
+/// <para>The exchange liquidates, ranks and socialises at the mark price. Losses are valued at the market price.</para>
 /// </remarks>
 /// <param name="cohorts">Cohorts on each side, long and short.</param>
 public sealed class Accounts(int cohorts) : Part
@@ -21,6 +22,8 @@ public sealed class Accounts(int cohorts) : Part
     public Waterfall Waterfall { get; } = new();
 
     public Valuation Valuation { get; } = new();
+
+    public ForcedClosures ForcedClosures { get; } = new();
 
     /// <summary>Mark price: what positions are valued at.</summary>
     public Lane<UsdPerToken> OraclePrice { get; } = Lane.Input<UsdPerToken>("oracle.price");
@@ -37,6 +40,12 @@ public sealed class Accounts(int cohorts) : Part
 
     /// <summary>Tokens ordered before that and not filled, or not known to be.</summary>
     public Lane<Token> OrderedEarlier { get; } = Lane.State<Token>(0, 2 * cohorts);
+
+    /// <summary>Market price at the last order of each cohort.</summary>
+    public Lane<UsdPerToken> OrderMarketPrice { get; } = Lane.State<UsdPerToken>(0, 2 * cohorts);
+
+    /// <summary>1 where a cohort met its margin at that price.</summary>
+    public Lane<Fraction> OrderIsWrongful { get; } = Lane.State<Fraction>(0, 2 * cohorts);
 
     /// <summary>Signed size of those who took positions over in the venue.</summary>
     public Lane<Token> TakerSize { get; } = Lane.State<Token>();
@@ -60,7 +69,7 @@ public sealed class Accounts(int cohorts) : Part
     /// <summary>The rest: profits of those who took positions over that nobody could pay.</summary>
     [Bounds(0)] public Lane<Usd> UnpaidLoss { get; } = Lane.Output<Usd>(0, Over.Final);
 
-    /// <summary>Value of winning positions that were deleveraged, at the mark price.</summary>
+    /// <summary>Value of winning positions that were deleveraged, at the market price.</summary>
     [Called("positions deleveraged")]
     [Bounds(0)] public Lane<Usd> AdlNotional { get; } = Lane.Output<Usd>(0, Over.Total);
 
@@ -92,6 +101,7 @@ public sealed class Accounts(int cohorts) : Part
     public void Survey(double maintenance, double value, int i)
     {
         Vec price = OraclePrice[i], perPrice = 1 / price, closest = 1, money = 0;
+        var marketPrice = MarketPrice(i);
         for (var side = 0; side < 2; side++)
         {
             var open = Vec.Zero;
@@ -103,7 +113,7 @@ public sealed class Accounts(int cohorts) : Part
                 var distance = Vec.Where(isSafe, Vec.Abs(trigger * perPrice - 1));
                 closest = Vec.Select(held > 0, Vec.Min(distance, closest), closest);
                 open += held;
-                money += Vec.Max(quote + size * price, 0);
+                money += Vec.Max(quote + size * marketPrice, 0);
             }
 
             (side == 0 ? LongsClosed : ShortsClosed)[i] = Vec.Max(1 - open / (value / PriceStart[i]), 0);
@@ -120,12 +130,45 @@ public sealed class Accounts(int cohorts) : Part
     /// <summary>Mark price less funding.</summary>
     public Vec NetPrice(int i) => OraclePrice[i] - Funding[i];
 
+    /// <summary>Returns the market price of the token.</summary>
+    public Vec MarketPrice(int i) => Valuation.MarketPrice(OraclePrice[i], i);
+
+    /// <summary>Returns the margin and profit of a cohort at the market price.</summary>
+    public Vec MarketEquity(int row, int i) => Equity(row, MarketPrice(i) - Funding[i], i);
+
+    /// <summary>Returns the paths on which any cohort is below a maintenance margin at the mark price.</summary>
+    public Mask HasLiquidatable(double maintenance, int i)
+    {
+        var price = OraclePrice[i];
+        var netPrice = NetPrice(i);
+        var found = default(Mask);
+        for (var row = 0; row < 2 * cohorts; row++)
+        {
+            found |= Equity(row, netPrice, i) < Vec.Abs(CohortSize[row, i]) * price * maintenance;
+        }
+
+        return found;
+    }
+
+    /// <summary>Stores how a cohort stands at the market price on the paths where it is ordered to close. The closure
+    /// is measured against this when it is filled.</summary>
+    public void NoteOrder(int row, Mask isOrdered, double maintenance, int i)
+    {
+        var marketPrice = MarketPrice(i);
+        var isHealthy = MarketEquity(row, i) >= Vec.Abs(CohortSize[row, i]) * marketPrice * maintenance;
+        OrderMarketPrice[row, i] = Vec.Select(isOrdered, marketPrice, OrderMarketPrice[row, i]);
+        OrderIsWrongful[row, i] = Vec.Select(isOrdered, isHealthy.AsOne(), OrderIsWrongful[row, i]);
+    }
+
     /// <summary>What a token is worth to who has to close a position at a venue.</summary>
     public Vec SaleValue(Orders<Token> venue, int i) => Valuation.At(venue, OraclePrice[i], i);
 
     /// <summary>Hands a part of a cohort's positions over to who takes them in the venue.</summary>
     public void HandOver(int row, Vec closed, Vec quote, Vec fee, int i)
     {
+        var marketPrice = OrderMarketPrice[row, i];
+        var equityLost = closed * (marketPrice - Funding[i]) - (quote - fee);
+        ForcedClosures.Record(Vec.Abs(closed) * marketPrice, equityLost, OrderIsWrongful[row, i] > 0.5, i);
         CohortSize[row, i] -= closed;
 
         // The change is added, not the balance made anew: a path that closes nothing keeps every bit of it.
@@ -135,7 +178,10 @@ public sealed class Accounts(int cohorts) : Part
     }
 
     /// <summary>Passes a loss down the line: reserve, fund, winners, and who took positions over.</summary>
-    public void Bear(Vec loss, ref Vec reserve, int i)
+    public void Bear(Vec loss, ref Vec reserve, int i) => Bear(loss, NetPrice(i), ref reserve, i);
+
+    /// <summary>Passes a loss down the line, with the winners' profits taken at a price less funding.</summary>
+    private void Bear(Vec loss, Vec price, ref Vec reserve, int i)
     {
         if ((loss > 0).None)
         {
@@ -152,7 +198,7 @@ public sealed class Accounts(int cohorts) : Part
         var profits = Vec.Zero;
         for (var row = 0; row < 2 * cohorts; row++)
         {
-            profits += Profit(row, i);
+            profits += Profit(row, price, i);
         }
 
         // All winners lose the same share of their unrealised profits.
@@ -160,7 +206,7 @@ public sealed class Accounts(int cohorts) : Part
         var haircut = Vec.Where(profits > 0, paid / profits);
         for (var row = 0; row < 2 * cohorts; row++)
         {
-            CohortBalance[row, i] -= haircut * Profit(row, i);
+            CohortBalance[row, i] -= haircut * Profit(row, price, i);
         }
 
         SocialisedLoss[i] += paid;
@@ -179,20 +225,17 @@ public sealed class Accounts(int cohorts) : Part
             loss += missing;
         }
 
-        Bear(loss, ref reserve, i);
+        Bear(loss, price, ref reserve, i);
     }
 
     /// <summary>Unrealised profit of a cohort, as far as its equity covers it.</summary>
-    private Vec Profit(int row, int i)
-    {
-        var price = NetPrice(i);
-        return Vec.Max(Vec.Min(CohortSize[row, i] * (price - PriceStart[i]), Equity(row, price, i)), 0);
-    }
+    private Vec Profit(int row, Vec price, int i) =>
+        Vec.Max(Vec.Min(CohortSize[row, i] * (price - PriceStart[i]), Equity(row, price, i)), 0);
 
     /// <summary>Closes bankrupt positions against winners of the other side, at the mean bankruptcy price.</summary>
     public void Deleverage(int first, ReadOnlySpan<Vec> beyond, int i)
     {
-        Vec price = NetPrice(i), amount = 0, quote = 0, loss = 0;
+        Vec amount = 0, quote = 0, loss = 0;
         foreach (var tokens in beyond)
         {
             amount += tokens;
@@ -207,19 +250,22 @@ public sealed class Accounts(int cohorts) : Part
         {
             var share = ShareOf(first + k, beyond[k], i);
             quote -= share * CohortBalance[first + k, i];
-            loss -= share * Equity(first + k, price, i);
+            loss += share * Vec.Max(-MarketEquity(first + k, i), 0);
         }
 
+        var marketPrice = MarketPrice(i);
         var signed = first == 0 ? amount : -amount;
         var done = CloseWinners(cohorts - first, amount, Vec.Where(amount > 0, quote / signed), i);
         for (var k = 0; k < cohorts; k++)
         {
             var share = ShareOf(first + k, beyond[k], i) * done;
+            var isWrongful = OrderIsWrongful[first + k, i] > 0.5;
+            ForcedClosures.Record(beyond[k] * done * marketPrice, share * MarketEquity(first + k, i), isWrongful, i);
             CohortBalance[first + k, i] -= share * CohortBalance[first + k, i];
             CohortSize[first + k, i] -= share * CohortSize[first + k, i];
         }
 
-        AdlNotional[i] += amount * done * OraclePrice[i];
+        AdlNotional[i] += amount * done * marketPrice;
         AdlLoss[i] += loss * done;
         Waterfall.BadDebt[i] += loss * done;
     }

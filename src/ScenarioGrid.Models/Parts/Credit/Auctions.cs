@@ -263,7 +263,7 @@ public sealed class Auctions(Auctions.Parameters p, Liquidators.Parameters keepe
             age += Vec.Where(open, tick.Seconds);
             var price = AuctionRules.PriceAt(p.PriceForm, top, age, p.Cut, p.StepTime, p.LineTime);
             var isOver = open & ((age > p.Tail) | (price < top * p.Cusp));
-            var restarts = isOver & acts & (loans.OracleIsFresh[i] > 0.5);
+            var restarts = isOver & acts & loans.PriceCheck.IsAccepted(i);
             if (restarts.Any)
             {
                 Reward(loans, Vec.Where(restarts, count), Vec.Where(restarts, tab), i);

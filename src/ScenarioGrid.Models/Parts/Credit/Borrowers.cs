@@ -2,22 +2,6 @@ using ScenarioGrid.Models.Parts.Time;
 
 namespace ScenarioGrid.Models.Parts.Credit;
 
-/// <summary>What borrowers do before they are liquidated.</summary>
-public enum BorrowerPolicy
-{
-    /// <summary>Nothing.</summary>
-    Passive,
-
-    /// <summary>Add collateral bought with their own cash.</summary>
-    TopUp,
-
-    /// <summary>Repay debt with their own cash.</summary>
-    Repay,
-
-    /// <summary>A bot keeps the ratio in a band: it sells collateral to repay, and borrows to buy collateral.</summary>
-    Band,
-}
-
 /// <summary>Borrowers in cohorts of equal positions, sorted by their ratios, the weakest first.</summary>
 /// <remarks>
 /// <para>Cohort k has collateral C and debt D; P is the price of collateral in units of debt, LT the liquidation
@@ -29,6 +13,8 @@ public enum BorrowerPolicy
 /// defence     below actHealth they top up t D - C P, or repay D - C P / t, or sell so that
 ///             (t D - C P) / (t - 1/(1 - f)) is repaid; above boostHealth a bot borrows (C P - t D) / (t - (1 - f))
 /// </code>
+/// <para>Borrowers watch their health at the oracle price, because the contract liquidates by it. They buy and sell
+/// collateral at the market price, and abandon a position whose debt exceeds its market value.</para>
 /// <para>Debts are kept per unit of the debt index, so that interest touches no cohort.</para>
 /// </remarks>
 public sealed class Borrowers(Borrowers.Parameters p, LoanRules rules) : Part
@@ -97,14 +83,6 @@ public sealed class Borrowers(Borrowers.Parameters p, LoanRules rules) : Part
         [Bounds(0, 0.05)] public Quantity<Fraction> BotCost { get; init; } = new(0.003);
 
         internal int Rows => (int)(Cohorts + Whales);
-    }
-
-    /// <summary>What borrowers reckon with, the cash they can still borrow, the value of collateral that is still
-    /// taken, and what they did in a tick.</summary>
-    public struct Moves
-    {
-        public Vec Price, Worth, LoanFee, Cash, Room;
-        public Vec Pledged, Withdrawn, Repaid, Borrowed, Fees, Spent;
     }
 
     /// <summary>Collateral of each cohort.</summary>
@@ -191,7 +169,7 @@ public sealed class Borrowers(Borrowers.Parameters p, LoanRules rules) : Part
         (CohortCollateral[row, i], CohortDebt[row, i] * Index[i], p.Whales > 0 ? CohortSize[row, i] : p.PositionSize);
 
     /// <summary>Cohorts below actHealth (and bots above boostHealth) move towards targetHealth.</summary>
-    public void Defend(in Tick tick, ref Moves moves, Mask open, Vec included, int i)
+    public void Defend(in Tick tick, ref BorrowerMoves moves, Mask open, Vec included, int i)
     {
         var scaled = moves.Price / Index[i];
 
@@ -211,8 +189,8 @@ public sealed class Borrowers(Borrowers.Parameters p, LoanRules rules) : Part
                 break;
             }
 
-            // Nobody rescues a position that is worth less than its debt.
-            var may = isWeak & open & (CohortCash[row, i] > 0) & (value * (1 - p.BotCost) > CohortDebt[row, i]);
+            var (collateral, debt, _) = At(row, i);
+            var may = isWeak & open & moves.IsWorthRescuing(p.Policy, collateral, debt, CohortCash[row, i], p.BotCost);
             if (may.Any)
             {
                 Strengthen(ref moves, may & (tick.Uniform(FirstDraw + row, i) < acts), row, i);
@@ -238,10 +216,11 @@ public sealed class Borrowers(Borrowers.Parameters p, LoanRules rules) : Part
         Collateral[i] += moves.Pledged - moves.Withdrawn;
         BorrowersDebt[i] = Vec.Max(BorrowersDebt[i] + (moves.Borrowed + moves.Fees) - moves.Repaid, 0);
         PenaltySaved[i] -= moves.Spent * moves.Worth;
-        Defended[i] = (moves.Repaid + Vec.Where(!(moves.Borrowed > 0), moves.Pledged * moves.Price)) * moves.Worth;
+        Defended[i] = (moves.Repaid + Vec.Where(!(moves.Borrowed > 0), moves.Pledged * moves.MarketPrice))
+            * moves.Worth;
     }
 
-    private void Strengthen(ref Moves moves, Mask acts, int row, int i)
+    private void Strengthen(ref BorrowerMoves moves, Mask acts, int row, int i)
     {
         ref Vec collateral = ref CohortCollateral[row, i], scaledDebt = ref CohortDebt[row, i];
         Vec debt = scaledDebt * Index[i], value = collateral * moves.Price, cash = CohortCash[row, i];
@@ -251,9 +230,10 @@ public sealed class Borrowers(Borrowers.Parameters p, LoanRules rules) : Part
         switch (p.Policy)
         {
             case BorrowerPolicy.TopUp:
-                var added = Vec.Where(acts, Vec.Min(target * debt - value, Vec.Min(cash, moves.Room)));
+                var premium = moves.OraclePremium;
+                var added = Vec.Where(acts, Vec.Min(target * debt - value, Vec.Min(cash * premium, moves.Room)));
                 collateral += added / moves.Price;
-                CohortCash[row, i] -= added;
+                CohortCash[row, i] = Vec.Select(added < cash * premium, cash - added / premium, 0);
                 moves.Pledged += added / moves.Price;
                 moves.Room -= added;
                 break;
@@ -264,28 +244,30 @@ public sealed class Borrowers(Borrowers.Parameters p, LoanRules rules) : Part
                 moves.Repaid += repaid;
                 break;
             default:
-                var swapped = Vec.Where(acts, Vec.Min(FixedSpread.RebalanceDown(value, debt, target, p.BotCost), debt));
-                var sold = Vec.Min(swapped / (moves.Price * (1 - p.BotCost)), collateral);
+                var saleCost = moves.SaleCostAtOracle(p.BotCost);
+                var swapped = Vec.Where(acts, Vec.Min(FixedSpread.RebalanceDown(value, debt, target, saleCost), debt));
+                var sold = Vec.Min(swapped / (moves.MarketPrice * (1 - p.BotCost)), collateral);
                 collateral -= sold;
                 scaledDebt = Vec.Max(scaledDebt - swapped / Index[i], 0);
                 moves.Repaid += swapped;
                 moves.Withdrawn += sold;
-                moves.Spent += Vec.Max(sold * moves.Price - swapped, 0);
+                moves.Spent += Vec.Max(sold * moves.MarketPrice - swapped, 0);
                 break;
         }
     }
 
-    private void Boost(ref Moves moves, Mask acts, int row, int i)
+    private void Boost(ref BorrowerMoves moves, Mask acts, int row, int i)
     {
         Vec debt = CohortDebt[row, i] * Index[i], value = CohortCollateral[row, i] * moves.Price, fee = moves.LoanFee;
-        var wanted = FixedSpread.RebalanceUp(value, debt, p.TargetHealth / rules.Threshold, p.BotCost);
-        var room = Vec.Min((value * rules.LoanToValue - debt) / (1 + fee), Vec.Min(moves.Cash, moves.Room));
+        var wanted = moves.LoanToReach(p.TargetHealth / rules.Threshold, value, debt, p.BotCost);
+        var available = Vec.Min(moves.Cash, moves.Room / moves.OraclePremium);
+        var room = Vec.Min((value * rules.LoanToValue - debt) / (1 + fee), available);
         var borrowed = Vec.Where(acts, Vec.Max(Vec.Min(wanted, room), 0));
-        var bought = borrowed * (1 - p.BotCost) / moves.Price;
+        var bought = borrowed * (1 - p.BotCost) / moves.MarketPrice;
         CohortCollateral[row, i] += bought;
         CohortDebt[row, i] += borrowed * (1 + fee) / Index[i];
         moves.Cash -= borrowed;
-        moves.Room -= borrowed;
+        moves.Room -= borrowed * moves.OraclePremium;
         moves.Borrowed += borrowed;
         moves.Fees += borrowed * fee;
         moves.Pledged += bought;

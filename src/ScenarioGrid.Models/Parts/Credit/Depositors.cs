@@ -3,7 +3,7 @@ namespace ScenarioGrid.Models.Parts.Credit;
 /// <summary>Depositors of a pool that lends their money: who leaves, runs, waits and comes back.</summary>
 /// <remarks>
 /// <para>Per path, at the start of a tick of D years: S deposits, Q withdrawals that wait, U utilisation, r rate of
-/// depositors, S0 and r0 at the start, I reserve, insurance, backstop and cover, P oracle price:</para>
+/// depositors, S0 and r0 at the start, I reserve, insurance, backstop and cover, P market price:</para>
 /// <code>
 /// loss    = (uncovered bad debt + max(0, what open loans owe above their collateral at P - I)) / S
 /// fear    = loss + lockInLoss max(0, U - lockInUtilisation) / (1 - lockInUtilisation)
@@ -66,7 +66,7 @@ public sealed class Depositors(Depositors.Parameters p) : Part
 
         var pool = loans.LoanPool;
         Vec deposits = pool.Deposits[i], from = p.LockInUtilisation, rateStart = pool.SupplyRateStart;
-        var open = loans.Missing(loans.Price(i), i) + held;
+        var open = loans.Missing(loans.MarketPrice(i) / loans.Worth(i), i) + held;
         var insured = (pool.Insurance[i] + pool.Backstop[i] + pool.Cover.CoverLeft[i]) / loans.Worth(i);
         var lost = Vec.Max(pool.Uncovered[i] - pool.Cover.CoverPaid[i] / loans.Worth(i), 0)
             + Vec.Max(open - insured, 0);

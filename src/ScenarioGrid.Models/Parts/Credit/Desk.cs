@@ -22,9 +22,12 @@ public struct Desk
     /// <summary>Ratio below which sound positions may be taken too.</summary>
     public Vec Ratio;
 
+    /// <summary>The value that <see cref="Ratio"/> would have if the oracle showed the market price.</summary>
+    public Vec RatioAtMarket;
+
     /// <summary>Oracle price and that of the market, gas of one liquidation, and how many still fit into
     /// blocks.</summary>
-    public Vec Price, Fair, GasCost, Slots;
+    public Vec Price, MarketPrice, GasCost, Slots;
 
     /// <summary>Tokens that go to keepers, tokens taken from positions, positions liquidated, and their gas.</summary>
     public Vec Sold, Seized, Positions, Gas;
@@ -44,6 +47,14 @@ public struct Desk
     /// <summary>Share of a cohort whose liquidations still fit into blocks.</summary>
     public readonly Vec Room(in Position q) => Vec.Min(Slots * q.Size / q.Debt, 1);
 
+    /// <summary>Returns the paths on which a position would be liquidatable if the oracle showed the market
+    /// price.</summary>
+    public readonly Mask IsLiquidatableAtMarket(Vec collateral, Vec debt, double threshold)
+    {
+        var value = collateral * MarketPrice;
+        return (value * threshold < debt) | (value < debt * RatioAtMarket);
+    }
+
     /// <summary>Counts positions that are liquidated: their gas, and their place in blocks.</summary>
     public void Count(Vec positions)
     {
@@ -59,7 +70,7 @@ public struct Desk
         Vec gone = share * q.Debt, taken = share * q.Collateral;
         Count(gone / q.Size);
         Seized += taken;
-        Uncovered += Vec.Max(gone - taken * Fair, 0);
+        Uncovered += Vec.Max(gone - taken * MarketPrice, 0);
         Late += Vec.Where(q.Under, q.Debt - gone);
 
         // Ending at exactly nothing keeps the cohort out of all later ticks.

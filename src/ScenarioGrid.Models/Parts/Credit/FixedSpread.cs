@@ -22,11 +22,11 @@ public static class FixedSpread
         Vec.Clamp(1 + slope * (ratio - 1), 1, bonus);
 
     /// <summary>Debt a bot repays to reach a ratio when selling costs a share: (r D - C)/(r - 1/(1 - f)).</summary>
-    public static Vec RebalanceDown(Vec collateralValue, Vec debt, double ratio, double cost) =>
+    public static Vec RebalanceDown(Vec collateralValue, Vec debt, double ratio, Vec cost) =>
         (ratio * debt - collateralValue) * (1 / (ratio - 1 / (1 - cost)));
 
     /// <summary>Debt a bot adds, all of it turned into collateral at a cost share, to come down to a ratio.</summary>
-    public static Vec RebalanceUp(Vec collateralValue, Vec debt, double ratio, double cost) =>
+    public static Vec RebalanceUp(Vec collateralValue, Vec debt, double ratio, Vec cost) =>
         (collateralValue - ratio * debt) * (1 / (ratio - (1 - cost)));
 
     /// <summary>Tokens a pool takes until the next brings less than it costs: (sqrt(g b x y / P) - x)/g.</summary>

@@ -1,3 +1,5 @@
+using ScenarioGrid.Models.Parts.Prices;
+
 namespace ScenarioGrid.Models.Parts.Credit;
 
 /// <summary>Loans against one token: interest, who borrows, who liquidates, and who bears a loss. How a position is
@@ -17,9 +19,6 @@ public sealed class Loans(Loans.Parameters p, LoanRules rules) : Part
 
     private const int KeeperDraw = 0;
 
-    /// <summary>Keeps a loan of all of its collateral's value from dividing by nothing.</summary>
-    private const double ShareLeast = 1e-3;
-
     public sealed record Parameters : PartParameters
     {
         /// <summary>Rate at which borrowers neither add nor repay (assumption).</summary>
@@ -35,6 +34,8 @@ public sealed class Loans(Loans.Parameters p, LoanRules rules) : Part
         public LoanPool.Parameters LoanPool { get; init; } = new();
 
         public Caps.Parameters Caps { get; init; } = new();
+
+        public PriceCheckParameters PriceCheck { get; init; } = new();
 
         /// <summary>The rules between these parameters that values break at a liquidation threshold.</summary>
         internal IEnumerable<(string Parameter, string Message)> Check(double threshold)
@@ -61,11 +62,12 @@ public sealed class Loans(Loans.Parameters p, LoanRules rules) : Part
 
     public Valuation Valuation { get; } = new();
 
+    public PriceCheck PriceCheck { get; } = new(p.PriceCheck);
+
+    public CollateralMeasures CollateralMeasures { get; } = new(rules.Threshold);
+
     /// <summary>Price the protocol values collateral at.</summary>
     public Lane<UsdPerToken> OraclePrice { get; } = Lane.Input<UsdPerToken>("oracle.price");
-
-    /// <summary>1 while the oracle's price may be used.</summary>
-    public Lane<Fraction> OracleIsFresh { get; } = Lane.Input<Fraction>("oracle.isFresh");
 
     /// <summary>Collateral an attacker pledges.</summary>
     public Lane<Token> AttackCollateral { get; } = Lane.Inbox<Token>();
@@ -85,7 +87,7 @@ public sealed class Loans(Loans.Parameters p, LoanRules rules) : Part
     /// <summary>Fee of a new loan, over the loan: debt on top of what is lent.</summary>
     public Lane<Fraction> LoanFee { get; } = Lane.State<Fraction>();
 
-    /// <summary>Oracle price at the start.</summary>
+    /// <summary>Market price at the start.</summary>
     public Lane<UsdPerToken> PriceStart { get; } = Lane.State<UsdPerToken>();
 
     /// <summary>Collateral pledged this tick.</summary>
@@ -119,27 +121,17 @@ public sealed class Loans(Loans.Parameters p, LoanRules rules) : Part
     /// <summary>Ticks in a row with liquidations.</summary>
     [Bounds(0)] public Lane<Count> CascadeDepth { get; } = Lane.Output<Count>(0, Over.Max);
 
-    /// <summary>Collateral taken above the debt repaid, at the oracle price: the borrowers' loss.</summary>
+    /// <summary>The borrowers' loss: collateral taken from them, at the market price, above the debt repaid.</summary>
     [Called("collateral lost to liquidators")]
     public Lane<Usd> BonusPaid { get; } = Lane.Output<Usd>(0, Over.Total);
-
-    /// <summary>What the oracle is above the venue, over what makes a loan worth more than its collateral: from 1 on
-    /// whoever borrows and does not pay back gains.</summary>
-    [Bounds(0)] public Lane<Number> MispricingGain { get; } = Lane.Output<Number>(0, Over.Max);
 
     /// <summary>All debt, with interest.</summary>
     [Bounds(0)] public Lane<Usd> Debt { get; } = Lane.Output<Usd>(0, Over.Final);
 
-    /// <summary>All collateral at the oracle price.</summary>
-    [Bounds(0)] public Lane<Usd> CollateralValue { get; } = Lane.Output<Usd>(0, Over.Final);
-
     /// <summary>Loan a dollar of collateral raises: the loan-to-value, 0 while lending is closed.</summary>
     [Bounds(0, 1)] public Lane<Fraction> CapitalEfficiency { get; } = Lane.Output<Fraction>(0, Over.Mean);
 
-    /// <summary>Share of collateral value that no debt needs at the threshold: idle capital.</summary>
-    [Bounds(0, 1)] public Lane<Fraction> IdleCollateral { get; } = Lane.Output<Fraction>(0, Over.Mean);
-
-    /// <summary>Loan-to-value offered now; 0 while the oracle is stale, the chain down or the market paused.</summary>
+    /// <summary>Loan-to-value offered now; 0 while the price is rejected, the chain down or lending paused.</summary>
     [Bounds(0, 1)] public Lane<Fraction> BorrowLimit { get; } = Lane.Output<Fraction>();
 
     /// <summary>Loan granted to attackers this tick.</summary>
@@ -154,17 +146,20 @@ public sealed class Loans(Loans.Parameters p, LoanRules rules) : Part
     /// <summary>Oracle price of the collateral in units of debt.</summary>
     public Vec Price(int i) => OraclePrice[i] / Worth(i);
 
+    /// <summary>Returns the market price of the collateral in dollars.</summary>
+    public Vec MarketPrice(int i) => Valuation.MarketPrice(OraclePrice[i], i);
+
     /// <summary>Dollars that collateral is worth to who has to sell it.</summary>
     public Vec SaleValue(int i) => Valuation.At(Liquidators.Sales, OraclePrice[i], i);
 
     /// <summary>Debt of borrowers and attackers.</summary>
     public Vec AllDebt(int i) => Borrowers.BorrowersDebt[i] + AttackerDebt[i];
 
-    /// <summary>Their collateral at the oracle price.</summary>
-    public Vec AllValue(int i) => (Borrowers.Collateral[i] + AttackerCollateral[i]) * OraclePrice[i];
+    /// <summary>Returns the tokens that borrowers and attackers have pledged.</summary>
+    public Vec AllCollateral(int i) => Borrowers.Collateral[i] + AttackerCollateral[i];
 
     /// <summary>Paths on which anybody can borrow, defend or liquidate.</summary>
-    public Mask IsOpen(int i) => (OracleIsFresh[i] > 0.5) & Liquidators.Keepers.IsOpen(i);
+    public Mask IsOpen(int i) => PriceCheck.IsAccepted(i) & Liquidators.Keepers.IsOpen(i);
 
     public void Start(in Tick tick, int i)
     {
@@ -175,18 +170,19 @@ public sealed class Loans(Loans.Parameters p, LoanRules rules) : Part
 
         Borrowers.Start(tick, Price(i), i);
         LoanPool.Start(i);
-        PriceStart[i] = OraclePrice[i];
+        PriceStart[i] = MarketPrice(i);
         Liquidators.GasMean[i] = Liquidators.Keepers.GasBill.GasPrice[i];
         Debt[i] = p.Borrowers.Debt;
-        CollateralValue[i] = Borrowers.Collateral[i] * OraclePrice[i];
+        CollateralMeasures.PublishValue(Borrowers.Collateral[i] * PriceStart[i], Debt[i], i);
         BorrowLimit[i] = CapitalEfficiency[i] = rules.LoanToValue / (1 + LoanFee[i]);
-        Caps.Publish(CollateralValue[i], Lendable(i), i);
+        Caps.Publish(AllCollateral(i) * OraclePrice[i], Lendable(i), i);
     }
 
     /// <summary>A tick begins: old sales are settled, interest falls due, and an attacker borrows.</summary>
     /// <returns>True where a price, or the attacker's loan, gives somebody a reason to act.</returns>
     public bool Begin(in Tick tick, int i)
     {
+        PriceCheck.Update(tick, i);
         Liquidators.Settle(i);
         BaseIn[i] = BaseOut[i] = AttackBorrowed[i] = 0;
         AttackAsked[i] = AttackDebt[i];
@@ -198,7 +194,7 @@ public sealed class Loans(Loans.Parameters p, LoanRules rules) : Part
         var growth = LoanPool.Accrue(borrowed + AttackerDebt[i], tick.Seconds, i);
         var excess = LoanPool.BorrowRate[i] - p.RateElsewhere;
         var change = Vec.Max(-p.RateElasticity * tick.Years * excess * borrowed, -borrowed);
-        change = Vec.Where(isUp & (!(change > 0) | (OracleIsFresh[i] > 0.5)), Vec.Min(change, Lendable(i)));
+        change = Vec.Where(isUp & (!(change > 0) | PriceCheck.IsAccepted(i)), Vec.Min(change, Lendable(i)));
         var after = borrowed * growth + (change + Vec.Max(change, 0) * LoanFee[i]) + borrowed;
         Borrowers.Index[i] *= Vec.Select(borrowed > 0, after / borrowed, 1);
         Borrowers.BorrowersDebt[i] = after;
@@ -238,10 +234,10 @@ public sealed class Loans(Loans.Parameters p, LoanRules rules) : Part
     private void Defend(in Tick tick, int i)
     {
         var keepers = Liquidators.Keepers;
-        var moves = new Borrowers.Moves
+        var moves = new BorrowerMoves
         {
             Price = Price(i), Worth = Worth(i), LoanFee = LoanFee[i], Cash = Lendable(i),
-            Room = Caps.SupplyRoom[i] / Worth(i),
+            Room = Caps.SupplyRoom[i] / Worth(i), MarketPrice = MarketPrice(i) / Worth(i),
         };
         Borrowers.Defend(tick, ref moves, IsOpen(i), keepers.Included(keepers.Blocks[i], i), i);
 
@@ -271,7 +267,7 @@ public sealed class Loans(Loans.Parameters p, LoanRules rules) : Part
             CanAct = IsOpen(i) & (Liquidators.Sales.IsUp[i] > 0.5)
                 & (tick.Uniform(KeeperDraw, i) < Liquidators.Chance(tick, i)),
             Price = Price(i),
-            Fair = Price(i) * LaneMath.Exp(-Valuation.OracleError[i]),
+            MarketPrice = MarketPrice(i) / Worth(i),
             GasCost = Liquidators.GasCost(i),
             Slots = Liquidators.Keepers.Blocks[i] * p.Liquidators.LiquidationsPerBlock,
         };
@@ -293,9 +289,8 @@ public sealed class Loans(Loans.Parameters p, LoanRules rules) : Part
             ref var collateral = ref Borrowers.CohortCollateral[q.Number - 2, i];
             ref var debt = ref Borrowers.CohortDebt[q.Number - 2, i];
             var owed = debt * Borrowers.Index[i];
-            var isSound = (collateral * desk.Fair * rules.Threshold >= owed)
-                & (collateral * desk.Price * rules.Threshold < owed);
-            FalseLiquidations[i] += Vec.Where(isSound, owed - q.Debt) * Worth(i);
+            var isWrongful = q.Under & !desk.IsLiquidatableAtMarket(collateral, owed, rules.Threshold);
+            FalseLiquidations[i] += Vec.Where(isWrongful, owed - q.Debt) * Worth(i);
             debt = Vec.Select(Vec.Equal(q.Collateral, collateral), debt, q.Debt / Borrowers.Index[i]);
             collateral = q.Collateral;
         }
@@ -329,7 +324,7 @@ public sealed class Loans(Loans.Parameters p, LoanRules rules) : Part
         Vec gone = desk.Repaid + desk.Absorbed, worth = Worth(i);
         Liquidated[i] = gone * worth;
         LiquidatedShare[i] += gone / p.Borrowers.Debt;
-        BonusPaid[i] += (desk.Seized * desk.Price - gone) * worth;
+        BonusPaid[i] += (desk.Seized * desk.MarketPrice - gone) * worth;
         LateLiquidations[i] = desk.Late * worth;
         Lose(desk.BadDebt, i);
     }
@@ -353,7 +348,7 @@ public sealed class Loans(Loans.Parameters p, LoanRules rules) : Part
     public void Lose(Vec loss, int i)
     {
         LoanPool.BadDebtRealised[i] += loss * Worth(i);
-        LoanPool.Bear(loss, Worth(i), OraclePrice[i] / PriceStart[i], i);
+        LoanPool.Bear(loss, Worth(i), MarketPrice(i) / PriceStart[i], i);
     }
 
     /// <summary>A tick ends: the market publishes how it stands. Held is the loss on what the protocol holds besides
@@ -364,22 +359,24 @@ public sealed class Loans(Loans.Parameters p, LoanRules rules) : Part
         CascadeDepth[i] = Vec.Where(Liquidated[i] > 0, CascadeDepth[i] + 1);
         Vec debt = AllDebt(i), worth = Worth(i);
         Debt[i] = debt * worth;
-        CollateralValue[i] = AllValue(i);
-        var needed = CollateralValue[i] * rules.Threshold;
-        IdleCollateral[i] = Vec.Where(needed > Debt[i], 1 - Debt[i] / needed);
-        var loan = BorrowLimit[i] = CapitalEfficiency[i] = Vec.Where(IsOpen(i), rules.LoanToValue / (1 + LoanFee[i]));
-        var above = Vec.Max(OraclePrice[i] / Liquidators.Sales.Spot[i] - 1, 0);
-        MispricingGain[i] = Vec.Where(loan > 0, above * loan / Vec.Max(1 - loan, ShareLeast));
+        BorrowLimit[i] = CapitalEfficiency[i] = Vec.Where(IsOpen(i), rules.LoanToValue / (1 + LoanFee[i]));
+        var marketPrice = MarketPrice(i);
+        var purchasePrice = Vec.Min(Liquidators.Sales.Spot[i], marketPrice);
+        CollateralMeasures.PublishValue(AllCollateral(i) * marketPrice, Debt[i], i);
+        CollateralMeasures.PublishMispricing(OraclePrice[i], purchasePrice, BorrowLimit[i], i);
+
+        // A borrower who gains from an oracle that is too high does not compensate those who lose at other times.
+        BonusPaid[i] = Vec.Max(BonusPaid[i], 0);
         LoanPool.Waterfall.BadDebt[i] = LoanPool.BadDebtRealised[i];
         ShortfallShare[i] = LoanPool.BadDebtRealised[i] * (1 / p.Borrowers.Debt);
         LoanPool.PublishUse(debt, i);
-        Caps.Publish(CollateralValue[i], Lendable(i), i);
+        Caps.Publish(AllCollateral(i) * OraclePrice[i], Lendable(i), i);
         if (tick.IsLast)
         {
             MarkToMarket(held, i);
         }
 
-        LoanPool.PublishCover(worth, OraclePrice[i] / PriceStart[i], i);
+        LoanPool.PublishCover(worth, marketPrice / PriceStart[i], i);
     }
 
     /// <summary>What is still open at the end counts as sold: positions, and what keepers have under way.</summary>
@@ -391,7 +388,7 @@ public sealed class Loans(Loans.Parameters p, LoanRules rules) : Part
         BadDebtMarked[i] = marked * worth;
         LoanPool.Waterfall.BadDebt[i] += BadDebtMarked[i];
         ShortfallShare[i] = LoanPool.Waterfall.BadDebt[i] / p.Borrowers.Debt;
-        LoanPool.Bear(marked, worth, OraclePrice[i] / PriceStart[i], i);
+        LoanPool.Bear(marked, worth, MarketPrice(i) / PriceStart[i], i);
         Liquidators.MarkToMarket(value, i);
     }
 }

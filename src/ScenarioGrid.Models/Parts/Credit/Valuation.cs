@@ -2,30 +2,36 @@ using ScenarioGrid.Models.Parts.Trading;
 
 namespace ScenarioGrid.Models.Parts.Credit;
 
-/// <summary>What a token is worth that has to be sold: the spot of the venue, or the market price while that is
-/// stuck.</summary>
+/// <summary>The market price of a token that a contract values by an oracle.</summary>
 /// <remarks>
+/// <para>Only contract logic may use the oracle price. Measures and the decisions of simulated agents use this part, so
+/// that they stay correct when the oracle is wrong.</para>
 /// <code>
-/// market    the venue's own, else oracle price exp(-error)
+/// market      price of the named market, else oracle price exp(-error)
+/// sale value  spot of the venue, or the market price while the venue is down or empty
 /// </code>
 /// </remarks>
-public sealed class Valuation : Part
+/// <param name="marketRoute">Route to the price of the token's market. It takes precedence over the oracle's own
+/// reference, because an oracle may track the wrong asset.</param>
+/// <param name="acceptsMarket">True if the oracle slot may also name a market, which acts as a perfect oracle.</param>
+public sealed class Valuation(string marketRoute = "router/market.price", bool acceptsMarket = false) : Part
 {
     /// <summary>ln of the oracle's price over that of the market.</summary>
-    public Lane<Number> OracleError { get; } = Lane.Input<Number>("oracle.error");
+    public Lane<Number> OracleError { get; } =
+        Lane.Input<Number>(acceptsMarket ? "oracle.error?" : "oracle.error", absent: 0);
 
-    /// <summary>Market price that the venue follows; 0 where it names no market.</summary>
-    public Lane<UsdPerToken> VenueMarket { get; } = Lane.Input<UsdPerToken>("router/market.price", absent: 0);
+    /// <summary>Price of the token's market; 0 where no market is named.</summary>
+    public Lane<UsdPerToken> NamedMarketPrice { get; } = Lane.Input<UsdPerToken>(marketRoute, absent: 0);
 
-    /// <summary>What a token is worth at a venue.</summary>
-    public Vec At(Orders<Token> venue, Vec oraclePrice, int i)
+    /// <summary>Returns the market price in dollars per token.</summary>
+    public Vec MarketPrice(Vec oraclePrice, int i)
     {
-        var market = VenueMarket[i];
-        if ((market <= 0).Any && venue.IsStuck(i).Any)
-        {
-            market = Vec.Select(market > 0, market, oraclePrice * LaneMath.Exp(-OracleError[i]));
-        }
-
-        return venue.Value(i, market);
+        var named = NamedMarketPrice[i];
+        var isNamed = named > 0;
+        return isNamed.All ? named : Vec.Select(isNamed, named, oraclePrice * LaneMath.Exp(-OracleError[i]));
     }
+
+    /// <summary>Returns the dollars per token that a forced seller can expect at a venue.</summary>
+    public Vec At(Orders<Token> venue, Vec oraclePrice, int i) =>
+        venue.IsStuck(i).Any ? venue.Value(i, MarketPrice(oraclePrice, i)) : venue.Spot[i];
 }

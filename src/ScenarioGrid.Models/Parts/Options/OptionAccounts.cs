@@ -36,13 +36,17 @@ public sealed record OptionAccountParameters : PartParameters
 /// a loss        is paid by the tokens of the fund, its money, and then by all, or by winners, by what they have
 /// deleveraging  winners pay from what perpetuals have won them; as many of these are closed as were taken over
 /// </code>
+/// <para>The exchange settles, margins and shares losses at P. Traders hedge and bid by the values at the market price,
+/// and the measures use those.</para>
 /// </remarks>
 public sealed class OptionAccounts(OptionAccountParameters p, OptionTraders traders, int levels) : Part
 {
     /// <summary>Who bears losses: the tokens of the fund, then its money.</summary>
     public Waterfall Waterfall { get; } = new();
 
-    /// <summary>Price at which everything is valued.</summary>
+    public Valuation Valuation { get; } = new("surface/market.price");
+
+    /// <summary>Price at which the exchange values accounts.</summary>
     public Lane<UsdPerToken> OraclePrice { get; } = Lane.Input<UsdPerToken>("oracle.price");
 
     /// <summary>Tokens for a dollar at the start: turns the table of positions into tokens.</summary>
@@ -69,7 +73,10 @@ public sealed class OptionAccounts(OptionAccountParameters p, OptionTraders trad
     /// <summary>Value of its options, per dollar of <see cref="Unit"/>.</summary>
     public Lane<Number> OptionValue { get; } = Lane.State<Number>(0, traders.Kinds);
 
-    /// <summary>Tokens that move as they do.</summary>
+    /// <summary>The same value at the market price.</summary>
+    public Lane<Number> OptionMarketValue { get; } = Lane.State<Number>(0, traders.Kinds);
+
+    /// <summary>Delta of its options at the market price, in tokens.</summary>
     public Lane<Number> OptionDelta { get; } = Lane.State<Number>(0, traders.Kinds);
 
     /// <summary>Money and tokens of the insurance fund.</summary>
@@ -94,7 +101,7 @@ public sealed class OptionAccounts(OptionAccountParameters p, OptionTraders trad
         Waterfall.Fund[i] = (1 - p.TokenCollateral) * p.InsuranceStart;
         Outside[i] = 0;
         InsuranceFund[i] = p.InsuranceStart;
-        Sum(i, book);
+        Revalue(i, book);
         for (var k = 0; k < traders.Kinds; k++)
         {
             Perpetuals[k, i] = traders.Perpetuals[k] - (k == traders.Hedger ? OptionDelta[0, i] : 0);
@@ -119,21 +126,29 @@ public sealed class OptionAccounts(OptionAccountParameters p, OptionTraders trad
                 book.Settle(i, e, OraclePrice[i]);
                 Pay(i, book, e, 1);
                 book.List(i, e, OraclePrice[i]);
-            }
-
-            book.Value(i, e, OraclePrice[i]);
-            if (book.Ends(e))
-            {
+                book.Value(i, e, OraclePrice[i]);
                 Pay(i, book, e, -1);
             }
         }
 
-        Sum(i, book);
+        Revalue(i, book);
         AdlNotional[i] = 0;
     }
 
     /// <summary>What the fund is worth now.</summary>
-    public void Report(int i) => InsuranceFund[i] = Waterfall.Fund[i] + FundTokens[i] * OraclePrice[i];
+    public void Report(int i) => InsuranceFund[i] = Waterfall.Fund[i] + FundTokens[i] * MarketPrice(i);
+
+    /// <summary>Returns the market price of the underlying.</summary>
+    public Vec MarketPrice(int i) => Valuation.MarketPrice(OraclePrice[i], i);
+
+    /// <summary>Returns the equity of an account at the market price.</summary>
+    public Vec MarketEquity(int i, int account)
+    {
+        var kind = account / levels;
+        var price = MarketPrice(i);
+        var positions = Unit[i] * (OptionMarketValue[kind, i] + Perpetuals[kind, i] * price);
+        return Balance[account, i] + Share[account, i] * (positions + Tokens[account, i] * price);
+    }
 
     /// <summary>What an account would have if all were closed at the marks.</summary>
     public Vec Equity(int i, int account) => Balance[account, i]
@@ -149,10 +164,10 @@ public sealed class OptionAccounts(OptionAccountParameters p, OptionTraders trad
     public Vec Bear(int i, Vec loss, Vec taken)
     {
         Waterfall.BadDebt[i] += loss;
-        Vec tokens = FundTokens[i] * OraclePrice[i], left = tokens, whole = loss, matched = 0;
+        Vec tokens = FundTokens[i] * MarketPrice(i), left = tokens, whole = loss, matched = 0;
         Waterfall.Bear(ref loss, ref left, 1, i);
         Outside[i] -= tokens - left;
-        FundTokens[i] = Vec.Max(FundTokens[i] - (tokens - left) / OraclePrice[i], 0);
+        FundTokens[i] = Vec.Max(FundTokens[i] - (tokens - left) / MarketPrice(i), 0);
         if (p.Shortfall is ShortfallRule.Deleveraged && (loss > 0).Any)
         {
             matched = Deleverage(i, Vec.Where(loss > 0, loss / whole) * taken, ref loss);
@@ -198,7 +213,7 @@ public sealed class OptionAccounts(OptionAccountParameters p, OptionTraders trad
             Perpetuals[k, i] *= 1 - Vec.Where(Perpetuals[k, i] * move > 0, share);
         }
 
-        AdlNotional[i] += share * all;
+        AdlNotional[i] += share * Vec.Abs(open) * Unit[i] * MarketPrice(i);
         return -share * open * Unit[i];
     }
 
@@ -229,13 +244,21 @@ public sealed class OptionAccounts(OptionAccountParameters p, OptionTraders trad
         }
     }
 
-    /// <summary>Value and delta of the options of every kind of trader, whatever the number of accounts.</summary>
-    private void Sum(int i, OptionBook book)
+    /// <summary>Values the options of every kind of trader at the market price and at the oracle price. The book keeps
+    /// the marks at the oracle price.</summary>
+    private void Revalue(int i, OptionBook book)
     {
+        book.ValueAll(i, MarketPrice(i));
+        for (var k = 0; k < traders.Options.Length; k++)
+        {
+            OptionMarketValue[k, i] = traders.Sum(k, book, book.Mark, i, 0, book.Expiries);
+            OptionDelta[k, i] = traders.Sum(k, book, book.Delta, i, 0, book.Expiries);
+        }
+
+        book.ValueAll(i, OraclePrice[i]);
         for (var k = 0; k < traders.Options.Length; k++)
         {
             OptionValue[k, i] = traders.Sum(k, book, book.Mark, i, 0, book.Expiries);
-            OptionDelta[k, i] = traders.Sum(k, book, book.Delta, i, 0, book.Expiries);
         }
     }
 }

@@ -127,6 +127,15 @@ public sealed class OptionBook(OptionBookParameters p) : Part
     /// <summary>Values an expiry by the smile.</summary>
     public void Value(int i, int expiry, Vec price) => Value(i, expiry, price, _years[expiry]);
 
+    /// <summary>Values every expiry at a price of the underlying.</summary>
+    public void ValueAll(int i, Vec price)
+    {
+        for (var expiry = 0; expiry < Expiries; expiry++)
+        {
+            Value(i, expiry, price);
+        }
+    }
+
     /// <summary>Values an expiry that ends: at what its options pay, or at what buying them back costs.</summary>
     public void Settle(int i, int expiry, Vec price)
     {

@@ -3,31 +3,58 @@ namespace ScenarioGrid.Models.Parts.Prices;
 /// <summary>Parameters of <see cref="OracleAnswer"/>.</summary>
 public sealed record OracleAnswerParameters : PartParameters
 {
-    /// <summary>Distance in ln price from the market above which a fresh price counts as false, 5 % (Liquity's limit
+    /// <summary>Distance in ln price from the market above which a valid price counts as false, 5 % (Liquity's limit
     /// between two oracles).</summary>
     [Bounds(0.0001, 10)] public Quantity<Number> FalseLimit { get; init; } = new(0.05);
 }
 
-/// <summary>What every oracle tells: a price, whether it may be used, how old it is and how far off.</summary>
+/// <summary>The state of an oracle in one tick, as masks over the paths.</summary>
+public readonly record struct OracleStatus
+{
+    /// <summary>Paths on which the new price replaces the previous one.</summary>
+    public Mask Updates { get; init; }
+
+    /// <summary>Paths on which the price is up to date. Only measures use this.</summary>
+    public Mask IsFresh { get; init; }
+
+    /// <summary>Paths on which a guard of the oracle rejects the new price.</summary>
+    public Mask IsFrozen { get; init; }
+
+    /// <summary>Paths on which a call to the oracle reverts, so that no contract can use it.</summary>
+    public Mask Reverts { get; init; }
+}
+
+/// <summary>The outputs of every oracle: a price, its validity, its age and its distance from the market.</summary>
 /// <remarks>
+/// <para>An old price is still valid. Each contract decides which age it accepts (<see cref="PriceCheck"/>).</para>
 /// <code>
 /// error      = ln(price / market)                  market is the reference price, the venue's spot without one
-/// stale      = not fresh, for whatever reason: no new price, a chain that is down, a halt, a guard
-/// frozen     = the part of it in which a guard of the oracle itself refused the price
-/// false      = fresh, and |error| above falseLimit: what liquidates the wrong, or misses those it should
+/// valid      = a call to the oracle returns a price and does not revert
+/// stale      = not up to date, for any reason: no new price, a chain that is down, a halt, a guard
+/// frozen     = the part of that time in which a guard of the oracle itself rejected the price
+/// false      = valid, and |error| above falseLimit
 /// </code>
 /// <para>Source: own choice of the measures.</para>
 /// </remarks>
 public sealed class OracleAnswer(OracleAnswerParameters p) : Part
 {
-    /// <summary>From 0.5 on the oracle stands still: it answers its last price, which nobody should use.</summary>
+    /// <summary>From 0.5 on, the oracle stops updating and keeps returning its last price.</summary>
     public Lane<Fraction> Halted { get; } = Lane.Dial<Fraction>(0);
 
     /// <summary>Price that the oracle answers.</summary>
     [Bounds(0)] public Lane<UsdPerToken> Price { get; } = Lane.Output<UsdPerToken>(1, Over.Final);
 
-    /// <summary>1 while the price may be used, 0 while it is stale or frozen.</summary>
+    /// <summary>1 while the oracle returns a price of any age, 0 while a call to it reverts.</summary>
+    [Bounds(0, 1)] public Lane<Fraction> IsValid { get; } = Lane.Output<Fraction>(1);
+
+    /// <summary>1 while the price is up to date, 0 while it is stale or frozen. It stops no contract.</summary>
     [Bounds(0, 1)] public Lane<Fraction> IsFresh { get; } = Lane.Output<Fraction>(1);
+
+    /// <summary>1 while the price is within falseLimit of the market.</summary>
+    [Bounds(0, 1)] public Lane<Fraction> IsAccurate { get; } = Lane.Output<Fraction>(1);
+
+    /// <summary>1 while a shock or a guardian has halted the oracle.</summary>
+    [Bounds(0, 1)] public Lane<Fraction> IsHalted { get; } = Lane.Output<Fraction>();
 
     /// <summary>Age of what the price rests on.</summary>
     [Bounds(0)] public Lane<Second> Age { get; } = Lane.Output<Second>(0, Over.Max);
@@ -43,38 +70,39 @@ public sealed class OracleAnswer(OracleAnswerParameters p) : Part
     [Called("largest oracle lag")]
     public Lane<Fraction> LagMax { get; } = Lane.Output<Fraction>(0, Over.Max);
 
-    /// <summary>Time without a price that may be used.</summary>
+    /// <summary>Time in which the price is not up to date.</summary>
     public Lane<Second> StaleTime { get; } = Lane.Output<Second>(0, Over.Total);
 
     /// <summary>Time in which a guard of the oracle refused the price.</summary>
     public Lane<Second> FrozenTime { get; } = Lane.Output<Second>(0, Over.Total);
 
-    /// <summary>Share of time with a price that may be used and is further from the market than falseLimit.</summary>
+    /// <summary>Share of time with a valid price that is further from the market than falseLimit.</summary>
     [Called("share of time with a false price")]
     [Bounds(0, 1)] public Lane<Fraction> FalseShare { get; } = Lane.Output<Fraction>(0, Over.Mean);
 
     /// <summary>Where nobody has halted the oracle.</summary>
     public Mask IsOpen(int i) => Halted[i] < 0.5;
 
-    /// <summary>Answers a price where it is good, else what was answered before.</summary>
+    /// <summary>Publishes the new price where the oracle updates, and keeps the previous one elsewhere.</summary>
     /// <param name="tick">The tick.</param>
     /// <param name="i">Vector of paths.</param>
     /// <param name="price">The price.</param>
     /// <param name="age">Age of what it rests on.</param>
-    /// <param name="isGood">Where it is taken over.</param>
-    /// <param name="isFresh">Where the answer may be used.</param>
-    /// <param name="isRefused">Where a guard of the oracle refuses the price.</param>
+    /// <param name="status">State of the oracle in this tick.</param>
     /// <param name="fair">Reference price, positive.</param>
-    public void Publish(in Tick tick, int i, Vec price, Vec age, Mask isGood, Mask isFresh, Mask isRefused, Vec fair)
+    public void Publish(in Tick tick, int i, Vec price, Vec age, in OracleStatus status, Vec fair)
     {
         var answers = IsOpen(i);
-        Price[i] = Vec.Select(isGood & answers, price, Price[i]);
-        Age[i] = Vec.Select(isGood & answers, age, Age[i] + tick.Seconds);
-        IsFresh[i] = (isFresh & answers).AsOne();
+        Price[i] = Vec.Select(status.Updates & answers, price, Price[i]);
+        Age[i] = Vec.Select(status.Updates & answers, age, Age[i] + tick.Seconds);
+        IsValid[i] = (!status.Reverts).AsOne();
+        IsFresh[i] = (status.IsFresh & answers).AsOne();
+        IsHalted[i] = (!answers).AsOne();
         Error[i] = LaneMath.Log(Price[i] / fair);
         Lag[i] = LagMax[i] = Vec.Abs(Error[i]);
         StaleTime[i] = (1 - IsFresh[i]) * tick.Seconds;
-        FrozenTime[i] = Vec.Where(isRefused, tick.Seconds);
-        FalseShare[i] = Vec.Where(Lag[i] > p.FalseLimit, IsFresh[i]);
+        FrozenTime[i] = Vec.Where(status.IsFrozen, tick.Seconds);
+        IsAccurate[i] = (Lag[i] <= p.FalseLimit).AsOne();
+        FalseShare[i] = (1 - IsAccurate[i]) * IsValid[i];
     }
 }

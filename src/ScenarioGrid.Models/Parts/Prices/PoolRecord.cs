@@ -30,8 +30,9 @@ public sealed record PoolRecordParameters : PartParameters
     /// <summary>Mean time between two touches of the pool; 0 is a touch every tick.</summary>
     [Bounds(0, 86_400)] public Quantity<Second> TouchInterval { get; init; } = new(0);
 
-    /// <summary>Time without a touch after which the price is frozen, 14,400 s (Liquity).</summary>
-    [Bounds(1, 2_592_000)] public Quantity<Second> FreezeAge { get; init; } = new(14_400);
+    /// <summary>Time without a touch after which the price counts as stale in staleTime and in service levels,
+    /// 14,400 s (Liquity). It stops no protocol: set maxPriceAge on the lender or exchange for that.</summary>
+    [Bounds(1, 2_592_000)] public Quantity<Second> StaleAge { get; init; } = new(14_400);
 
     /// <summary>Distance |ln mean/spot| above which the price is frozen; none is no limit.</summary>
     [Bounds(0.0001, 10, AllowsNone = true)]
@@ -136,8 +137,11 @@ public sealed class PoolRecord(PoolRecordParameters p) : Part
         return Recorded[i];
     }
 
-    /// <summary>Where the chain is up and the pool was touched lately.</summary>
-    public Mask IsOpen(int i) => (ChainIsUp[i] >= 0.5) & (Untouched[i] <= p.FreezeAge);
+    /// <summary>Returns the paths on which the chain is up.</summary>
+    public Mask IsOpen(int i) => ChainIsUp[i] >= 0.5;
+
+    /// <summary>Returns the paths on which the pool was touched within staleAge.</summary>
+    public Mask IsRecent(int i) => Untouched[i] <= p.StaleAge;
 
     /// <summary>Where a mean is no further from the spot than the guard allows.</summary>
     public Mask IsNear(int i, Vec mean) => (mean <= VenueSpot[i] * _deviation) & (mean * _deviation >= VenueSpot[i]);

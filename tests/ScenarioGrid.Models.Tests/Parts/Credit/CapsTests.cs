@@ -42,7 +42,8 @@ public class CapsTests
     {
         var (lender, harness) = Lend(new() { SupplyCap = new(400e6) });
         harness.Step();
-        Assert.Equal(400e6, lender.Loans.Caps.SupplyRoom.Span[0] + lender.Loans.CollateralValue.Span[0], 1.0);
+        var collateralValue = lender.Loans.CollateralMeasures.CollateralValue.Span[0];
+        Assert.Equal(400e6, lender.Loans.Caps.SupplyRoom.Span[0] + collateralValue, 1.0);
         harness.Set(lender.Loans.Caps.SupplyCapMultiple, 0).Step();
         Assert.Equal(0, lender.Loans.Caps.SupplyRoom.Span[0]);
     }
@@ -80,7 +81,7 @@ public class CapsTests
             },
         });
         var harness = new Harness(lender);
-        harness.Set(lender.Loans.OraclePrice, Price).Set(lender.Loans.OracleIsFresh, 1)
+        harness.Set(lender.Loans.OraclePrice, Price).Set(lender.Loans.PriceCheck.OracleIsValid, 1)
             .Set(lender.Loans.Liquidators.Keepers.ChainIsUp, 1).Set(lender.Loans.Liquidators.Sales.Spot, Price)
             .Set(lender.Loans.Liquidators.DebtPrice, 1).Start();
         return (lender, harness);

@@ -61,13 +61,13 @@ public class LiquidatorsTests
     public void A_loan_on_a_late_price_gains_from_where_it_exceeds_what_was_pledged()
     {
         var rig = new LendingRig(Deep, lagTicks: 3);
-        Assert.Equal(0, rig.Lending.MispricingGain.Span[0]);
+        Assert.Equal(0, rig.Lending.CollateralMeasures.MispricingGain.Span[0]);
         rig.Step(_ => 100);
         rig.Step(_ => 100);
         var loan = rig.Lending.BorrowLimit.Span[0];
         var above = rig.Lending.OraclePrice.Span[0] / rig.Lending.Liquidators.Sales.Spot.Span[0] - 1;
-        Assert.Equal(above * loan / (1 - loan), rig.Lending.MispricingGain.Span[0], 1e-9);
-        Assert.True(above > 0.5 && rig.Lending.MispricingGain.Span[0] > 1);
+        Assert.Equal(above * loan / (1 - loan), rig.Lending.CollateralMeasures.MispricingGain.Span[0], 1e-9);
+        Assert.True(above > 0.5 && rig.Lending.CollateralMeasures.MispricingGain.Span[0] > 1);
     }
 
     [Fact]

@@ -21,7 +21,8 @@ public class LoansDebtTests
         Assert.Equal(1.7 * fallen.LoanPool.Waterfall.BadDebt.Span[0], squeezed.LoanPool.Waterfall.BadDebt.Span[0], 1e-5
             * fallen.LoanPool.Waterfall.BadDebt.Span[0]);
         Assert.Equal(1.7 * fallen.Debt.Span[0], squeezed.Debt.Span[0], 1e3);
-        Assert.Equal(1.7 * fallen.CollateralValue.Span[0], squeezed.CollateralValue.Span[0], 1e3);
+        Assert.Equal(1.7 * fallen.CollateralMeasures.CollateralValue.Span[0],
+            squeezed.CollateralMeasures.CollateralValue.Span[0], 1e3);
     }
 
     [Theory]

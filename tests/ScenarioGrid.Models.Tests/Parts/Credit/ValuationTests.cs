@@ -1,16 +1,29 @@
+using ScenarioGrid.Models.Parts.Credit;
+using ScenarioGrid.Models.Tests.Kernel;
 using ScenarioGrid.Models.Tests.Lending;
 
 namespace ScenarioGrid.Models.Tests.Parts.Credit;
 
 public class ValuationTests
 {
+    [Fact]
+    public void The_named_market_takes_precedence_over_an_oracle_that_tracks_another_asset()
+    {
+        var valuation = new Valuation();
+        var harness = valuation.Hold().Set(valuation.OracleError, Math.Log(2));
+        Assert.Equal(100, valuation.MarketPrice(200, 0)[0], 1e-9);
+
+        harness.Set(valuation.NamedMarketPrice, 60);
+        Assert.Equal(60, valuation.MarketPrice(200, 0)[0]);
+    }
+
     [Theory]
     [MemberData(nameof(LoansTests.Kinds), MemberType = typeof(LoansTests))]
     public void What_is_open_while_the_venue_is_down_is_worth_what_the_market_pays(string kind)
     {
         // The venue and the oracle stand still at 200, the market is at 60: the venue names it, or the oracle does.
         LendingRig byVenue = new(LoansTests.Make(kind), count: 3), byOracle = new(LoansTests.Make(kind), count: 3);
-        byVenue.Set(byVenue.Lending.Valuation.VenueMarket, 60);
+        byVenue.Set(byVenue.Lending.Valuation.NamedMarketPrice, 60);
         byOracle.Set(byOracle.Lending.Valuation.OracleError, Math.Log(200 / 60.0));
         foreach (var rig in new[] { byVenue, byOracle })
         {

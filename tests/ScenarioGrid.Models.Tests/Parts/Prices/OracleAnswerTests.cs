@@ -10,7 +10,7 @@ public class OracleAnswerTests
     [Fact]
     public void Every_oracle_keeps_the_contract()
     {
-        string[] outputs = ["price", "isFresh", "age", "error"];
+        string[] outputs = ["price", "isValid", "isFresh", "isAccurate", "isHalted", "age", "error"];
         string[] measures = ["lag", "lagMax", "staleTime", "frozenTime", "falseShare"];
 
         // An option-surface answers volatilities, and no price.

@@ -1,0 +1,40 @@
+namespace ScenarioGrid.Models.Parts.Credit;
+
+/// <summary>Measures of a lender's collateral at the market price.</summary>
+/// <remarks>
+/// <code>
+/// idle        = max(1 - debt / (threshold value), 0)
+/// mispricing  = max(oracle / cost - 1, 0) LTV / (1 - LTV)       cost: the lower of venue spot and market price
+/// </code>
+/// </remarks>
+/// <param name="liquidationThreshold">Share of the collateral value that debt may reach.</param>
+public sealed class CollateralMeasures(double liquidationThreshold) : Part
+{
+    /// <summary>Lower bound of 1 - LTV, which avoids a division by zero.</summary>
+    private const double MinHaircut = 1e-3;
+
+    /// <summary>All collateral at the market price.</summary>
+    [Bounds(0)] public Lane<Usd> CollateralValue { get; } = Lane.Output<Usd>(0, Over.Final);
+
+    /// <summary>Share of collateral value that no debt needs at the threshold: idle capital.</summary>
+    [Bounds(0, 1)] public Lane<Fraction> IdleCollateral { get; } = Lane.Output<Fraction>(0, Over.Mean);
+
+    /// <summary>Oracle premium over the lower of venue and market price, divided by the break-even premium
+    /// (1 - LTV) / LTV. Above 1, borrowing and defaulting is profitable.</summary>
+    [Bounds(0)] public Lane<Number> MispricingGain { get; } = Lane.Output<Number>(0, Over.Max);
+
+    /// <summary>Publishes the market value of the collateral and its idle share. Both arguments are dollars.</summary>
+    public void PublishValue(Vec marketValue, Vec debt, int i)
+    {
+        var maxDebt = marketValue * liquidationThreshold;
+        CollateralValue[i] = marketValue;
+        IdleCollateral[i] = Vec.Where(maxDebt > debt, 1 - debt / maxDebt);
+    }
+
+    /// <summary>Publishes the gain from borrowing against a token that can be bought below the oracle price.</summary>
+    public void PublishMispricing(Vec oraclePrice, Vec purchasePrice, Vec loanToValue, int i)
+    {
+        var premium = Vec.Max(oraclePrice / purchasePrice - 1, 0);
+        MispricingGain[i] = Vec.Where(loanToValue > 0, premium * loanToValue / Vec.Max(1 - loanToValue, MinHaircut));
+    }
+}

@@ -1,0 +1,56 @@
+namespace ScenarioGrid.Models.Parts.Credit;
+
+/// <summary>Owners of leveraged positions who answer margin calls with their own cash.</summary>
+/// <remarks>
+/// <para>The exchange calls for margin at the oracle price P. An owner pays only for a position that has equity at the
+/// market price, and only if the cash is enough to make it solvent at P:</para>
+/// <code>
+/// called  equity &lt; callMargin |size| P
+/// paid    min(initialMargin |size| P - equity, cash)
+/// </code>
+/// </remarks>
+/// <param name="rows">Cohorts of both sides together.</param>
+/// <param name="callMargin">Share of a position's value below which its owner is called.</param>
+/// <param name="initialMargin">Share of its value to which the owner restores the margin.</param>
+public sealed class MarginCalls(int rows, double callMargin, double initialMargin) : Part
+{
+    /// <summary>First draw number; each cohort uses one.</summary>
+    private const int FirstDraw = 1;
+
+    /// <summary>Cash that each cohort can still add after a call; 0 for those who do not answer.</summary>
+    public Lane<Usd> CohortCash { get; } = Lane.State<Usd>(0, rows);
+
+    /// <summary>Margin that owners added after a call.</summary>
+    [Enters("usd")] [Bounds(0)] public Lane<Usd> MarginAdded { get; } = Lane.Output<Usd>(0, Over.Total);
+
+    /// <summary>Adds the margin that called owners pay in this tick.</summary>
+    /// <param name="tick">The tick.</param>
+    /// <param name="accounts">Accounts of the exchange.</param>
+    /// <param name="isOpen">Paths on which the exchange takes deposits.</param>
+    /// <param name="reactionProbability">Probability that a called owner answers within the tick.</param>
+    /// <param name="i">Vector of paths.</param>
+    public void Answer(in Tick tick, Accounts accounts, Mask isOpen, double reactionProbability, int i)
+    {
+        MarginAdded[i] = 0;
+        var oraclePrice = accounts.OraclePrice[i];
+        var netOraclePrice = accounts.NetPrice(i);
+        for (var row = 0; row < rows; row++)
+        {
+            var value = Vec.Abs(accounts.CohortSize[row, i]) * oraclePrice;
+            var equity = accounts.Equity(row, netOraclePrice, i);
+            var cash = CohortCash[row, i];
+            var isCalled = (equity < value * callMargin) & (cash > 0) & isOpen;
+            if (isCalled.None)
+            {
+                continue;
+            }
+
+            var isWorthRescuing = (accounts.MarketEquity(row, i) > 0) & (equity + cash > 0);
+            var answers = isCalled & isWorthRescuing & (tick.Uniform(FirstDraw + row, i) < reactionProbability);
+            var paid = Vec.Where(answers, Vec.Min(Vec.Max(value * initialMargin - equity, 0), cash));
+            accounts.CohortBalance[row, i] += paid;
+            CohortCash[row, i] -= paid;
+            MarginAdded[i] += paid;
+        }
+    }
+}

@@ -1,0 +1,51 @@
+namespace ScenarioGrid.Models.Parts.Prices;
+
+/// <summary>Parameters of <see cref="PriceCheck"/>.</summary>
+public sealed record PriceCheckParameters : PartParameters
+{
+    /// <summary>Age of the oracle price above which the contract rejects it; none accepts a price of any age. Aave v3,
+    /// Compound v3, Maker and Liquity v1 keep operating on the last price. GMX v2 (5 minutes) and Derive (3 minutes)
+    /// reject old prices, but read feeds that are signed every few seconds. A limit below the heartbeat of the feed
+    /// closes the protocol between updates.</summary>
+    [Bounds(1, 31_536_000, AllowsNone = true)]
+    public Quantity<Second> MaxPriceAge { get; init; } = new(Quantity.None);
+}
+
+/// <summary>The check that a contract applies to an oracle price before it uses it.</summary>
+/// <remarks>
+/// <code>
+/// accepted = the oracle does not revert, and age &lt;= max(maxPriceAge, 2 ticks)
+/// </code>
+/// <para>A simulated update is sent in one tick and lands in the next, so a healthy feed is up to two ticks old. A
+/// shorter limit would close the protocol only because the tick is long.</para>
+/// <para>Source: AaveOracle.getAssetPrice, Comet.getPrice, Maker's Spotter.poke and Liquity's PriceFeed.fetchPrice,
+/// none of which reverts on an old price.</para>
+/// </remarks>
+/// <param name="p">Parameters.</param>
+/// <param name="acceptsMarket">True if the oracle slot may also name a market, which acts as a perfect oracle.</param>
+public sealed class PriceCheck(PriceCheckParameters p, bool acceptsMarket = false) : Part
+{
+    private const double MinResolvedAgeInTicks = 2;
+
+    /// <summary>1 while the oracle returns a price, 0 while a call to it reverts.</summary>
+    public Lane<Fraction> OracleIsValid { get; } =
+        Lane.Input<Fraction>(acceptsMarket ? "oracle.isValid?" : "oracle.isValid", absent: 1);
+
+    /// <summary>Age of the oracle price.</summary>
+    public Lane<Second> OracleAge { get; } =
+        Lane.Input<Second>(acceptsMarket ? "oracle.age?" : "oracle.age", absent: 0);
+
+    /// <summary>1 while the contract accepts the oracle price. As a measure, the share of time.</summary>
+    [Called("share of time with an accepted price")]
+    [Bounds(0, 1)] public Lane<Fraction> PriceAccepted { get; } = Lane.Output<Fraction>(1, Over.Mean);
+
+    /// <summary>Checks the price of this tick. Call it once per tick, before <see cref="IsAccepted"/>.</summary>
+    public void Update(in Tick tick, int i)
+    {
+        var maxAge = Math.Max(p.MaxPriceAge, MinResolvedAgeInTicks * tick.Seconds);
+        PriceAccepted[i] = ((OracleIsValid[i] > 0.5) & (OracleAge[i] <= maxAge)).AsOne();
+    }
+
+    /// <summary>Returns the paths on which the contract accepts the price of this tick.</summary>
+    public Mask IsAccepted(int i) => PriceAccepted[i] > 0.5;
+}

@@ -1,0 +1,165 @@
+using ScenarioGrid.Measures;
+using ScenarioGrid.Models.Kernel;
+using ScenarioGrid.Tests.Bands;
+
+namespace ScenarioGrid.Tests.Scenarios;
+
+/// <summary>A wrong oracle must show in the loss measures of every kind that reads one.</summary>
+public class FaultyOracleScenarioTests
+{
+    private const string FrozenFeed = "{at: 1h, shock: pause, target: feed, for: 30d}";
+    private const string Crash = "{at: 6h, shock: price-jump, market: eth, size: -60 %, recovery: 0s}";
+    private const string FalsePrice = "{at: 12h, shock: host-takeover, host: host, for: 30d}";
+    private const string Attacker = "{name: attacker, at: 0h, attack: stale-price-borrow, lending: it, venue: pool}";
+
+    private static readonly string[] LenderKinds =
+        ["cdp-lending", "compound-lending", "maker-lending", "liquity-lending"];
+
+    /// <summary>For each kind, its settings and the least loss that a crash behind a frozen feed must show.</summary>
+    private static readonly Dictionary<string, (string Settings, string Measure, double MinLoss)> Consumers = new()
+    {
+        ["cdp-lending"] = ("router: pool", "badDebt", 10e6),
+        ["compound-lending"] = ("router: pool", "badDebt", 10e6),
+        ["maker-lending"] = ("router: pool", "badDebt", 5e6),
+        ["liquity-lending"] = ("router: pool", "badDebt", 10e6),
+        ["perpetual-margin"] = ("router: pool", "badDebt", 50e6),
+        ["pool-perpetuals"] = ("pool: 100M USD", "providerLoss", 0.5),
+        ["portfolio-margin"] = ("router: pool, surface: surface", "badDebt", 10e6),
+        ["option-vault"] = ("surface: surface", "lost", 0.5),
+        ["quote-taker"] = ("surface: surface, market: eth", "makersLoss", 1e6),
+        ["balanced-portfolio"] = ("router: pool", "lost", 0.25),
+    };
+
+    public static TheoryData<string> Lenders { get; } = [.. LenderKinds];
+
+    /// <summary>Taken from the catalog, so that a new kind fails until it has an entry in the table.</summary>
+    public static TheoryData<string> KindsThatReadAnOracle { get; } =
+    [
+        .. ComponentCatalog.Default.Components.Values
+            .Where(kind => kind.Ports.Any(port => port.Route?.ToString() == "oracle.price"))
+            .Select(kind => kind.Name),
+    ];
+
+    [Fact]
+    public void A_stale_feed_does_not_stop_borrowing_under_Aave_rules()
+    {
+        var campaign = Written.Campaign(Written.Case("stale-feed"));
+
+        foreach (var staleAge in new[] { 4 * 3600, 30 * 86_400 })
+        {
+            // The attacker takes all the cash. The collateral left behind covers a part of it.
+            var mean = Band.Means(campaign, ("feed.staleAge", staleAge));
+            Assert.InRange(mean("thief.borrowed"), 42e6, 44e6);
+            Assert.InRange(mean("aave.badDebtOfAttacks"), 5e6, 9e6);
+        }
+    }
+
+    [Fact]
+    public void An_oracle_that_is_too_low_fails_the_limit_on_the_loss_of_borrowers()
+    {
+        var campaign = Written.Campaign(Written.Case("oracle-too-low"));
+
+        Assert.Equal(Verdict.Fail, Band.Outcome(campaign).Frontier.Cells[0].Thresholds[0].Verdict);
+        Assert.InRange(CampaignRun.Means(Written.Case("oracle-too-low"))("moonwell.bonusPaid"), 2.5e6, 4e6);
+    }
+
+    [Theory]
+    [MemberData(nameof(Lenders))]
+    public void Only_the_maximum_price_age_of_a_lender_stops_loans_on_a_frozen_feed(string kind)
+    {
+        var unguarded = Run(kind, [FrozenFeed, Crash, Attacker]);
+        var guarded = Run(kind, [FrozenFeed, Crash, Attacker], ", maxPriceAge: 4h");
+
+        Assert.InRange(unguarded("it.badDebtOfAttacks"), 5e6, double.MaxValue);
+        Assert.Equal(1, unguarded("it.priceAccepted"));
+        Assert.Equal(0, guarded("attacker.borrowed"));
+        Assert.InRange(guarded("it.priceAccepted"), 0.1, 0.25);
+    }
+
+    [Theory]
+    [MemberData(nameof(KindsThatReadAnOracle))]
+    public void A_crash_that_the_oracle_misses_shows_as_a_loss(string kind)
+    {
+        var (_, measure, minLoss) = Consumers[kind];
+
+        Assert.InRange(Run(kind, [FrozenFeed, Crash])($"it.{measure}"), minLoss, double.MaxValue);
+    }
+
+    [Theory]
+    [InlineData("cdp-lending", "bonusPaid")]
+    [InlineData("compound-lending", "bonusPaid")]
+    [InlineData("maker-lending", "bonusPaid")]
+    [InlineData("liquity-lending", "bonusPaid")]
+    [InlineData("perpetual-margin", "liquidationLoss")]
+    [InlineData("pool-perpetuals", "liquidationLoss")]
+    [InlineData("portfolio-margin", "liquidationLoss")]
+    public void An_oracle_that_is_too_low_shows_as_false_liquidations_and_as_a_loss_of_their_owners(
+        string kind, string lossMeasure)
+    {
+        var faulty = Run(kind, [FalsePrice]);
+        var healthy = Run(kind, [FrozenFeed]);
+
+        Assert.InRange(faulty("it.falseLiquidations"), 500e3, double.MaxValue);
+        Assert.InRange(faulty($"it.{lossMeasure}"), 500e3, double.MaxValue);
+        Assert.Equal(0, healthy("it.falseLiquidations"));
+    }
+
+    [Fact]
+    public void Depositors_run_from_a_loss_that_the_oracle_does_not_show()
+    {
+        var mean = Run("cdp-lending", [FrozenFeed, Crash], ", depositRunSpeed: 4380 /yr");
+
+        Assert.InRange(mean("it.depositFlight"), 0.2, 1);
+    }
+
+    [Fact]
+    public void Redeemers_take_collateral_that_the_oracle_undervalues()
+    {
+        const string Rally = "{at: 6h, shock: price-jump, market: eth, size: 20 %, recovery: 0s}";
+
+        var mean = Run("liquity-lending", [FrozenFeed, Rally]);
+
+        Assert.InRange(mean("it.redeemed"), 5e6, double.MaxValue);
+        Assert.InRange(mean("it.bonusPaid") / mean("it.redeemed"), 0.15, 0.25);
+    }
+
+    [Fact]
+    public void Guardians_pause_a_lender_whose_feed_has_been_stale_for_hours()
+    {
+        const string Guard = "guard: {kind: pause-guard, oracle: feed, targets: it}";
+
+        var mean = Run("cdp-lending", [FrozenFeed, Crash], instance: Guard);
+
+        Assert.InRange(mean("guard.isPaused"), 0.6, 0.75);
+    }
+
+    [Fact]
+    public void A_false_price_is_a_loss_of_service()
+    {
+        var mean = Run("cdp-lending", [FalsePrice], instance: "service: {kind: service-level, parts: [feed]}");
+
+        Assert.Equal(0, mean("service.level"));
+    }
+
+    private static Func<string, double> Run(string kind, string[] stress, string settings = "", string instance = "") =>
+        CampaignRun.Means($$"""
+            version: 1
+            campaign: faulty-oracle
+            seed: 1
+            paths: 8
+            scenario:
+              horizon: 1d
+              tick: 10m
+              instances:
+                eth: {kind: gbm-market, spot: 2000 USD, volatility: 1 %/yr}
+                pool: {kind: constant-product-venue, market: eth, liquidity: 4B USD}
+                surface: {kind: option-surface, market: eth}
+                host: {kind: shared-host, priceError: -7, outageRate: 0 /yr, takeoverRate: 0 /yr}
+                feed: {kind: push-feed, market: eth, host: host}
+                it: {kind: {{kind}}, oracle: feed, {{Consumers[kind].Settings}}{{settings}}}
+                {{instance}}
+              stress: [{{string.Join(", ", stress)}}]
+            objectives:
+              lag: minimise feed.lag.mean
+            """);
+}
