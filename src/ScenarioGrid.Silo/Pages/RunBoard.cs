@@ -22,6 +22,13 @@ public sealed class RunBoard(IRunSource source, TimeProvider time) : IDisposable
     /// <summary>Most answers that are kept.</summary>
     private const int KeptMost = 64;
 
+    /// <summary>Runs with more cells are processed one at a time, because each may need a large part of the memory.
+    /// </summary>
+    private const int MaxConcurrentCells = 1_000;
+
+    /// <summary>The key under which those runs take turns. It is not the key of any run.</summary>
+    private const string LargeRunsKey = "";
+
     /// <summary>The memory limit for cached answers: an eighth of the memory that the process may use.</summary>
     private static readonly long MaxKeptBytes = GC.GetGCMemoryInfo().TotalAvailableMemoryBytes / 8;
 
@@ -137,16 +144,22 @@ public sealed class RunBoard(IRunSource source, TimeProvider time) : IDisposable
         where T : notnull
     {
         ArgumentNullException.ThrowIfNull(run);
-        var turn = _working.GetOrAdd(run.Key, _ => new SemaphoreSlim(1, 1));
+        if (FindKept(run, what) is T cached)
+        {
+            return cached;
+        }
+
+        var turnKey = run.Line.Cells > MaxConcurrentCells ? LargeRunsKey : run.Key;
+        var turn = _working.GetOrAdd(turnKey, _ => new SemaphoreSlim(1, 1));
         await turn.WaitAsync(stop);
         try
         {
-            var version = ShownVersion(run, what) ?? run.Version;
-            if (_kept.TryGetValue((run.Key, what), out var kept) && kept.Version == version && kept.Value is T same)
+            if (FindKept(run, what) is T computedMeanwhile)
             {
-                return same;
+                return computedMeanwhile;
             }
 
+            var version = ShownVersion(run, what) ?? run.Version;
             var begun = time.GetTimestamp();
 
             // What is begun is finished for the next who asks, also when this one has left.
@@ -177,6 +190,13 @@ public sealed class RunBoard(IRunSource source, TimeProvider time) : IDisposable
         DesignBook => folder.ResultBytes,
         _ => 0,
     };
+
+    /// <summary>Returns the cached answer for the results that are shown, or null.</summary>
+    private object? FindKept(SeenRun run, string what)
+    {
+        var version = ShownVersion(run, what) ?? run.Version;
+        return _kept.TryGetValue((run.Key, what), out var kept) && kept.Version == version ? kept.Value : null;
+    }
 
     /// <summary>Caches an answer and evicts the oldest other answers until the cache is within its limits.</summary>
     private void Keep((string Run, string What) key, Kept answer)

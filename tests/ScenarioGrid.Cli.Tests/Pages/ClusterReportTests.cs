@@ -81,6 +81,25 @@ public sealed class ClusterReportTests(SmallRun run) : IAsyncLifetime
         Assert.Equal(HttpStatusCode.OK, (await site.Client.GetAsync($"/try?run={Id}")).StatusCode);
     }
 
+    [Fact]
+    public async Task Large_campaigns_take_turns_and_small_ones_do_not_wait()
+    {
+        var runs = CreateRuns(long.MaxValue);
+        using var board = new RunBoard(runs, TimeProvider.System);
+        var small = Assert.Single(await runs.All([], Caller.Local, default));
+        var release = new TaskCompletionSource();
+        _front.Before = _ => release.Task;
+        Task<string> Read(string owner, long cells) => board.Once(
+            small with { Line = small.Line with { Owner = owner, Cells = cells } }, "text", Caller.Local,
+            folder => folder.Campaign.Text, default);
+
+        Task[] pages = [Read("ada", 5_000), Read("bob", 5_000), Read("cy", 12)];
+
+        Assert.Equal(2, _front.Calls.Count(call => call == nameof(ICampaignFront.Status)));
+        release.SetResult();
+        await Task.WhenAll(pages);
+    }
+
     private ClusterRuns CreateRuns(long maxResultBytes) =>
         new(_front, "http://grid.example", TimeProvider.System) { MaxResultBytes = maxResultBytes };
 }
