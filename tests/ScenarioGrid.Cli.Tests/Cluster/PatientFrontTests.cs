@@ -70,7 +70,7 @@ public class PatientFrontTests
             },
         };
         fake.Campaigns["a"] = FakeCampaign.Running(new(await File.ReadAllTextAsync(SmallRun.File), 64));
-        var front = new PatientFront(fake, "here", s_short, TimeProvider.System, _ => { }, default);
+        var front = new PatientFront(fake, "here", Child.HangLimit, TimeProvider.System, _ => { }, default);
         await (refusal == "NOT_ENDED" ? front.Retry("a", Caller.Local) : front.Remove("a", Caller.Local));
 
         asked = 1;

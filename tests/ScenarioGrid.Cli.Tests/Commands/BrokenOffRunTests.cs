@@ -41,7 +41,9 @@ public sealed class BrokenOffRunTests(SmallRun unbroken) : IDisposable
             @"^interrupted with [1-9]\d* of 12 cells; go on with: scenariogrid resume done$", ended.ErrorLines[^1]);
         Assert.Equal("interrupted", State);
         var shown = (await ConsoleRun.Of("show", Id, "--runs", _folder.Path)).Expect(Exit.Ok);
-        Assert.Contains("go on with: scenariogrid resume done", shown.Error, StringComparison.Ordinal);
+
+        // The signal arrives before or after the last cell. Both notes end with the command that resumes.
+        Assert.Contains("with: scenariogrid resume done", shown.Error, StringComparison.Ordinal);
     }
 
     private async Task<Ended> RunUntilSignalAsync(string signal)
