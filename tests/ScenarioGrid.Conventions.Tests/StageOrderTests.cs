@@ -14,7 +14,7 @@ public partial class StageOrderTests
         ["Instances"] = [],
         ["Measures"] = [],
 
-        // Files of prices become series that a campaign carries with it.
+        // Input files become tables that accompany a campaign.
         ["Data"] = [],
 
         // A campaign file names statistics ("es99"), and the catalog of them is Measures.
@@ -32,7 +32,7 @@ public partial class StageOrderTests
         ["Searches"] = ["Campaigns", "Cells", "Measures", "Frontiers"],
 
         // A report draws the paths of the recommended cell over time, so it runs scenarios once more.
-        ["Reports"] = ["Campaigns", "Cells", "Scenarios", "Measures", "Frontiers", "Assessment", "Searches"],
+        ["Reports"] = ["Campaigns", "Cells", "Scenarios", "Measures", "Frontiers", "Assessment", "Searches", "Data"],
 
         // Exhaustive exploration of the same models, beside the line.
         ["Checks"] = ["Campaigns", "Cells", "Instances", "Scenarios"],

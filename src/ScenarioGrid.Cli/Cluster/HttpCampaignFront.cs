@@ -48,6 +48,20 @@ public sealed class HttpCampaignFront : ICampaignFront, IDisposable
         return new SubmitAnswer(answer.Campaign, answer.IsNew, answer.Cells);
     }
 
+    public async Task<int> WriteTable(TableChunk chunk, Caller caller)
+    {
+        var path = $"{TablePath(chunk.Hash, chunk.Offset)}&length={Text(chunk.Length)}";
+        var answer = await Json<TableUploadDocument>(HttpMethod.Put, path, () => new ByteArrayContent(chunk.Bytes));
+        return answer.Stored;
+    }
+
+    public async Task<TableChunk> ReadTable(string hash, int offset, string? campaign, Caller caller)
+    {
+        var query = campaign is null ? "" : $"&campaign={Uri.EscapeDataString(campaign)}";
+        var answer = await Json<TableChunkDocument>(HttpMethod.Get, TablePath(hash, offset) + query);
+        return new TableChunk(hash, answer.Length, offset, answer.Bytes);
+    }
+
     public async Task<CampaignStatus[]> List(Caller caller) =>
         [.. (await Json<CampaignListDocument>(HttpMethod.Get, Campaigns)).Campaigns.Select(c => c.ToStatus())];
 
@@ -109,6 +123,9 @@ public sealed class HttpCampaignFront : ICampaignFront, IDisposable
     }
 
     private static string Text(long number) => number.ToString(CultureInfo.InvariantCulture);
+
+    private static string TablePath(string hash, int offset) =>
+        $"api/v1/tables/{Uri.EscapeDataString(hash)}?offset={Text(offset)}";
 
     private static string Path(string campaign) => $"{Campaigns}/{Uri.EscapeDataString(campaign)}";
 

@@ -57,6 +57,11 @@ public sealed class OrleansCampaignFront : ICampaignFront, IAsyncDisposable
     public Task<SubmitAnswer> Submit(CampaignSubmission submission, Caller caller) =>
         Ask(() => _front.Submit(submission, caller));
 
+    public Task<int> WriteTable(TableChunk chunk, Caller caller) => Ask(() => _front.WriteTable(chunk, caller));
+
+    public Task<TableChunk> ReadTable(string hash, int offset, string? campaign, Caller caller) =>
+        Ask(() => _front.ReadTable(hash, offset, campaign, caller));
+
     public Task<CampaignStatus[]> List(Caller caller) => Ask(() => _front.List(caller));
 
     public Task<CampaignStatus> Status(string campaign, Caller caller) => Ask(() => _front.Status(campaign, caller));

@@ -30,6 +30,11 @@ public sealed class PatientFront(
     public Task<SubmitAnswer> Submit(CampaignSubmission submission, Caller caller) =>
         Ask(() => front.Submit(submission, caller));
 
+    public Task<int> WriteTable(TableChunk chunk, Caller caller) => Ask(() => front.WriteTable(chunk, caller));
+
+    public Task<TableChunk> ReadTable(string hash, int offset, string? campaign, Caller caller) =>
+        Ask(() => front.ReadTable(hash, offset, campaign, caller));
+
     public Task<CampaignStatus[]> List(Caller caller) => Ask(() => front.List(caller));
 
     public Task<CampaignStatus> Status(string campaign, Caller caller) => Ask(() => front.Status(campaign, caller));

@@ -50,7 +50,7 @@ public sealed class CampaignInput
     /// <summary>The campaign, or all problems on standard error and exit code 2.</summary>
     public async Task<Campaign> Read(ParseResult parsed)
     {
-        var source = await Open(parsed.GetValue(File)!, parsed.GetValue(Prices));
+        var source = Open(parsed.GetValue(File)!, parsed.GetValue(Prices));
         var overrides = (parsed.GetValue(Set) ?? []).ToList();
         if (parsed.GetValue(Paths) is { } paths)
         {
@@ -62,13 +62,13 @@ public sealed class CampaignInput
             overrides.Add(FormattableString.Invariant($"seed={seed}"));
         }
 
-        var campaign = Bind(source, overrides);
+        var campaign = await BindAsync(source, overrides);
         var filters = parsed.GetValue(Cells) ?? [];
         if (filters.Length > 0)
         {
             var problems = new Problems();
             overrides.AddRange(CellFilter.Overrides(campaign, filters, problems));
-            campaign = problems.Any ? throw new CommandException(problems) : Bind(source, overrides);
+            campaign = problems.Any ? throw new CommandException(problems) : await BindAsync(source, overrides);
         }
 
         foreach (var warning in campaign.Warnings)
@@ -80,20 +80,21 @@ public sealed class CampaignInput
     }
 
     /// <summary>The campaign of a file as it stands, but for some settings.</summary>
-    public static async Task<Campaign> Read(string path, params string[] overrides) =>
-        Bind(await Open(path, null), overrides);
+    public static Task<Campaign> Read(string path, params string[] overrides) =>
+        BindAsync(Open(path, null), overrides);
 
-    private static async Task<CampaignSource> Open(string path, string? prices)
+    private static CampaignSource Open(string path, string? prices)
     {
         var problems = new Problems();
-        return await CampaignSource.Open(path, ReadBounded(path), ComponentCatalog.Default, problems, prices)
+        return CampaignSource.Open(path, ReadBounded(path), ComponentCatalog.Default, problems, prices)
             ?? throw new CommandException(problems);
     }
 
-    private static Campaign Bind(CampaignSource source, IReadOnlyList<string> overrides)
+    /// <summary>Binds a campaign on a pool thread, because reading its price files can take seconds.</summary>
+    private static async Task<Campaign> BindAsync(CampaignSource source, IReadOnlyList<string> overrides)
     {
         var problems = new Problems();
-        return source.Bind(overrides, problems) ?? throw new CommandException(problems);
+        return await Task.Run(() => source.Bind(overrides, problems)) ?? throw new CommandException(problems);
     }
 
     /// <summary>The bytes of a file, or more than are allowed, but not much more.</summary>

@@ -14,36 +14,30 @@ public static class SeriesCommand
     {
         var files = new Argument<string[]>("files")
         {
-            Description = "price files (CSV or Parquet): a column of times, and open, high, low, close or close alone",
+            Description = "price files (CSV or Parquet), as exchanges and data vendors export them",
             HelpName = "file",
             Arity = ArgumentArity.OneOrMore,
         };
-        var from = Date("--from", "first bar: 2020-03-01");
-        var to = Date("--to", "end of the window, left out itself");
+        var layout = PriceFileOptions.All.ToDictionary(option => option, CreateOption);
         var output = CommonOptions.Output();
         var noColor = CommonOptions.NoColor();
         var command = new Command("series",
-            "Describe recorded prices: volatility, extremes and tails of their log-returns, and how far the returns of "
-            + "the files go together with those of the first.\n\n"
+            "Describe price files: the volatility, extremes and tails of their log-returns, and their correlation "
+            + "with the first file. Several files are cut to their common period, as in a campaign. Give each "
+            + "option once for all files, or once per file with 'auto' for its default.\n\n"
             + "Example: scenariogrid series eth.csv btc.csv --from 2020-01-01");
         command.Arguments.Add(files);
-        CommonOptions.AddTo(command, from, to, output, noColor);
-        command.SetAction(async (parsed, _) =>
+        CommonOptions.AddTo(command, [.. layout.Values, output, noColor]);
+        command.SetAction(parsed =>
         {
             try
             {
-                var all = new List<PriceBars>();
-                foreach (var file in parsed.GetValue(files)!)
-                {
-                    all.Add(await PriceFile.Bars(file, parsed.GetValue(from), parsed.GetValue(to)));
-                }
-
-                using var rows = new RowWriter(Console.Out, parsed.GetValue(output)!,
-                    ["statistic", .. all.Select((_, i) => $"file{i + 1}")], new Terminal(parsed.GetValue(noColor)));
-                foreach (var (name, value) in Statistics(all))
-                {
-                    rows.Add([new Shown(name, name), .. all.Select(value)]);
-                }
+                var paths = parsed.GetValue(files)!;
+                var values = layout.ToDictionary(pair => pair.Key, pair => parsed.GetValue(pair.Value) ?? []);
+                var join = new PriceJoin(
+                    [.. paths.Select((path, file) => PriceFile.Read(path, GetOptions(values, file, paths.Length)))]);
+                PrintWarnings(join);
+                PrintStatistics([.. join.Files], parsed.GetValue(output)!, new Terminal(parsed.GetValue(noColor)));
             }
             catch (PriceFileException e)
             {
@@ -55,17 +49,48 @@ public static class SeriesCommand
         return command;
     }
 
-    private static Option<DateTime?> Date(string name, string description) => new(name)
+    private static Option<string[]> CreateOption(PriceFileOption option) => new(option.Flag)
     {
-        Description = description,
-        HelpName = "date",
-        CustomParser = result => PriceFile.Date(result.Tokens[0].Value) is { } date ? date : Refuse(result),
+        Description = option.Description,
+        HelpName = option.Choices is { } choices ? string.Join('|', choices) : "value",
+        AllowMultipleArgumentsPerToken = false,
     };
 
-    private static DateTime? Refuse(System.CommandLine.Parsing.ArgumentResult result)
+    private static PriceFileOptions GetOptions(Dictionary<PriceFileOption, string[]> values, int file, int fileCount)
     {
-        result.AddError($"'{result.Tokens[0].Value}' is no date; write 2020-03-12 or \"2020-03-12 06:00\"");
-        return null;
+        var options = new PriceFileOptions();
+        foreach (var (option, given) in values.Where(pair => pair.Value.Length > 0))
+        {
+            CommonOptions.Check(given.Length == 1 || given.Length == fileCount,
+                $"{option.Flag} is given {given.Length} times for {fileCount} files; give it once, or once per file");
+            var value = given[given.Length == 1 ? 0 : file];
+            options = value == "auto" ? options : options.With(option, value);
+        }
+
+        return options;
+    }
+
+    private static void PrintWarnings(PriceJoin join)
+    {
+        var warnings = join.Files.SelectMany(file => file.Warnings)
+            .Concat(join.Warnings.OfType<string>())
+            .Concat(join.FindTimeShifts().Select(shift => shift.Message));
+        foreach (var warning in warnings.Distinct())
+        {
+            Console.Error.WriteLine($"warning: {warning}");
+        }
+    }
+
+    private static void PrintStatistics(List<PriceBars> files, string output, Terminal terminal)
+    {
+        // All values are computed first, so that an error leaves no partial table.
+        var table = Statistics(files).Select(row => (row.Name, Values: files.ConvertAll(row.Value.Invoke))).ToList();
+        using var rows = new RowWriter(
+            Console.Out, output, ["statistic", .. files.Select((_, i) => $"file{i + 1}")], terminal);
+        foreach (var (name, values) in table)
+        {
+            rows.Add([new Shown(name, name), .. values]);
+        }
     }
 
     private static IEnumerable<(string Name, Func<PriceBars, Shown> Value)> Statistics(List<PriceBars> all)

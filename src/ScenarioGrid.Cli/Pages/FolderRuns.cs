@@ -3,6 +3,7 @@ using System.Globalization;
 using System.Text;
 using ScenarioGrid.Campaigns;
 using ScenarioGrid.Cli.Commands;
+using ScenarioGrid.Data;
 using ScenarioGrid.Grains;
 using ScenarioGrid.Models.Kernel;
 using ScenarioGrid.Reports.Runs;
@@ -40,10 +41,26 @@ public sealed class FolderRuns(string root) : IRunSource, IAsyncDisposable
     public Task<RunFolder> Open(string id, Caller caller, CancellationToken stop) =>
         RunFolder.Open(Path.Combine(root, id), ComponentCatalog.Default);
 
-    public Task<SubmitAnswer> Start(string text, Caller caller)
+    public Task<TableSet> FindTablesAsync(IReadOnlyList<string> hashes, Caller caller)
+    {
+        try
+        {
+            var tables = hashes.Select(hash => CommonOptions.Ids(root)
+                .SelectMany(id => TableSet.Read(Path.Combine(root, id), [hash]).All).FirstOrDefault());
+            return Task.FromResult(new TableSet(tables.OfType<Table>()));
+        }
+        catch (TableException e)
+        {
+            throw new GridException("INVALID", e.Message);
+        }
+    }
+
+    public async Task<SubmitAnswer> Start(string text, Caller caller)
     {
         var problems = new Problems();
-        var campaign = CampaignFile.Read("campaign", Encoding.UTF8.GetBytes(text), ComponentCatalog.Default, problems)
+        var tables = await FindTablesAsync(TableReferences.Find(text), caller);
+        var bytes = Encoding.UTF8.GetBytes(text);
+        var campaign = CampaignFile.Read("campaign", bytes, ComponentCatalog.Default, problems, tables)
             ?? throw new GridException("INVALID", problems.Sorted()[0].ToString());
         var memory = WorkerMemory.ShareOf(Environment.ProcessorCount);
         if (WorkerMemory.Problem(new ScenarioPlan(campaign), memory) is { } problem)
@@ -54,7 +71,7 @@ public sealed class FolderRuns(string root) : IRunSource, IAsyncDisposable
         var folder = RunFolder.Create(root, null, campaign, ScenarioPlan.DefaultBlockPaths, DateTime.UtcNow);
         var stop = CancellationTokenSource.CreateLinkedTokenSource(_stop.Token);
         _begun[folder.Id] = (stop, Task.Run(() => Compute(folder, stop.Token)));
-        return Task.FromResult(new SubmitAnswer(folder.Id, true, folder.Grid.Count));
+        return new SubmitAnswer(folder.Id, true, folder.Grid.Count);
     }
 
     public async Task Cancel(string id, Caller caller)

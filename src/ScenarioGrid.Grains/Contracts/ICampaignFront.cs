@@ -19,6 +19,21 @@ public interface ICampaignFront
     [Alias("Submit")]
     Task<SubmitAnswer> Submit(CampaignSubmission submission, Caller caller);
 
+    /// <summary>Stores the next chunk of one of the caller's tables. Tables are uploaded before their campaign.
+    /// </summary>
+    /// <returns>The number of bytes stored, which is the offset of the next chunk. A chunk with another offset or
+    /// without bytes changes nothing.</returns>
+    /// <exception cref="GridException">INVALID: the chunk is malformed, or the table does not match its hash. BUSY: the
+    /// owner's quota or the store is full. FORBIDDEN: the caller is a viewer.</exception>
+    [Alias("WriteTable")]
+    Task<int> WriteTable(TableChunk chunk, Caller caller);
+
+    /// <summary>Returns the chunk at an offset of a table that a campaign refers to, or of one of the caller's own
+    /// tables if the campaign is null.</summary>
+    /// <exception cref="GridException">UNKNOWN_CAMPAIGN, TABLE_MISSING, TABLE_DAMAGED, INVALID.</exception>
+    [Alias("ReadTable")]
+    Task<TableChunk> ReadTable(string hash, int offset, string? campaign, Caller caller);
+
     /// <summary>The campaigns that the caller may see, newest first: the last thousand.</summary>
     [Alias("List")]
     Task<CampaignStatus[]> List(Caller caller);

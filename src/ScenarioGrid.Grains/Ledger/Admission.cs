@@ -41,10 +41,12 @@ internal sealed class Admission(ILedgerStore store, AdmissionLimits limits)
     }
 
     /// <summary>Checks whether the store has room for more results.</summary>
+    /// <param name="addedBytes">The size of a table that is about to be stored.</param>
     /// <exception cref="GridException">BUSY.</exception>
-    public async Task CheckStore()
+    public async Task CheckStore(long addedBytes = 0)
     {
-        var full = (await store.Memory()).Part;
+        var memory = await store.Memory();
+        var full = (memory with { Used = memory.Used + addedBytes }).Part;
         if (full > StoreFullMost)
         {
             throw new GridException("BUSY", FormattableString.Invariant(

@@ -33,6 +33,8 @@ public sealed partial class CampaignLedger
             }
         }
 
+        await Tables.ReleaseAsync(record, Unfinished(record));
+
         // Refused where the same was handed in again meanwhile: then it stands for that campaign.
         var accepted = (await store.Read(LedgerKeys.Accepted(record.Content)))[0];
         if (accepted.Value is { } value && Encoding.UTF8.GetString(value) == id)

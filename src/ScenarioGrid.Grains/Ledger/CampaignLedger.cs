@@ -21,6 +21,9 @@ public sealed partial class CampaignLedger(ILedgerStore store, AdmissionLimits l
     /// <summary>The admission control that campaigns and model checks share.</summary>
     internal Admission Admission { get; } = new(store, limits);
 
+    /// <summary>The tables that campaigns refer to.</summary>
+    public TableLedger Tables { get; } = new(store, limits);
+
     /// <summary>Accepts a campaign, or finds it accepted.</summary>
     /// <param name="submission">What is handed in; was found valid.</param>
     /// <param name="name">Name of the campaign.</param>
@@ -275,16 +278,19 @@ public sealed partial class CampaignLedger(ILedgerStore store, AdmissionLimits l
     }
 
     /// <summary>Makes a campaign; false when another has its id, or was admitted meanwhile.</summary>
-    private Task<bool> Make(CampaignSubmission submission, CampaignRecord record, StoreEffect.Require lastAdmission)
+    private async Task<bool> Make(
+        CampaignSubmission submission, CampaignRecord record, StoreEffect.Require lastAdmission)
     {
         var id = record.Id;
-        return store.Apply(new StoreChange(
-            LedgerKeys.Campaign(id), 0, record.ToBytes(),
+        var references = await Tables.ReferenceAsync(record.Owner, id, TableReferences.Find(submission.Text));
+        return await store.Apply(new StoreChange(LedgerKeys.Campaign(id), 0, record.ToBytes(), [
+            .. references,
             lastAdmission, new StoreEffect.Put(LedgerKeys.Admission, record.Life()),
             new StoreEffect.Put(LedgerKeys.Submission(id), JsonSerializer.SerializeToUtf8Bytes(submission)),
             new StoreEffect.Put(LedgerKeys.Life(id), record.Life()),
             new StoreEffect.Include(LedgerKeys.Campaigns, id), new StoreEffect.Include(LedgerKeys.Active, id),
             LogEffect(id, record.SubmittedMs,
-                $"accepted: {record.Cells} cells from {record.Owner}, engine {record.Engine}")));
+                $"accepted: {record.Cells} cells from {record.Owner}, engine {record.Engine}"),
+        ]));
     }
 }

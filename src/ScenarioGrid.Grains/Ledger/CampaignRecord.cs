@@ -93,4 +93,8 @@ public readonly record struct CellSize(
 /// wrong.</param>
 public sealed record AdmissionLimits(
     int CampaignsPerOwner = 8, long CellsWaiting = 5_000_000, long? WorkerBytes = null,
-    double CheckedShare = 0);
+    double CheckedShare = 0)
+{
+    /// <summary>The maximum total size of one owner's stored tables, in bytes.</summary>
+    public long TableBytesPerOwner { get; init; } = long.MaxValue;
+}

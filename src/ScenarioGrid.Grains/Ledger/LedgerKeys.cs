@@ -23,6 +23,9 @@ public static class LedgerKeys
     /// <summary>Set of silos that were found to compute wrong.</summary>
     public const string Wrong = "wrong";
 
+    /// <summary>The set of owners who have uploaded a table.</summary>
+    public const string TableOwners = "table-owners";
+
     /// <summary>Set of all model checks.</summary>
     public const string Checks = "checks";
 
@@ -43,6 +46,13 @@ public static class LedgerKeys
 
     /// <summary>Id of what was accepted, by the hash of its content.</summary>
     public static string Accepted(string content) => $"accepted/{content}";
+
+    /// <summary>The index of an owner's tables.</summary>
+    public static string Tables(string owner) => $"tables/{owner}";
+
+    /// <summary>The chunk of an owner's table that starts at an offset.</summary>
+    public static string TableChunk(string owner, string hash, int offset) =>
+        $"tables/{owner}/{hash}/" + offset.ToString(CultureInfo.InvariantCulture);
 
     public static string Campaign(string id) => $"c/{id}";
 

@@ -32,7 +32,7 @@ public sealed class CampaignFront(
         var answer = await Guard(() => campaigns.Known(content, caller.Name, RunFolder.EngineVersion));
         if (answer is null)
         {
-            var plan = plans.Make(submission);
+            var plan = await Guard(() => plans.CreateAsync(submission, caller.Name));
             Check(!submission.Spread || plan.Campaign.Rare is null,
                 "RARE: paths that are led to a rare event cannot be spread over silos; submit without spreading");
             var problem = WorkerMemory.Problem(plan, pulse.WorkerBytes);
@@ -46,6 +46,20 @@ public sealed class CampaignFront(
             answer.Campaign, caller.Name, answer.Cells, answer.IsNew ? "accepted" : "known already");
         dispatcher.Changed();
         return answer with { Campaign = CampaignNames.Shown(answer.Campaign, caller) };
+    }
+
+    public async Task<int> WriteTable(TableChunk chunk, Caller caller)
+    {
+        Demand(caller, Role.Submitter);
+        CheckStore();
+        return await Guard(() => campaigns.Tables.WriteAsync(caller.Name, chunk));
+    }
+
+    public async Task<TableChunk> ReadTable(string hash, int offset, string? campaign, Caller caller)
+    {
+        CheckStore();
+        var record = campaign is null ? null : await Known(campaign, caller);
+        return await Guard(() => campaigns.Tables.ReadAsync(record?.Owner ?? caller.Name, hash, offset, record?.Id));
     }
 
     public async Task<CampaignStatus[]> List(Caller caller)

@@ -10,6 +10,11 @@ public sealed class FrontGrain(CampaignFront front) : Grain, IFrontGrain
 {
     public Task<SubmitAnswer> Submit(CampaignSubmission submission, Caller caller) => front.Submit(submission, caller);
 
+    public Task<int> WriteTable(TableChunk chunk, Caller caller) => front.WriteTable(chunk, caller);
+
+    public Task<TableChunk> ReadTable(string hash, int offset, string? campaign, Caller caller) =>
+        front.ReadTable(hash, offset, campaign, caller);
+
     public Task<CampaignStatus[]> List(Caller caller) => front.List(caller);
 
     public Task<CampaignStatus> Status(string campaign, Caller caller) => front.Status(campaign, caller);

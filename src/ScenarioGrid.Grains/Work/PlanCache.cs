@@ -1,4 +1,5 @@
 using System.Collections.Concurrent;
+using System.Text;
 using ScenarioGrid.Assessment;
 using ScenarioGrid.Campaigns;
 using ScenarioGrid.Models.Kernel;
@@ -48,9 +49,9 @@ public sealed class PlanCache(CampaignLedger ledger, ComponentCatalog catalog, S
         }
     }
 
-    /// <summary>Makes the plan of a campaign text.</summary>
-    /// <exception cref="GridException">INVALID with all problems, a line each.</exception>
-    public ScenarioPlan Make(CampaignSubmission submission)
+    /// <summary>Creates the plan of a campaign from its text and its owner's tables.</summary>
+    /// <exception cref="GridException">INVALID with one line per problem, TABLE_MISSING, TABLE_DAMAGED.</exception>
+    public async Task<ScenarioPlan> CreateAsync(CampaignSubmission submission, string owner)
     {
         ArgumentNullException.ThrowIfNull(submission);
         if (own is not null && own.Campaign.Text == submission.Text && own.BlockPaths == submission.BlockPaths)
@@ -59,7 +60,9 @@ public sealed class PlanCache(CampaignLedger ledger, ComponentCatalog catalog, S
         }
 
         var problems = new Problems();
-        var campaign = CampaignFile.Read(submission.Text, catalog, problems);
+        var tables = await ledger.Tables.LoadAsync(owner, TableReferences.Find(submission.Text));
+        var campaign = CampaignFile.Read(
+            "campaign", Encoding.UTF8.GetBytes(submission.Text), catalog, problems, tables);
         return campaign is not null
             ? new ScenarioPlan(campaign, submission.BlockPaths)
             : throw new GridException("INVALID", problems.ToString());
@@ -83,7 +86,7 @@ public sealed class PlanCache(CampaignLedger ledger, ComponentCatalog catalog, S
 
     private async Task<KnownPlan> Fetch(string campaign, string content) =>
         await ledger.Submitted(campaign) is var (record, submission) && record.Content == content
-            ? new KnownPlan(Make(submission), submission.Spread)
+            ? new KnownPlan(await CreateAsync(submission, record.Owner), submission.Spread)
             : throw new GridException("UNKNOWN_CAMPAIGN", $"there is no campaign '{campaign}' of content {content}");
 
     private sealed record KnownPlan(ScenarioPlan Plan, bool IsSpread);

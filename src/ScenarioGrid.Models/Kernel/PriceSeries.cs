@@ -4,7 +4,12 @@ namespace ScenarioGrid.Models.Kernel;
 /// <remarks>A bar stands for itself: where it is put after another one, it moves the price from there.</remarks>
 public sealed class PriceSeries
 {
+    private const int MaxCachedScales = 1024;
+
     private readonly Lazy<VolatilityOrder> _order;
+
+    // Every block of paths asks for the growth, and computing it takes one pass over all bars.
+    private readonly Dictionary<double, double> _logGrowthByScale = [];
 
     /// <summary>A series.</summary>
     /// <param name="barSeconds">Length of a bar in seconds.</param>
@@ -88,6 +93,30 @@ public sealed class PriceSeries
     /// <summary>Log of the mean of exp(scale * return): what a bar drawn at random adds to the expected
     /// price.</summary>
     public double LogGrowth(double scale)
+    {
+        lock (_logGrowthByScale)
+        {
+            if (_logGrowthByScale.TryGetValue(scale, out var known))
+            {
+                return known;
+            }
+        }
+
+        var logGrowth = ComputeLogGrowth(scale);
+        lock (_logGrowthByScale)
+        {
+            if (_logGrowthByScale.Count == MaxCachedScales)
+            {
+                _logGrowthByScale.Clear();
+            }
+
+            _logGrowthByScale[scale] = logGrowth;
+        }
+
+        return logGrowth;
+    }
+
+    private double ComputeLogGrowth(double scale)
     {
         var sum = 0.0;
         foreach (var r in Returns)

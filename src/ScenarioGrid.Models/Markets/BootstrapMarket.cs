@@ -14,9 +14,10 @@ namespace ScenarioGrid.Models.Markets;
 /// </code>
 /// <para>The last two terms with centre on: then a bar drawn at random moves no mean, whatever the volatility dial v
 /// says, but for the skewness of the record.</para>
-/// <para>Ticks inside a bar as in replay-market. Give all markets series of the same hours: they then move together as
-/// they did. With another number of bars a series is drawn at its own places. What one bar of the record says of the
-/// next stays, so only blocks of one bar leave the expected price exactly where it is.</para>
+/// <para>Ticks inside a bar as in replay-market. The price files of all bootstrap markets are joined on their dates,
+/// so the markets keep their historical correlation. Built-in series have no dates and keep it only if they cover the
+/// same crisis. Autocorrelation within a block is kept, so only blocks of one bar leave the expected price exactly
+/// unchanged.</para>
 /// <para>Blocks joined at random put a calm hour beside a wild one, so beyond a block the clustering of volatility is
 /// lost. With match below 1 a block begins where the market had been about as wild as where the last one ended: the
 /// realised volatility is that of the day before, over all bootstrap markets with equally many bars of one length. All

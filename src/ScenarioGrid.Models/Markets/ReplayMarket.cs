@@ -14,8 +14,8 @@ namespace ScenarioGrid.Models.Markets;
 /// <para>Ticks inside a bar follow a Brownian bridge that touches the bar's high and low at random ticks, the nearer to
 /// the open first, and ends at its close; its deviation is that of the range, (high - low)/sqrt(4 ln 2). The normal of
 /// the bridge is the market's factor, so replayed markets keep the campaign's correlation inside the bars.</para>
-/// <para>Give two markets the series of the same hours to keep what they did together. Scale multiplies every
-/// return: the shape of the fall is kept, 1.5 is half as bad again in the log.</para>
+/// <para>The price files of all replay markets are joined on their dates, so the markets move together as they did.
+/// Scale multiplies every return: the shape of the fall is kept, 1.5 is half as bad again in the log.</para>
 /// <para>Source: M. Parkinson, "The Extreme Value Method for Estimating the Variance of the Rate of Return", Journal of
 /// Business 53 (1980).</para>
 /// </remarks>

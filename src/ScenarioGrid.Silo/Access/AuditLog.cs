@@ -41,6 +41,12 @@ public sealed class AuditLog(ILoggerFactory loggers)
         Made(context, change, by => _log.LogInformation(
             "cancel check={Check} by={Name} token={Token} from={Address}", check, by.Name, by.Token, by.Address));
 
+    /// <summary>Logs the first chunk of a table once it is stored.</summary>
+    public Task UploadStartedAsync(HttpContext context, TableChunk chunk, Task change) => Made(context, change, by =>
+        _log.LogInformation(
+            "upload table={Hash} bytes={Length} by={Name} token={Token} from={Address}",
+            chunk.Hash, chunk.Length, by.Name, by.Token, by.Address));
+
     /// <summary>A silo is asked to end.</summary>
     public Task Drained(HttpContext context, string silo, Task change) => Made(context, change, by =>
         _log.LogInformation(

@@ -77,6 +77,7 @@ public static class HttpFront
         app.UseAuthorization();
         app.MapCampaigns();
         app.MapResults();
+        app.MapTables();
         app.MapEvents();
         app.MapCluster();
         app.MapChecks();

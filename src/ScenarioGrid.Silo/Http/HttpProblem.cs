@@ -31,7 +31,7 @@ public static class HttpProblem
         "UNKNOWN_CAMPAIGN" or "UNKNOWN_CHECK" or "UNKNOWN_SILO" or NotFound => StatusCodes.Status404NotFound,
         "FORBIDDEN" or "ORIGIN" => StatusCodes.Status403Forbidden,
         "INVALID" or "HOST" => StatusCodes.Status400BadRequest,
-        "CONFLICT" or "NOT_ENDED" => StatusCodes.Status409Conflict,
+        "CONFLICT" or "NOT_ENDED" or TableLedger.Missing => StatusCodes.Status409Conflict,
         "BUSY" or RateLimited => StatusCodes.Status429TooManyRequests,
         "STORE_DOWN" => StatusCodes.Status503ServiceUnavailable,
         "STORE_LOST" => StatusCodes.Status410Gone,

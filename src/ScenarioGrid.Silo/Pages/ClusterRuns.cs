@@ -1,4 +1,5 @@
 using System.Globalization;
+using ScenarioGrid.Data;
 using ScenarioGrid.Grains;
 using ScenarioGrid.Reports.Runs;
 using ScenarioGrid.Scenarios;
@@ -23,6 +24,8 @@ public sealed class ClusterRuns(ICampaignFront front, string address, TimeProvid
     /// <summary>The memory limit for the results of all cached runs, and therefore of one run, in bytes.</summary>
     /// <remarks>The default is a quarter of the memory that the process may use.</remarks>
     public long MaxResultBytes { get; init; } = GC.GetGCMemoryInfo().TotalAvailableMemoryBytes / 4;
+
+    private EditedTables? _edited;
 
     public bool IsCluster => true;
 
@@ -52,6 +55,31 @@ public sealed class ClusterRuns(ICampaignFront front, string address, TimeProvid
 
     public Task<SubmitAnswer> Start(string text, Caller caller) =>
         new CampaignClient(front, caller).Submit(new CampaignSubmission(text, ScenarioPlan.DefaultBlockPaths));
+
+    public async Task<TableSet> FindTablesAsync(IReadOnlyList<string> hashes, Caller caller)
+    {
+        if (hashes.Count == 0)
+        {
+            return TableSet.Empty;
+        }
+
+        // The editor asks again after every change of the text.
+        if (_edited is { } edited && edited.Owner == caller.Name && hashes.All(h => edited.Tables.Find(h) is not null))
+        {
+            return edited.Tables;
+        }
+
+        try
+        {
+            var tables = await TableTransfer.DownloadAsync(front, hashes, campaign: null, caller);
+            _edited = new EditedTables(caller.Name, tables);
+            return tables;
+        }
+        catch (GridException e) when (e.Code == TableLedger.Missing)
+        {
+            return TableSet.Empty;
+        }
+    }
 
     public Task Cancel(string id, Caller caller) => front.Cancel(id, "ended from its page", caller);
 
@@ -94,4 +122,6 @@ public sealed class ClusterRuns(ICampaignFront front, string address, TimeProvid
     private static string VerdictOf(CampaignStatus status) => status.Reason is { Length: > 0 } reason
         ? reason
         : RunLine.Describe(status.Status, status.State == CampaignState.Completed, status.Doubtful);
+
+    private sealed record EditedTables(string Owner, TableSet Tables);
 }

@@ -1,3 +1,4 @@
+using ScenarioGrid.Data;
 using ScenarioGrid.Grains;
 using ScenarioGrid.Reports.Runs;
 
@@ -18,6 +19,10 @@ public interface IRunSource
     /// <summary>A run with the results that are there; who asks disposes it.</summary>
     /// <exception cref="RunFolderException">It cannot be read.</exception>
     Task<RunFolder> Open(string id, Caller caller, CancellationToken stop);
+
+    /// <summary>Returns the tables with these hashes that earlier runs of the caller contain.</summary>
+    /// <remarks>Tables that are not available are omitted, so binding the campaign reports them.</remarks>
+    Task<TableSet> FindTablesAsync(IReadOnlyList<string> hashes, Caller caller);
 
     /// <summary>Begins a campaign.</summary>
     /// <param name="text">The text of its file, already checked.</param>

@@ -6,6 +6,7 @@ using Microsoft.AspNetCore.Http;
 using Microsoft.AspNetCore.Routing;
 using Microsoft.Extensions.DependencyInjection;
 using ScenarioGrid.Campaigns;
+using ScenarioGrid.Data;
 using ScenarioGrid.Grains;
 using ScenarioGrid.Measures;
 using ScenarioGrid.Models.Kernel;
@@ -43,12 +44,15 @@ internal static class TryRoutes
             return Results.Text(Words.Value, "application/json");
         });
         app.MapPost("/try/check", async (HttpContext http, CancellationToken _) =>
-            Results.Text(Check(await CampaignRoutes.Body(http)), "application/json"));
+        {
+            var text = await CampaignRoutes.Body(http);
+            return Results.Text(Check(text, await FindTablesAsync(board, text, http)), "application/json");
+        });
         app.MapPost("/try/time", async (HttpContext http, CancellationToken _) =>
         {
             // What a cluster needs depends on who else computes there.
             var text = await CampaignRoutes.Body(http);
-            return Results.Text(board.Source.IsCluster ? "" : TimeOf(text));
+            return Results.Text(board.Source.IsCluster ? "" : TimeOf(text, await FindTablesAsync(board, text, http)));
         });
         app.MapPost("/try", async (HttpContext http, CancellationToken stop) =>
         {
@@ -72,14 +76,17 @@ internal static class TryRoutes
     private static IResult Page(HttpContext http, string text, string example, string problem) => http.Page(
         TryPage.Of(text, ExampleCampaigns.Names, example, problem, http.Caller().Role >= Role.Submitter));
 
+    private static Task<TableSet> FindTablesAsync(RunBoard board, byte[] text, HttpContext http) =>
+        board.Source.FindTablesAsync(TableReferences.Find(Encoding.UTF8.GetString(text)), http.Caller());
+
     private static string Known(string? example) =>
         ExampleCampaigns.Names.Contains(example) ? example! : ExampleCampaigns.First;
 
     /// <summary>Problems with their places; of a sound file what it would run.</summary>
-    private static string Check(byte[] text)
+    private static string Check(byte[] text, TableSet tables)
     {
         var problems = new Problems();
-        var campaign = CampaignFile.Read(File, text, ComponentCatalog.Default, problems);
+        var campaign = CampaignFile.Read(File, text, ComponentCatalog.Default, problems, tables);
         return JsonSerializer.Serialize(new
         {
             facts = campaign is null ? null : Facts(new ScenarioPlan(campaign)),
@@ -89,9 +96,9 @@ internal static class TryRoutes
     }
 
     /// <summary>How long a sound file would take on this machine, measured on two blocks of it.</summary>
-    private static string TimeOf(byte[] text)
+    private static string TimeOf(byte[] text, TableSet tables)
     {
-        if (CampaignFile.Read(File, text, ComponentCatalog.Default, new Problems()) is not { } campaign)
+        if (CampaignFile.Read(File, text, ComponentCatalog.Default, new Problems(), tables) is not { } campaign)
         {
             return "";
         }

@@ -69,6 +69,7 @@ public sealed class RetentionGrain(
 
     public async Task<long> Sweep()
     {
+        await campaigns.Tables.SweepAsync();
         if (state.State.Time == TimeSpan.Zero)
         {
             return state.State.Forgotten;

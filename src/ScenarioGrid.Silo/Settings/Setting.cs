@@ -68,6 +68,9 @@ public sealed record Setting(string Flag, string? Default, string Help, string? 
     public static Setting CampaignsPerOwner { get; } = new(
         "campaigns-per-owner", "8", "campaigns and model checks that one owner may have running");
 
+    public static Setting TableMegabytesPerOwner { get; } = new(
+        "table-megabytes-per-owner", "128", "MiB of tables, such as price series, that one owner may have stored");
+
     public static Setting CellsWaiting { get; } = new(
         "cells-waiting", "5000000", "cells that may wait over all campaigns before more are refused");
 
@@ -88,7 +91,7 @@ public sealed record Setting(string Flag, string? Default, string Help, string? 
         Redis, RedisUser, RedisPasswordFile, RedisTls, RedisUnsafe, ClusterId, ServiceId, Address, SiloPort,
         GatewayPort, Http, Hosts, TrustedProxies, TokensFile, RequestsPerSecond, SubmitsPerMinute, OrleansDashboard,
         Workers, WindowSeconds, RetentionDays, CampaignsPerOwner, CellsWaiting, CheckedPercent, Kubernetes, Telemetry,
-        TelemetryProtocol,
+        TelemetryProtocol, TableMegabytesPerOwner,
     ];
 }
 

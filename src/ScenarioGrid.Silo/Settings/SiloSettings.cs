@@ -88,7 +88,10 @@ public sealed record SiloSettings
             Limits = new AdmissionLimits(
                 Number(source, Setting.CampaignsPerOwner, 1, 1_000_000),
                 Number(source, Setting.CellsWaiting, 1, int.MaxValue),
-                CheckedShare: Number(source, Setting.CheckedPercent, 0, 100) / 100.0),
+                CheckedShare: Number(source, Setting.CheckedPercent, 0, 100) / 100.0)
+            {
+                TableBytesPerOwner = (long)Number(source, Setting.TableMegabytesPerOwner, 0, 1_000_000) << 20,
+            },
             Kubernetes = Flag(source, Setting.Kubernetes),
             Telemetry = TelemetryOf(source, telemetryOverHttp ? "/v1/metrics" : ""),
             TelemetryOverHttp = telemetryOverHttp,

@@ -1,4 +1,5 @@
 using System.Globalization;
+using ScenarioGrid.Data;
 using ScenarioGrid.Models.Kernel;
 
 namespace ScenarioGrid.Campaigns;
@@ -87,6 +88,9 @@ public sealed record Campaign
     /// <summary>The campaign file as read, with the overrides of the command line applied.</summary>
     public required string Text { get; init; }
 
+    /// <summary>The tables that <see cref="Text"/> refers to. They must be stored and sent together with it.</summary>
+    public TableSet Tables { get; init; } = TableSet.Empty;
+
     /// <summary>What can be run and is probably not meant, by place in the file.</summary>
     public IReadOnlyList<Problem> Warnings { get; init; } = [];
 
@@ -145,6 +149,9 @@ public sealed record InstanceSpec(
 
     /// <summary>Recorded prices of an instance that moves by them; null for its default and for others.</summary>
     public PriceSeries? Series { get; init; }
+
+    /// <summary>The Unix time of the series' first bar, or null if the series is not joined on its dates.</summary>
+    public double? SeriesStart { get; init; }
 }
 
 /// <summary>One entry of the stress calendar that turns a dial.</summary>

@@ -1,4 +1,5 @@
 using System.Text;
+using ScenarioGrid.Data;
 using ScenarioGrid.Measures;
 using ScenarioGrid.Models.Kernel;
 using ScenarioGrid.Models.Records;
@@ -29,14 +30,17 @@ public static class CampaignFile
     /// <param name="bytes">Its bytes.</param>
     /// <param name="catalog">The kinds that instances may have.</param>
     /// <param name="problems">Takes everything that is wrong.</param>
-    public static Campaign? Read(string file, ReadOnlySpan<byte> bytes, ComponentCatalog catalog, Problems problems)
+    /// <param name="tables">The tables that the campaign refers to, or null for none.</param>
+    public static Campaign? Read(
+        string file, ReadOnlySpan<byte> bytes, ComponentCatalog catalog, Problems problems, TableSet? tables = null)
     {
         var root = SpecReader.Read(file, bytes, problems);
-        return root is null ? null : Bind(root, Encoding.UTF8.GetString(bytes), catalog, problems);
+        return root is null ? null : Bind(root, Encoding.UTF8.GetString(bytes), catalog, problems, tables);
     }
 
     /// <summary>The campaign of a tree that was read before, perhaps with settings overridden.</summary>
-    public static Campaign? Bind(SpecNode root, string text, ComponentCatalog catalog, Problems problems)
+    public static Campaign? Bind(
+        SpecNode root, string text, ComponentCatalog catalog, Problems problems, TableSet? tables = null)
     {
         if (root is not SpecMap map)
         {
@@ -44,16 +48,17 @@ public static class CampaignFile
             return null;
         }
 
-        var keys = new KeyReader(problems);
-        if (!CheckVersion(map, problems))
-        {
-            return null;
-        }
+        return CheckVersion(map, problems) ? BindMap(map, text, catalog, problems, tables ?? TableSet.Empty) : null;
+    }
 
+    private static Campaign? BindMap(
+        SpecMap map, string text, ComponentCatalog catalog, Problems problems, TableSet tables)
+    {
+        var keys = new KeyReader(problems);
         keys.CheckKnown(map, Keys);
         var (values, scenario) = (new ValueReader(problems), keys.Map(map, "scenario"));
         var (tick, ticks) = ReadClock(scenario, keys, values);
-        var system = new SystemBinder(catalog, keys, values).Read(scenario);
+        var system = new SystemBinder(catalog, keys, values, tables).Read(scenario);
         CheckBars(system, tick, values);
         var recommends = map.TryGet("objectives", out var wanted) && wanted is not SpecMap { Entries.Count: 0 };
         var (sweep, current) = ReadSweep(map, system, keys, values, recommends);
@@ -104,6 +109,7 @@ public static class CampaignFile
             Ledger = ledger,
             Statistics = measures.Statistics,
             Text = text,
+            Tables = tables,
             Warnings = problems.Warnings,
         };
     }
@@ -122,6 +128,7 @@ public static class CampaignFile
     {
         Axis[] axes = [.. sweep.Axes, .. worlds.Axes];
         DistanceChecks.Warn(system, axes, problems);
+        SeriesBinder.CheckAlignment(system, axes, problems);
         WarnOfIdleDials(system, axes, problems);
         WarnOfWindows(system, sweep, clock.Horizon, problems);
         new OnsetChecks(system, worlds, problems).Check(clock.Tick, clock.Horizon);

@@ -1,4 +1,5 @@
 using System.Text;
+using ScenarioGrid.Data;
 using ScenarioGrid.Models.Kernel;
 
 namespace ScenarioGrid.Campaigns;
@@ -16,8 +17,15 @@ public static class CampaignOverrides
     /// <param name="overrides">"paths=100", "vaults.cohorts=32", "crash.severity=1.5", "scenario.tick=5m".</param>
     /// <param name="catalog">The kinds.</param>
     /// <param name="problems">Takes everything that is wrong.</param>
+    /// <param name="tables">The tables that the campaign refers to, or null for none.</param>
     public static Campaign? Read(
-        string file, SpecMap root, IReadOnlyList<string> overrides, ComponentCatalog catalog, Problems problems)
+        string file, SpecMap root, IReadOnlyList<string> overrides, ComponentCatalog catalog, Problems problems,
+        TableSet? tables = null) => Apply(file, root, overrides, problems) is { } changed
+        ? CampaignFile.Bind(changed, Text(changed), catalog, problems, tables)
+        : null;
+
+    /// <summary>Returns a copy of a tree with overrides applied, or null after reporting a problem.</summary>
+    internal static SpecMap? Apply(string file, SpecMap root, IReadOnlyList<string> overrides, Problems problems)
     {
         var changes = new Dictionary<string, SpecNode>(StringComparer.Ordinal);
         foreach (var text in overrides)
@@ -49,7 +57,7 @@ public static class CampaignOverrides
             problems.Add(value, "OVERRIDE", $"{Problem.Quote(path)} cannot be set: its parent is no map");
         }
 
-        return changes.Count > 0 ? null : CampaignFile.Bind(changed, Text(changed), catalog, problems);
+        return changes.Count > 0 ? null : (SpecMap)changed;
     }
 
     private static SpecNode? Value(string place, string text, Problems problems) =>

@@ -2,6 +2,7 @@ using System.Text.Encodings.Web;
 using System.Text.Json;
 using System.Text.Json.Nodes;
 using System.Text.RegularExpressions;
+using ScenarioGrid.Data;
 using ScenarioGrid.Models.Kernel;
 using ScenarioGrid.Models.Records;
 using MemberInfo = System.Reflection.MemberInfo;
@@ -150,9 +151,20 @@ public sealed partial class CampaignSchema
 
     private static JsonObject Series()
     {
-        var file = Map(("file", new JsonObject { ["type"] = "string", ["description"] = "CSV or Parquet, read by the "
-            + "console: a column time (or timestamp, unix, date), and open, high, low, close or close alone." }),
-            ("from", Scalar()), ("to", Scalar()), ("gaps", Choice(["refuse", "hold"])));
+        static JsonObject Described(JsonObject value, string description)
+        {
+            value["description"] = description;
+            return value;
+        }
+
+        var file = Map([
+            ("file", Described(new JsonObject { ["type"] = "string" }, "a CSV or Parquet file of prices")),
+            .. PriceFileOptions.All.Select(option => (
+                option.Key, Described(option.Choices is { } choices ? Choice(choices) : Scalar(), option.Description))),
+            ("gaps", Described(Choice(SeriesFiles.GapChoices), "whether to hold the price over missing bars")),
+            ("join", Described(Choice(SeriesFiles.JoinChoices),
+                "whether to cut the file to the dates that all markets of this kind have")),
+        ]);
         return new JsonObject
         {
             ["anyOf"] = new JsonArray(new JsonObject { ["type"] = "string" }, Needing(file, "file")),

@@ -1,35 +1,38 @@
 using System.Text;
+using ScenarioGrid.Data;
 using ScenarioGrid.Models.Kernel;
 
 namespace ScenarioGrid.Campaigns;
 
-/// <summary>A campaign file of the console: read once, with the price files it names, and bound with any overrides.
-/// </summary>
+/// <summary>A campaign file on this machine, which may name other files and can be bound with overrides.</summary>
+/// <remarks>Binding replaces each file name by a reference to a table, so the resulting campaign depends only on its
+/// text and its <see cref="Campaign.Tables"/>. Each file is read once.</remarks>
 public sealed class CampaignSource
 {
     private readonly string _file;
-    private readonly SpecNode _root;
+    private readonly SpecMap _root;
     private readonly string _text;
     private readonly ComponentCatalog _catalog;
-    private readonly IReadOnlyList<string> _series;
+    private readonly InputFolders _folders;
+    private readonly SeriesFiles _seriesFiles;
 
-    private CampaignSource(
-        string file, SpecNode root, string text, ComponentCatalog catalog, IReadOnlyList<string> series)
+    private CampaignSource(string file, SpecMap root, string text, ComponentCatalog catalog, string? prices)
     {
         _file = file;
         _root = root;
         _text = text;
         _catalog = catalog;
-        _series = series;
+        _folders = new InputFolders(Path.GetDirectoryName(Path.GetFullPath(file))!, prices);
+        _seriesFiles = new SeriesFiles(_folders, catalog);
     }
 
-    /// <summary>The source, or null with at least one problem.</summary>
-    /// <param name="file">Path of the campaign file; price files are looked for beside it.</param>
-    /// <param name="bytes">Its bytes.</param>
-    /// <param name="catalog">The kinds that instances may have.</param>
-    /// <param name="problems">Takes all that is wrong with the form of the file and with the price files.</param>
-    /// <param name="prices">A folder whose price files it may read besides its own, or null.</param>
-    public static async Task<CampaignSource?> Open(
+    /// <summary>Parses a campaign file. Returns null after reporting at least one problem.</summary>
+    /// <param name="file">The path of the campaign file. Other files are looked for beside it.</param>
+    /// <param name="bytes">The file's content.</param>
+    /// <param name="catalog">The component kinds.</param>
+    /// <param name="problems">The collector of errors.</param>
+    /// <param name="prices">Another folder whose files the campaign may read, or null.</param>
+    public static CampaignSource? Open(
         string file, byte[] bytes, ComponentCatalog catalog, Problems problems, string? prices = null)
     {
         var text = Encoding.UTF8.GetString(bytes);
@@ -38,22 +41,60 @@ public sealed class CampaignSource
             return null;
         }
 
-        if (problems.Any)
+        if (problems.Any || root is not SpecMap map)
         {
-            // What is wrong with the meaning is said together with what is wrong with the form.
+            // Errors of meaning are reported together with those of syntax.
             CampaignFile.Bind(root, text, catalog, problems);
             return null;
         }
 
-        var series = await SeriesFiles.Overrides(file, prices, root, catalog, problems);
-        return problems.Any ? null : new CampaignSource(file, root, text, catalog, series);
+        return new CampaignSource(file, map, text, catalog, prices);
     }
 
-    /// <summary>The campaign with settings replaced, as if the file said so; null with at least one problem.</summary>
-    /// <param name="overrides">"paths=100", "vaults.cohorts=32", "crash.severity=1.5", "scenario.tick=5m".</param>
-    /// <param name="problems">Takes everything that is wrong.</param>
-    public Campaign? Bind(IReadOnlyList<string> overrides, Problems problems) =>
-        _root is SpecMap map && _series.Count + overrides.Count > 0
-            ? CampaignOverrides.Read(_file, map, [.. _series, .. overrides], _catalog, problems)
-            : CampaignFile.Bind(_root, _text, _catalog, problems);
+    /// <summary>Applies overrides, reads the named files and binds the campaign. Returns null after reporting at
+    /// least one problem.</summary>
+    /// <param name="overrides">Settings such as "paths=100" or "eth.series.from=2022-01-01".</param>
+    /// <param name="problems">The collector of errors and warnings.</param>
+    public Campaign? Bind(IReadOnlyList<string> overrides, Problems problems)
+    {
+        if (CampaignOverrides.Apply(_file, _root, overrides, problems) is not { } root)
+        {
+            return null;
+        }
+
+        var imported = _seriesFiles.Import(root, problems);
+        if (problems.Any || CollectTables(root, imported, problems) is not { } tables)
+        {
+            return null;
+        }
+
+        if (overrides.Count + imported.Count == 0)
+        {
+            return CampaignFile.Bind(_root, _text, _catalog, problems, tables);
+        }
+
+        string[] references = [.. imported.Select(table => $"{table.Path}={table.Table.Reference}")];
+        var campaign = CampaignOverrides.Read(_file, root, references, _catalog, problems, tables);
+        var comments = string.Concat(imported.SelectMany(table => table.Origin).Select(ToComment));
+        return campaign is null ? null : campaign with { Text = comments + campaign.Text };
+    }
+
+    /// <summary>Formats a line as a YAML comment. A file name cannot end the comment or make the text invalid.
+    /// </summary>
+    private static string ToComment(string line) =>
+        $"# {string.Concat(line.Select(c => char.IsBetween(c, ' ', '~') || char.IsLetter(c) ? c : '?'))}\n";
+
+    private TableSet? CollectTables(SpecMap root, IReadOnlyList<ImportedTable> imported, Problems problems)
+    {
+        try
+        {
+            var stored = TableSet.Read(_folders.CampaignFolder, TableReferences.Find(root));
+            return new TableSet([.. stored.All, .. imported.Select(table => table.Table)]);
+        }
+        catch (Exception e) when (e is TableException or IOException or UnauthorizedAccessException)
+        {
+            problems.Add(root, "TABLE", e.Message);
+            return null;
+        }
+    }
 }

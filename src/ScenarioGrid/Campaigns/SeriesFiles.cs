@@ -4,152 +4,190 @@ using ScenarioGrid.Models.Records;
 
 namespace ScenarioGrid.Campaigns;
 
-/// <summary>Takes the price files that a campaign file names into the campaign itself, so that it can travel.</summary>
-/// <remarks>A campaign may come from somebody else. It reads files below its own folder, wherever links lead, and below
-/// one more that the user names.</remarks>
-public static class SeriesFiles
-{
-    private static readonly string[] Keys = ["file", "from", "to", "gaps"];
-    private static readonly string[] Gaps = ["refuse", "hold"];
+/// <summary>A table that replaces a file name in a campaign.</summary>
+/// <param name="Path">The path of the replaced value in the campaign's tree.</param>
+/// <param name="Table">The table.</param>
+/// <param name="Origin">Lines that describe the file and what was changed while reading it.</param>
+internal sealed record ImportedTable(string Path, Table Table, IReadOnlyList<string> Origin);
 
-    /// <summary>Overrides that put the prices in the place of the files.</summary>
-    /// <param name="file">Path of the campaign file; price files are looked for beside it.</param>
-    /// <param name="prices">Another folder whose files it may read, or null.</param>
-    /// <param name="spec">Its tree.</param>
-    /// <param name="catalog">The kinds.</param>
-    /// <param name="problems">Takes everything that is wrong with the files.</param>
-    public static async Task<IReadOnlyList<string>> Overrides(
-        string file, string? prices, SpecNode spec, ComponentCatalog catalog, Problems problems)
+/// <summary>The import of the price files that a campaign names.</summary>
+/// <remarks>The files of all markets of one kind are joined on their dates, because those markets select bars by
+/// position.</remarks>
+/// <param name="folders">The folders that the campaign may read.</param>
+/// <param name="catalog">The component kinds.</param>
+internal sealed class SeriesFiles(InputFolders folders, ComponentCatalog catalog)
+{
+    /// <summary>The values of the key <c>gaps</c>. The first is the default.</summary>
+    public static readonly string[] GapChoices = ["refuse", "hold"];
+
+    /// <summary>The values of the key <c>join</c>. The first is the default.</summary>
+    public static readonly string[] JoinChoices = ["dates", "none"];
+
+    private static readonly string[] Keys = ["file", "gaps", "join", .. PriceFileOptions.All.Select(o => o.Key)];
+
+    private readonly Dictionary<(string Path, PriceFileOptions Options), PriceBars> _read = [];
+
+    /// <summary>Reads, joins and encodes the price files.</summary>
+    /// <param name="root">The campaign's tree.</param>
+    /// <param name="problems">The collector of errors and warnings.</param>
+    public IReadOnlyList<ImportedTable> Import(SpecMap root, Problems problems)
     {
-        var beside = Path.GetDirectoryName(Path.GetFullPath(file))!;
-        var overrides = new List<string>();
-        if (spec is not SpecMap root
-            || !root.TryGet("scenario", out var scenario) || scenario is not SpecMap map
+        if (!root.TryGet("scenario", out var scenario) || scenario is not SpecMap map
             || !map.TryGet("instances", out var node) || node is not SpecMap instances)
         {
-            return overrides;
+            return [];
         }
 
-        foreach (var entry in instances.Entries)
-        {
-            if (entry.Value is SpecMap instance && instance.TryGet("kind", out var kind) && kind is SpecScalar name
-                && catalog.Components.GetValueOrDefault(name.Text) is { ReadsSeries: true }
-                && instance.TryGet(SystemBinder.SeriesKey, out var series) && Wish(beside, series, problems) is { } wish
-                && IsAllowed(series, wish.File, prices is null ? [beside] : [beside, prices], problems)
-                && await Text(series, wish, problems) is { } text)
-            {
-                overrides.Add($"scenario.instances.{entry.Key}.{SystemBinder.SeriesKey}={text}");
-            }
-        }
-
-        return overrides;
+        var files = instances.Entries.Select(entry => ReadFile(entry, problems)).OfType<MarketFile>().ToList();
+        var groups = files.GroupBy(file => (file.Kind, Alone: file.IsJoined ? null : file.Market));
+        return problems.Any ? [] : [.. groups.SelectMany(group => Join([.. group], problems))];
     }
 
-    /// <summary>The file that is meant, or null for a series that needs none.</summary>
-    private static PriceFileWish? Wish(string beside, SpecNode series, Problems problems)
+    private static List<ImportedTable> Join(MarketFile[] files, Problems problems)
     {
-        if (series is SpecScalar { Text: var text })
-        {
-            return SeriesText.IsInline(text) || RecordedSeries.Names.Contains(text) || !File.Exists(In(beside, text))
-                ? null
-                : new PriceFileWish(In(beside, text), null, null, false);
-        }
-
-        var keys = new KeyReader(problems);
-        if (series is not SpecMap map)
-        {
-            return null;
-        }
-
-        keys.CheckKnown(map, Keys);
-        var gaps = keys.OptionalText(map, "gaps") ?? Gaps[0];
-        if (!Gaps.Contains(gaps))
-        {
-            problems.Add(map, "CHOICE", $"gaps is {Problem.Quote(gaps)}; it must be one of {string.Join(", ", Gaps)}");
-        }
-
-        return keys.Text(map, "file") is { } name
-            ? new PriceFileWish(In(beside, name.Text), Date(keys, map, "from"), Date(keys, map, "to"), gaps == Gaps[1])
-            : null;
-    }
-
-    private static string In(string folder, string file) => Path.GetFullPath(file, folder);
-
-    private static bool IsAllowed(SpecNode at, string file, string[] folders, Problems problems)
-    {
+        PriceJoin join;
         try
         {
-            var real = Real(file);
-            if (folders.Any(f => real.StartsWith(
-                Path.TrimEndingDirectorySeparator(Real(f)) + Path.DirectorySeparatorChar, StringComparison.Ordinal)))
-            {
-                return true;
-            }
-
-            problems.Add(at, "SERIES_FOLDER", $"{file} is not below the folder of the campaign; put it there, or allow "
-                + "its folder with --prices FOLDER");
-        }
-        catch (IOException)
-        {
-            problems.Add(at, "SERIES_FOLDER", $"{file}: its links lead nowhere");
-        }
-
-        return false;
-    }
-
-    /// <summary>The path without links.</summary>
-    private static string Real(string path)
-    {
-        path = Path.GetFullPath(path);
-        var real = Path.GetPathRoot(path)!;
-        foreach (var part in path[real.Length..].Split(
-            Path.DirectorySeparatorChar, StringSplitOptions.RemoveEmptyEntries))
-        {
-            var next = Path.Combine(real, part);
-            real = new FileInfo(next).ResolveLinkTarget(returnFinalTarget: true) is { } target
-                ? Real(target.FullName)
-                : next;
-        }
-
-        return real;
-    }
-
-    private static DateTime? Date(KeyReader keys, SpecMap map, string key)
-    {
-        if (keys.OptionalText(map, key) is not { } text)
-        {
-            return null;
-        }
-
-        if (PriceFile.Date(text) is { } date)
-        {
-            return date;
-        }
-
-        keys.Problems.Add(map, "DATE", $"{key} {Problem.Quote(text)} is no date; write 2020-03-12 or 2020-03-12 06:00");
-        return null;
-    }
-
-    private static async Task<string?> Text(SpecNode at, PriceFileWish wish, Problems problems)
-    {
-        try
-        {
-            var series = await PriceFile.Read(wish);
-            var text = SeriesText.Write(series);
-            if (text.Length <= SeriesText.LengthMax)
-            {
-                return text;
-            }
-
-            problems.Add(at, "SERIES", $"{wish.File}: {series.Count} bars are {text.Length} characters, at most "
-                + $"{SeriesText.LengthMax} fit into a campaign; cut the window with from and to, take longer bars, or "
-                + "leave high and low out");
+            join = new PriceJoin([.. files.Select(file => file.Bars)]);
         }
         catch (PriceFileException e)
         {
-            problems.Add(at, "SERIES", e.Message);
+            problems.Add(files[^1].Node, "SERIES_JOIN", $"{e.Message}, or write join: none for an unrelated series");
+            return [];
         }
 
-        return null;
+        foreach (var shift in join.FindTimeShifts())
+        {
+            var at = files[shift.Second].Node;
+            if (files[shift.First].HasStamp || files[shift.Second].HasStamp)
+            {
+                problems.Warn(at, "SERIES_SHIFT", shift.Message);
+            }
+            else
+            {
+                problems.Add(at, "SERIES_SHIFT", $"{shift.Message}; if the lag is real, write stamp: start");
+            }
+        }
+
+        return [.. files.Select((file, index) => Encode(file, join, index, problems)).OfType<ImportedTable>()];
     }
+
+    private static ImportedTable? Encode(MarketFile file, PriceJoin join, int index, Problems problems)
+    {
+        try
+        {
+            var bars = join.Files[index];
+            var series = join.ToSeries(index, file.FillsGaps);
+            var table = (file.IsJoined ? series : series with { Start = null }).Encode();
+
+            var warnings = bars.Warnings.ToList();
+            if (join.Warnings[index] is { } dropped)
+            {
+                warnings.Add(dropped);
+            }
+
+            if (bars.Missing > 0)
+            {
+                warnings.Add($"{bars.File}: the price is held over {bars.Missing} missing bars");
+            }
+
+            warnings.ForEach(warning => problems.Warn(file.Node, "SERIES", warning));
+            var origin = $"{file.Market}: {series.Series.Count} bars of {bars.Step} s from "
+                + $"{PriceBars.Date(series.Start!.Value)} UTC, read from {bars.File}";
+            var path = $"scenario.instances.{file.Market}.{SystemBinder.SeriesKey}";
+            return new ImportedTable(path, table, [origin, .. warnings]);
+        }
+        catch (Exception e) when (e is PriceFileException or TableException)
+        {
+            problems.Add(file.Node, "SERIES", e.Message);
+            return null;
+        }
+    }
+
+    /// <summary>Reads the file that an instance names. Returns null if it names none or there is a problem.</summary>
+    private MarketFile? ReadFile(SpecEntry entry, Problems problems)
+    {
+        if (entry.Value is not SpecMap instance || !instance.TryGet("kind", out var kind) || kind is not SpecScalar name
+            || catalog.Components.GetValueOrDefault(name.Text) is not { ReadsSeries: true }
+            || !instance.TryGet(SystemBinder.SeriesKey, out var series))
+        {
+            return null;
+        }
+
+        var keys = new KeyReader(problems);
+        var problemsBefore = problems.Count;
+        var map = series as SpecMap;
+        keys.CheckKnown(map, Keys);
+        var options = ReadOptions(map, keys);
+        var fillsGaps = ReadChoice(map, "gaps", GapChoices, keys) == "hold";
+        var isJoined = ReadChoice(map, "join", JoinChoices, keys) == "dates";
+        var file = map is null ? AsFileName(series) : keys.Text(map, "file");
+        if (file is null || folders.Resolve(file, problems) is not { } path || problems.Count > problemsBefore)
+        {
+            return null;
+        }
+
+        if (map is null && !File.Exists(path))
+        {
+            // The name may be a misspelt built-in series, for which the binder has a suggestion.
+            return null;
+        }
+
+        try
+        {
+            if (!_read.TryGetValue((path, options), out var bars))
+            {
+                bars = PriceFile.Read(path, options, file.Text);
+                _read[(path, options)] = bars;
+            }
+
+            var hasStamp = options.IsStampedAtEnd is not null;
+            return new MarketFile(entry.Key, name.Text, series, bars, fillsGaps, isJoined, hasStamp);
+        }
+        catch (PriceFileException e)
+        {
+            problems.Add(series, "SERIES", e.Message);
+            return null;
+        }
+    }
+
+    private static SpecScalar? AsFileName(SpecNode series) => series is SpecScalar { Text.Length: > 0 } scalar
+        && Table.ParseReference(scalar.Text) is null && RecordedSeries.Find(scalar.Text) is null ? scalar : null;
+
+    private static PriceFileOptions ReadOptions(SpecMap? map, KeyReader keys)
+    {
+        var options = new PriceFileOptions();
+        foreach (var option in PriceFileOptions.All)
+        {
+            if (map?.TryGet(option.Key, out _) != true || keys.Text(map, option.Key) is not { } value)
+            {
+                continue;
+            }
+
+            try
+            {
+                options = options.With(option, value.Text);
+            }
+            catch (PriceFileException e)
+            {
+                keys.Problems.Add(value, "SERIES", e.Message);
+            }
+        }
+
+        return options;
+    }
+
+    private static string ReadChoice(SpecMap? map, string key, string[] choices, KeyReader keys)
+    {
+        var value = (map is null ? null : keys.OptionalText(map, key)) ?? choices[0];
+        if (!choices.Contains(value))
+        {
+            keys.Problems.Add(map!, "CHOICE", $"{key} is {Problem.Quote(value)}; write {string.Join(" or ", choices)}");
+        }
+
+        return value;
+    }
+
+    private sealed record MarketFile(
+        string Market, string Kind, SpecNode Node, PriceBars Bars, bool FillsGaps, bool IsJoined, bool HasStamp);
 }

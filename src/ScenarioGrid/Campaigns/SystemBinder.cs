@@ -51,12 +51,13 @@ internal sealed record BoundSystem(
 }
 
 /// <summary>Reads instances, stress and correlations, and checks that the names in slots fit.</summary>
-internal sealed class SystemBinder(ComponentCatalog catalog, KeyReader keys, ValueReader values)
+internal sealed class SystemBinder(ComponentCatalog catalog, KeyReader keys, ValueReader values, TableSet tables)
 {
     /// <summary>Key of an instance that names its recorded prices.</summary>
     public const string SeriesKey = "series";
 
     private readonly KindReader _kinds = new(keys, values);
+    private readonly SeriesBinder _series = new(keys, tables);
     private readonly List<InstanceSpec> _instances = [];
     private readonly Dictionary<string, SpecMap> _places = new(StringComparer.Ordinal);
     private readonly Dictionary<string, string> _unbound = new(StringComparer.Ordinal);
@@ -130,28 +131,6 @@ internal sealed class SystemBinder(ComponentCatalog catalog, KeyReader keys, Val
         }
     }
 
-    private PriceSeries? ReadSeries(SpecNode node)
-    {
-        if (keys.As<SpecScalar>(node, SeriesKey, "one name, or a file of the console") is not { } scalar)
-        {
-            return null;
-        }
-
-        var series = RecordedSeries.Find(scalar.Text) ?? SeriesText.Read(scalar.Text);
-        if (series is null)
-        {
-            Problems.Add(scalar, "SERIES", SeriesText.IsInline(scalar.Text)
-                ? "the inline series is broken; have the console write it again from its file"
-                : $"{Problem.Quote(scalar.Text)} is no recorded series"
-                    + (Suggestion.Text(scalar.Text, RecordedSeries.Names) is { Length: > 0 } near
-                        ? near
-                        : $" (known: {string.Join(", ", RecordedSeries.Names)})")
-                    + "; a file of prices is taken in by the console: scenariogrid run or submit FILE");
-        }
-
-        return series;
-    }
-
     private void ReadInstance(string name, SpecMap map)
     {
         _places[name] = map;
@@ -163,9 +142,11 @@ internal sealed class SystemBinder(ComponentCatalog catalog, KeyReader keys, Val
         }
 
         var read = _kinds.Values(map, kind, kind.ReadsSeries ? ["kind", SeriesKey] : ["kind"]);
+        var series = kind.ReadsSeries && map.TryGet(SeriesKey, out var node) ? _series.Read(node) : null;
         _instances.Add(new InstanceSpec(name, kind, read, _kinds.Slots(map, kind), null)
         {
-            Series = kind.ReadsSeries && map.TryGet(SeriesKey, out var series) ? ReadSeries(series) : null,
+            Series = series?.Series,
+            SeriesStart = series?.Start,
         });
         _unbound.Remove(name);
     }

@@ -4,127 +4,152 @@ using ScenarioGrid.Models.Kernel;
 namespace ScenarioGrid.Data;
 
 /// <summary>A row of a price file.</summary>
-/// <param name="Row">Its number in the file.</param>
-/// <param name="Time">Start of the bar, seconds since 1970 UTC.</param>
-/// <param name="Open">First price; the close where the file has closes alone.</param>
-/// <param name="High">Highest price.</param>
-/// <param name="Low">Lowest price.</param>
-/// <param name="Close">Last price.</param>
-public readonly record struct PriceBar(int Row, double Time, double Open, double High, double Low, double Close);
+/// <param name="Row">The row's number in the file.</param>
+/// <param name="Time">The start of the bar in Unix seconds.</param>
+/// <param name="Open">The first price, or the close if the file has only closes.</param>
+/// <param name="High">The highest price.</param>
+/// <param name="Low">The lowest price.</param>
+/// <param name="Close">The last price.</param>
+public readonly record struct PriceBar(int Row, double Time, double Open, double High, double Low, double Close)
+{
+    /// <summary>Whether the open and the close lie between the low and the high.</summary>
+    public bool IsWithinRange => High >= Math.Max(Open, Close) && Low <= Math.Min(Open, Close);
+}
 
-/// <summary>A price file that cannot be used, in one line: where, what, how to mend it.</summary>
+/// <summary>The error for a price file that cannot be used. Its message states the place, the cause and the fix.
+/// </summary>
 public sealed class PriceFileException(string message) : Exception(message);
 
-/// <summary>The rows of a price file, checked: prices above 0, times in order and on one grid; some may be
-/// missing.</summary>
+/// <summary>The validated rows of a price file: positive prices in order of time on one grid, possibly with gaps.
+/// </summary>
 public sealed class PriceBars
 {
-    private readonly string _word;
+    /// <summary>The minimum number of rows.</summary>
+    public const int MinRows = 3;
 
-    /// <summary>The rows of a file.</summary>
-    /// <param name="file">Name of the file, for messages.</param>
-    /// <param name="word">What a row is called in messages: "line" or "row".</param>
-    /// <param name="rows">Rows in the order of the file.</param>
-    /// <param name="hasRange">True when high and low are known.</param>
-    /// <exception cref="PriceFileException">A price is not above 0, a bar lies outside of its own range, times are out
-    /// of order or repeated, or the bars are not of one length.</exception>
-    public PriceBars(string file, string word, IReadOnlyList<PriceBar> rows, bool hasRange)
+    private readonly string _rowName;
+
+    /// <summary>Validates rows, sorts them by time, and moves slightly irregular times onto the usual step.</summary>
+    /// <param name="file">The file's name for messages.</param>
+    /// <param name="rowName">The word for a row in messages: "line" or "row".</param>
+    /// <param name="rows">The rows in any order.</param>
+    /// <param name="hasRange">Whether highs and lows are known.</param>
+    /// <param name="isStampedAtEnd">Whether the given times are the ends of the bars.</param>
+    /// <exception cref="PriceFileException">There are too few rows, a price is invalid, a time is repeated, or the
+    /// bars differ in length.</exception>
+    public PriceBars(
+        string file, string rowName, IReadOnlyList<PriceBar> rows, bool hasRange, bool isStampedAtEnd = false)
     {
         ArgumentNullException.ThrowIfNull(rows);
-        (File, _word, Rows, HasRange) = (file, word, rows, hasRange);
-        if (rows.Count < 3)
+        File = file;
+        HasRange = hasRange;
+        _rowName = rowName;
+        if (rows.Count < MinRows)
         {
-            throw new PriceFileException($"{file}: {rows.Count} rows; a series needs at least 3");
+            throw new PriceFileException($"{file}: {rows.Count} rows; a series needs at least {MinRows}");
         }
 
-        foreach (var row in rows)
+        var sorted = rows.OrderBy(row => row.Time).ToArray();
+        Array.ForEach(sorted, CheckPrices);
+        CheckDistinctTimes(sorted);
+        var grid = BarGrid.Fit(Array.ConvertAll(sorted, row => row.Time));
+        Step = grid.Step;
+        if (Step is not (>= SeriesTable.MinBarSeconds and <= SeriesTable.MaxBarSeconds))
         {
-            Check(row);
+            throw new PriceFileException(FormattableString.Invariant(
+                $"{file}: bars of {Step} s; they must be between 1 s and one year long"));
         }
 
-        Step = StepOf();
+        Warnings = Snap(sorted, grid, shift: isStampedAtEnd ? -Step : 0);
+        CheckDistinctTimes(sorted);
+        Rows = sorted;
     }
 
-    /// <summary>Name of the file.</summary>
+    private PriceBars(PriceBars whole, PriceBar[] rows)
+    {
+        File = whole.File;
+        HasRange = whole.HasRange;
+        Step = whole.Step;
+        Warnings = whole.Warnings;
+        Rows = rows;
+        _rowName = whole._rowName;
+    }
+
+    /// <summary>The file's name.</summary>
     public string File { get; }
 
-    /// <summary>Rows in the order of time, at least 3.</summary>
+    /// <summary>The rows in order of time.</summary>
     public IReadOnlyList<PriceBar> Rows { get; }
 
-    /// <summary>True when high and low are known.</summary>
+    /// <summary>Whether highs and lows are known.</summary>
     public bool HasRange { get; }
 
-    /// <summary>Length of a bar in seconds.</summary>
+    /// <summary>The length of a bar in seconds.</summary>
     public double Step { get; }
 
-    /// <summary>Bars that are missing between the first row and the last.</summary>
+    /// <summary>Descriptions of the corrections that were applied to the file's times.</summary>
+    public IReadOnlyList<string> Warnings { get; }
+
+    /// <summary>The number of bars that are missing between the first row and the last.</summary>
     public long Missing => (long)Math.Round((Rows[^1].Time - Rows[0].Time) / Step) + 1 - Rows.Count;
 
-    /// <summary>The bars as a series.</summary>
-    /// <param name="fillGaps">Hold the price over bars that are missing, instead of refusing them.</param>
-    /// <exception cref="PriceFileException">Bars are missing, too many, too short or too long.</exception>
-    public PriceSeries Series(bool fillGaps)
+    /// <summary>Formats a Unix time for messages, in UTC.</summary>
+    public static string Date(double time) => DateTime.UnixEpoch.AddSeconds(time)
+        .ToString("yyyy-MM-dd HH:mm:ss", CultureInfo.InvariantCulture);
+
+    /// <summary>Converts the rows to log-returns, one for each step of the grid.</summary>
+    /// <param name="fillGaps">Whether to hold the price over missing bars instead of rejecting them.</param>
+    /// <param name="startsAtFirstClose">Whether the first row supplies only the starting price. This is always the
+    /// case for a file without opens.</param>
+    /// <exception cref="PriceFileException">Bars are missing, or there are too many.</exception>
+    public SeriesTable ToSeries(bool fillGaps, bool startsAtFirstClose = false)
     {
         if (Missing > 0 && !fillGaps)
         {
-            throw Gap();
+            throw DescribeFirstGap();
         }
 
-        if (Step is not (>= SeriesText.SecondsMin and <= SeriesText.SecondsMax))
+        var firstRow = HasRange && !startsAtFirstClose ? 0 : 1;
+        var count = Rows.Count + Missing - firstRow;
+        if (count > SeriesTable.MaxBars)
         {
-            throw new PriceFileException(string.Create(CultureInfo.InvariantCulture,
-                $"{File}: bars of {Step} s; they must be between {SeriesText.SecondsMin} s and "
-                + $"{SeriesText.SecondsMax} s long"));
+            throw new PriceFileException(FormattableString.Invariant($"{File}: {count} bars of {Step} s exceed the ")
+                + $"limit of {SeriesTable.MaxBars}; shorten the period with from and to, or use longer bars");
         }
 
-        if (Rows.Count + Missing > SeriesText.BarsMax)
+        var start = Rows[0].Time + firstRow * Step;
+        var returns = new double[count];
+        var highs = HasRange ? new double[count] : null;
+        var lows = HasRange ? new double[count] : null;
+        for (var i = firstRow; i < Rows.Count; i++)
         {
-            throw new PriceFileException($"{File}: {Rows.Count + Missing} bars of {Step} s; at most "
-                + $"{SeriesText.BarsMax} fit into a campaign; cut the window with from and to, or take longer bars");
-        }
-
-        List<double> returns = [], highs = [], lows = [];
-        for (var i = HasRange ? 0 : 1; i < Rows.Count; i++)
-        {
-            for (var missing = i == 0 ? 0 : BarsBefore(i) - 1; missing > 0; missing--)
+            var row = Rows[i];
+            var previousClose = i == 0 ? row.Open : Rows[i - 1].Close;
+            var bar = (int)Math.Round((row.Time - start) / Step);
+            returns[bar] = LaneMath.Log(row.Close / previousClose);
+            if (HasRange)
             {
-                Add(0, 0, 0);
+                highs![bar] = Math.Max(Math.Max(0, returns[bar]), LaneMath.Log(row.High / previousClose));
+                lows![bar] = Math.Min(Math.Min(0, returns[bar]), LaneMath.Log(row.Low / previousClose));
             }
-
-            var (row, before) = (Rows[i], i == 0 ? Rows[0].Open : Rows[i - 1].Close);
-            var r = LaneMath.Log(row.Close / before);
-            Add(r, Math.Max(Math.Max(0, r), LaneMath.Log(row.High / before)),
-                Math.Min(Math.Min(0, r), LaneMath.Log(row.Low / before)));
         }
 
-        return new PriceSeries(Step, [.. returns], HasRange ? [.. highs] : null, HasRange ? [.. lows] : null);
-
-        void Add(double r, double high, double low)
-        {
-            returns.Add(r);
-            highs.Add(high);
-            lows.Add(low);
-        }
+        return new SeriesTable(new PriceSeries(Step, returns, highs, lows), start);
     }
 
-    /// <summary>Log-returns from close to close over steps of one bar; steps over missing bars are left out.</summary>
+    /// <summary>Returns the log-returns from close to close over single bars, omitting steps over gaps.</summary>
     public double[] Returns() => [.. Enumerable.Range(1, Rows.Count - 1).Where(i => BarsBefore(i) == 1)
         .Select(i => LaneMath.Log(Rows[i].Close / Rows[i - 1].Close))];
 
-    /// <summary>Log-returns of this record and of another between closes that both have.</summary>
-    /// <param name="other">A record with bars of the same length.</param>
-    /// <param name="overGaps">Take a step over missing bars as one return; else it is left out.</param>
+    /// <summary>Returns the log-returns of this file and another between the closes that both have.</summary>
+    /// <param name="other">A file with bars of the same length.</param>
+    /// <param name="overGaps">Whether a step over missing bars counts as one return instead of being omitted.</param>
     /// <exception cref="PriceFileException">The bars differ in length, or fewer than two returns are common.
     /// </exception>
     public (double[] Own, double[] Others) CommonReturns(PriceBars other, bool overGaps)
     {
         ArgumentNullException.ThrowIfNull(other);
-        if (Step != other.Step)
-        {
-            throw new PriceFileException($"{other.File}: bars of {other.Step} s, {File} has bars of {Step} s; take two "
-                + "files with bars of one length");
-        }
-
+        CheckSameStep(other);
         var closes = other.Rows.ToDictionary(r => r.Time, r => r.Close);
         var common = Rows.Where(r => closes.ContainsKey(r.Time)).ToArray();
         var steps = Enumerable.Range(1, Math.Max(common.Length - 1, 0))
@@ -136,71 +161,86 @@ public sealed class PriceBars
                 [.. steps.Select(i => LaneMath.Log(closes[common[i].Time] / closes[common[i - 1].Time]))]);
     }
 
-    /// <summary>Bars from the row before to a row: 1 where none is missing.</summary>
+    /// <summary>Returns the rows between two times, both inclusive.</summary>
+    internal PriceBars Slice(double first, double last) =>
+        new(this, [.. Rows.Where(row => row.Time >= first && row.Time <= last)]);
+
+    /// <summary>Checks that another file has bars of the same length.</summary>
+    internal void CheckSameStep(PriceBars other)
+    {
+        if (Step != other.Step)
+        {
+            throw new PriceFileException($"{other.File}: bars of {other.Step} s, but {File} has bars of {Step} s; "
+                + "use files with bars of one length");
+        }
+    }
+
+    /// <summary>Returns the number of steps from the previous row to a row: 1 if no bar is missing.</summary>
     private long BarsBefore(int row) => (long)Math.Round((Rows[row].Time - Rows[row - 1].Time) / Step);
 
-    /// <summary>A time as messages write it.</summary>
-    public static string Date(double time) => DateTime.UnixEpoch.AddSeconds(time)
-        .ToString("yyyy-MM-dd HH:mm:ss", CultureInfo.InvariantCulture);
-
-    private PriceFileException Gap()
+    private PriceFileException DescribeFirstGap()
     {
         var row = Enumerable.Range(1, Rows.Count - 1).First(i => BarsBefore(i) > 1);
-        return new PriceFileException($"{Place(Rows[row])}: {BarsBefore(row) - 1} bars are missing between "
-            + $"{Date(Rows[row - 1].Time)} and {Date(Rows[row].Time)}; write gaps: hold to hold the price over "
-            + "them, or cut the window with from and to");
+        return Error(Rows[row], $"{BarsBefore(row) - 1} bars are missing between {Date(Rows[row - 1].Time)} and "
+            + $"{Date(Rows[row].Time)}; write gaps: hold to hold the price over them, or shorten the period with "
+            + "from and to");
     }
 
-    private string Place(PriceBar row) => $"{File}: {_word} {row.Row}";
-
-    /// <summary>The usual distance of two rows; every distance must be a whole number of it.</summary>
-    private double StepOf()
+    /// <summary>Moves the times onto the grid and then by a shift. Returns a warning if a time was off the grid.
+    /// </summary>
+    private string[] Snap(PriceBar[] rows, BarGrid grid, double shift)
     {
-        var step = double.PositiveInfinity;
-        for (var i = 1; i < Rows.Count; i++)
+        var moved = 0;
+        var maxDistance = 0.0;
+        for (var i = 0; i < rows.Length; i++)
         {
-            var gap = Rows[i].Time - Rows[i - 1].Time;
-            if (gap <= 0)
+            var nearest = grid.Nearest(rows[i].Time);
+            var distance = Math.Round(Math.Abs(rows[i].Time - nearest), 3);
+            if (distance > BarGrid.MaxSnapShare * Step)
             {
-                throw new PriceFileException(gap == 0
-                    ? $"{Place(Rows[i])}: {Date(Rows[i].Time)} is there twice; remove one of the rows"
-                    : $"{Place(Rows[i])}: {Date(Rows[i].Time)} comes after {Date(Rows[i - 1].Time)}; sort the "
-                        + "rows by time");
+                throw Error(rows[i], $"{Date(rows[i].Time)} is {distance} s away from the file's regular bars of "
+                    + $"{Step} s; remove the row, or shorten the period with from and to");
             }
 
-            step = Math.Min(step, gap);
+            moved += distance > 0 ? 1 : 0;
+            maxDistance = Math.Max(maxDistance, distance);
+            rows[i] = rows[i] with { Time = nearest + shift };
         }
 
-        for (var i = 1; i < Rows.Count; i++)
-        {
-            var bars = (Rows[i].Time - Rows[i - 1].Time) / step;
-            if (Math.Abs(bars - Math.Round(bars)) > 1e-6)
-            {
-                throw new PriceFileException($"{Place(Rows[i])}: {Date(Rows[i].Time)} is no whole number of "
-                    + $"{step} s bars after {Date(Rows[i - 1].Time)}; make the bars of one length");
-            }
-        }
-
-        return step;
+        return moved == 0
+            ? []
+            : [$"{File}: {moved} times were moved by up to {maxDistance} s onto regular bars of {Step} s"];
     }
 
-    private void Check(PriceBar row)
+    private void CheckDistinctTimes(PriceBar[] sorted)
     {
-        foreach (var (name, price) in (ReadOnlySpan<(string, double)>)
-            [("open", row.Open), ("high", row.High), ("low", row.Low), ("close", row.Close)])
+        for (var i = 1; i < sorted.Length; i++)
         {
-            if (price is not (> 0 and < double.PositiveInfinity))
+            if (sorted[i].Time == sorted[i - 1].Time)
             {
-                throw new PriceFileException(string.Create(CultureInfo.InvariantCulture,
-                    $"{Place(row)}: {name} is {price}; prices must be above 0"));
+                throw Error(sorted[i], $"the bar of {Date(sorted[i].Time)} is also in {_rowName} {sorted[i - 1].Row}; "
+                    + "remove one of the rows");
+            }
+        }
+    }
+
+    private void CheckPrices(PriceBar row)
+    {
+        // The bounds keep the ratio of any two prices finite.
+        foreach (var price in (ReadOnlySpan<double>)[row.Open, row.High, row.Low, row.Close])
+        {
+            if (price is not (> 1e-100 and < 1e100))
+            {
+                throw Error(row, "prices must be finite and above 0; leave the cell empty to mark a gap");
             }
         }
 
-        if (HasRange && (row.High < Math.Max(row.Open, row.Close) || row.Low > Math.Min(row.Open, row.Close)))
+        if (!row.IsWithinRange)
         {
-            throw new PriceFileException(string.Create(CultureInfo.InvariantCulture,
-                $"{Place(row)}: open {row.Open} and close {row.Close} must lie between low {row.Low} and high "
-                + $"{row.High}"));
+            throw Error(row, "the open and the close must lie between the low and the high; correct the row, or use "
+                + "the option close to read closes alone");
         }
     }
+
+    private PriceFileException Error(PriceBar row, string message) => new($"{File}: {_rowName} {row.Row}: {message}");
 }

@@ -48,6 +48,11 @@ internal sealed class FakeFront : ICampaignFront
         return new SubmitAnswer(id, isNew, Campaigns[id].Status.Cells);
     }
 
+    public Task<int> WriteTable(TableChunk chunk, Caller caller) => throw new NotSupportedException();
+
+    public Task<TableChunk> ReadTable(string hash, int offset, string? campaign, Caller caller) =>
+        throw new NotSupportedException();
+
     public async Task<CampaignStatus[]> List(Caller caller)
     {
         await Called(nameof(List));

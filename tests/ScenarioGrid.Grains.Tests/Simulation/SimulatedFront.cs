@@ -8,6 +8,11 @@ public sealed class SimulatedFront(Simulation simulation, Node client) : ICampai
     public Task<SubmitAnswer> Submit(CampaignSubmission submission, Caller caller) =>
         Ask(f => f.Submit(submission, caller));
 
+    public Task<int> WriteTable(TableChunk chunk, Caller caller) => Ask(f => f.WriteTable(chunk, caller));
+
+    public Task<TableChunk> ReadTable(string hash, int offset, string? campaign, Caller caller) =>
+        Ask(f => f.ReadTable(hash, offset, campaign, caller));
+
     public Task<CampaignStatus[]> List(Caller caller) => Ask(f => f.List(caller));
 
     public Task<CampaignStatus> Status(string campaign, Caller caller) => Ask(f => f.Status(campaign, caller));

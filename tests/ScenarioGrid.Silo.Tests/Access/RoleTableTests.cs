@@ -27,6 +27,8 @@ public sealed class RoleTableTests
         ("/api/v1/campaigns/mine/events", "GET", Role.Viewer, 200),
         ("/api/v1/campaigns/mine/cancel", "POST", Role.Submitter, 200),
         ("/api/v1/campaigns/mine/retry", "POST", Role.Submitter, 200),
+        ("/api/v1/tables/mine", "GET", Role.Viewer, 200),
+        ("/api/v1/tables/mine", "PUT", Role.Submitter, 200),
         ("/api/v1/cluster", "GET", Role.Operator, 200),
         ("/api/v1/cluster/silos/mine/drain", "POST", Role.Operator, 202),
         ("/api/v1/checks", "GET", Role.Viewer, 200),
@@ -77,6 +79,7 @@ public sealed class RoleTableTests
                 .Select(verb => $"{verb} /{e.RoutePattern.RawText!.Trim('/')}"))
             .Order(StringComparer.Ordinal);
         var listed = s_table.Select(r => $"{r.Verb} {r.Path.Replace("mine", "{id}", StringComparison.Ordinal)}")
+            .Select(r => r.Replace("tables/{id}", "tables/{hash}", StringComparison.Ordinal))
             .Select(r => r.Replace("v1/openapi.json", "{documentName}/openapi.json", StringComparison.Ordinal))
             .Order(StringComparer.Ordinal);
         Assert.Equal(listed, mapped);

@@ -38,6 +38,18 @@ public sealed class FakeFront : ICampaignFront
         return new(submission.Id ?? "new", true, 36);
     }
 
+    public async Task<int> WriteTable(TableChunk chunk, Caller caller)
+    {
+        await Answer();
+        return chunk.Offset + chunk.Bytes.Length;
+    }
+
+    public async Task<TableChunk> ReadTable(string hash, int offset, string? campaign, Caller caller)
+    {
+        await Answer();
+        return new(hash, 1, offset, [0]);
+    }
+
     public async Task<CampaignStatus[]> List(Caller caller)
     {
         await Answer();

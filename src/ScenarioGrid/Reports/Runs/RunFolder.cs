@@ -63,6 +63,7 @@ public sealed partial class RunFolder : IDisposable
         try
         {
             AtomicFile.Write(Path.Combine(draft, "campaign.yaml"), s => s.Write(text));
+            WriteTables(draft, campaign.Tables);
             folder.Hold();
             folder.MoveTo(root, id);
             return folder;
@@ -88,6 +89,7 @@ public sealed partial class RunFolder : IDisposable
     public static async Task<RunFolder> Open(string path, ComponentCatalog catalog, bool isMended = false)
     {
         var manifest = RunManifest.Read(Path.Combine(path, "manifest.json"));
+        RejectLinks(path);
         var file = Path.Combine(path, "campaign.yaml");
         if (!File.Exists(file))
         {
@@ -101,7 +103,7 @@ public sealed partial class RunFolder : IDisposable
         }
 
         var problems = new Problems();
-        var campaign = CampaignFile.Read(file, bytes, catalog, problems)
+        var campaign = CampaignFile.Read(file, bytes, catalog, problems, ReadTables(path, bytes))
             ?? throw new RunFolderException(problems.Sorted()[0].ToString());
         var folder = new RunFolder(path, campaign, manifest);
         await folder.Load(isMended);

@@ -1,0 +1,109 @@
+using ScenarioGrid.Data;
+
+namespace ScenarioGrid.Grains;
+
+/// <summary>The transfer of tables between a client and a grid, in chunks and verified by hash.</summary>
+public static class TableTransfer
+{
+    private const int MaxAttempts = 3;
+
+    /// <summary>Uploads the tables that the grid does not have yet, then submits their campaign.</summary>
+    /// <param name="front">The grid.</param>
+    /// <param name="submission">The campaign.</param>
+    /// <param name="tables">The tables that the campaign refers to.</param>
+    /// <param name="caller">The owner.</param>
+    /// <exception cref="GridException">INVALID, CONFLICT, BUSY, FORBIDDEN, TABLE_MISSING, TABLE_DAMAGED.</exception>
+    public static async Task<SubmitAnswer> SubmitAsync(
+        ICampaignFront front, CampaignSubmission submission, TableSet tables, Caller caller)
+    {
+        for (var attempt = 1; ; attempt++)
+        {
+            try
+            {
+                foreach (var table in tables.All)
+                {
+                    await UploadAsync(front, table, caller);
+                }
+
+                return await front.Submit(submission, caller);
+            }
+            catch (GridException e) when (e.Code == TableLedger.Missing && attempt < MaxAttempts)
+            {
+                // Another campaign with the same table was removed between the upload and the submission.
+            }
+        }
+    }
+
+    /// <summary>Downloads and verifies tables.</summary>
+    /// <param name="front">The grid.</param>
+    /// <param name="hashes">The tables' hashes.</param>
+    /// <param name="campaign">The ID of a campaign that refers to them, or null for the caller's own tables.</param>
+    /// <param name="caller">The user who reads.</param>
+    /// <exception cref="GridException">UNKNOWN_CAMPAIGN, TABLE_MISSING, TABLE_DAMAGED, INVALID.</exception>
+    public static Task<TableSet> DownloadAsync(
+        ICampaignFront front, IReadOnlyList<string> hashes, string? campaign, Caller caller) =>
+        AssembleAsync(hashes, (hash, offset) => front.ReadTable(hash, offset, campaign, caller));
+
+    /// <summary>Joins chunks into tables. Sizes are checked before memory is allocated, and hashes afterwards.
+    /// </summary>
+    internal static async Task<TableSet> AssembleAsync(
+        IReadOnlyList<string> hashes, Func<string, int, Task<TableChunk>> readChunk)
+    {
+        var tables = new List<Table>();
+        var totalBytes = 0L;
+        try
+        {
+            foreach (var hash in hashes)
+            {
+                var first = await readChunk(hash, 0);
+                totalBytes += first.Length;
+                TableSet.CheckSize(totalBytes);
+                tables.Add(await CompleteAsync(hash, first, readChunk));
+            }
+
+            return new TableSet(tables);
+        }
+        catch (TableException e)
+        {
+            throw new GridException("INVALID", e.Message);
+        }
+    }
+
+    /// <summary>Creates the error for a stored table that does not match its hash.</summary>
+    internal static GridException Mismatch(string hash) => new(TableLedger.Damaged,
+        $"the cluster's copy of table {hash} does not match its hash; remove the campaigns that use it and submit "
+        + "them again");
+
+    private static async Task UploadAsync(ICampaignFront front, Table table, Caller caller)
+    {
+        var length = table.Bytes.Length;
+        var stored = await front.WriteTable(new TableChunk(table.Hash, length, 0, []), caller);
+        while (stored < length)
+        {
+            var bytes = table.Bytes.Slice(stored, Math.Min(TableChunk.MaxBytes, length - stored)).ToArray();
+            var next = await front.WriteTable(new TableChunk(table.Hash, length, stored, bytes), caller);
+            stored = next > stored
+                ? next
+                : throw new GridException(TableLedger.Missing, $"table {table.Hash} was deleted during its upload");
+        }
+    }
+
+    private static async Task<Table> CompleteAsync(
+        string hash, TableChunk first, Func<string, int, Task<TableChunk>> readChunk)
+    {
+        var bytes = first.Length is > 0 and <= Table.MaxBytes ? new byte[first.Length] : throw Mismatch(hash);
+        for (var offset = 0; offset < bytes.Length; offset += TableChunk.MaxBytes)
+        {
+            var chunk = offset == 0 ? first : await readChunk(hash, offset);
+            if (chunk.Bytes.Length != Math.Min(TableChunk.MaxBytes, bytes.Length - offset))
+            {
+                throw Mismatch(hash);
+            }
+
+            chunk.Bytes.CopyTo(bytes, offset);
+        }
+
+        var table = new Table(bytes);
+        return table.Hash == hash ? table : throw Mismatch(hash);
+    }
+}

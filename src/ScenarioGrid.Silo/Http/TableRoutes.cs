@@ -1,0 +1,52 @@
+using Microsoft.AspNetCore.Builder;
+using Microsoft.AspNetCore.Http;
+using Microsoft.AspNetCore.Routing;
+using ScenarioGrid.Grains;
+
+namespace ScenarioGrid.Silo;
+
+/// <summary>The answer to an uploaded chunk.</summary>
+/// <param name="Stored">The number of bytes of the table that are stored, which is the next chunk's offset.</param>
+public sealed record TableUploadDocument(int Stored) : ApiDocument;
+
+/// <summary>A downloaded chunk.</summary>
+/// <param name="Length">The size of the whole table in bytes.</param>
+/// <param name="Bytes">The chunk's content, in Base64.</param>
+public sealed record TableChunkDocument(int Length, byte[] Bytes) : ApiDocument;
+
+/// <summary>The routes for uploading and downloading the tables that campaigns refer to.</summary>
+public static class TableRoutes
+{
+    public const string Path = "/api/v1/tables/{hash}";
+
+    public static void MapTables(this IEndpointRouteBuilder app)
+    {
+        app.MapPut(Path, UploadAsync).RequireAuthorization(Callers.Submitter).WithTags("tables")
+            .Produces<TableUploadDocument>().Refuses(400, 413).WithName("uploadTable")
+            .WithSummary("Stores the body as the 256 KiB chunk at an offset of a table with the given SHA-256 and "
+                + "length. An empty body only asks for the next offset.");
+        app.MapGet(Path, DownloadAsync).RequireAuthorization(Callers.Viewer).WithTags("tables")
+            .Produces<TableChunkDocument>().Refuses(400, 404, 409).WithName("downloadTable")
+            .WithSummary("Returns the chunk at an offset of a table that belongs to the caller or to a campaign.");
+    }
+
+    private static async Task<IResult> UploadAsync(
+        string hash, HttpContext http, ICampaignFront front, AuditLog audit, int length = 0, int offset = 0)
+    {
+        var chunk = new TableChunk(hash, length, offset, await CampaignRoutes.Body(http));
+        var stored = front.WriteTable(chunk, http.Caller());
+        if (chunk.Bytes.Length > 0 && offset == 0)
+        {
+            await audit.UploadStartedAsync(http, chunk, stored);
+        }
+
+        return Results.Ok(new TableUploadDocument(await stored.WaitAsync(http.RequestAborted)));
+    }
+
+    private static async Task<IResult> DownloadAsync(
+        string hash, HttpContext http, ICampaignFront front, int offset = 0, string? campaign = null)
+    {
+        var chunk = await front.ReadTable(hash, offset, campaign, http.Caller()).WaitAsync(http.RequestAborted);
+        return Results.Ok(new TableChunkDocument(chunk.Length, chunk.Bytes));
+    }
+}

@@ -1,0 +1,33 @@
+using System.Text;
+using ScenarioGrid.Data;
+
+namespace ScenarioGrid.Campaigns;
+
+/// <summary>The search for <c>table:HASH</c> values in a campaign, which tells which tables must accompany it.
+/// </summary>
+public static class TableReferences
+{
+    /// <summary>Returns the distinct hashes that a campaign's text refers to, or none if the text is malformed.
+    /// </summary>
+    public static IReadOnlyList<string> Find(string campaignText)
+    {
+        if (!campaignText.Contains(Table.ReferencePrefix, StringComparison.Ordinal))
+        {
+            return [];
+        }
+
+        var root = SpecReader.Read("campaign", Encoding.UTF8.GetBytes(campaignText), new Problems());
+        return root is null ? [] : Find(root);
+    }
+
+    /// <summary>Returns the distinct hashes that a campaign's tree refers to.</summary>
+    public static IReadOnlyList<string> Find(SpecNode root) => [.. Walk(root).Distinct()];
+
+    private static IEnumerable<string> Walk(SpecNode node) => node switch
+    {
+        SpecMap map => map.Entries.SelectMany(entry => Walk(entry.Value)),
+        SpecList list => list.Items.SelectMany(Walk),
+        SpecScalar scalar when Table.ParseReference(scalar.Text) is { } hash => [hash],
+        _ => [],
+    };
+}

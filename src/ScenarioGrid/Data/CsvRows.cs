@@ -1,0 +1,107 @@
+using System.Text;
+
+namespace ScenarioGrid.Data;
+
+/// <summary>The rows of a text file whose cells are separated by semicolons, tabs, commas or vertical bars.</summary>
+/// <remarks>The encoding is UTF-8 unless a byte order mark states otherwise. Blank lines are skipped, as are
+/// comments, URLs and titles before the first row. A quoted cell may contain the delimiter but no line break.</remarks>
+/// <param name="file">The file's name for messages.</param>
+/// <param name="stream">The content, which must be seekable.</param>
+internal sealed class CsvRows(string file, Stream stream) : IRowSource
+{
+    /// <summary>The maximum length of a line in characters.</summary>
+    public const int MaxLineLength = 16_384;
+
+    /// <summary>The comma comes after the others, because it can also be a decimal mark.</summary>
+    private static readonly char[] Delimiters = [';', '\t', '|', ','];
+
+    private char? _delimiter;
+
+    public string RowName => "line";
+
+    public bool PrefersDecimalPoint => _delimiter == ',';
+
+    public IEnumerable<SourceRow> ReadRows()
+    {
+        stream.Position = 0;
+        using var reader = new StreamReader(stream, Encoding.UTF8, true, bufferSize: 1 << 16, leaveOpen: true);
+        var buffer = new char[MaxLineLength];
+        var hasBegun = false;
+        for (var number = 1; ReadLine(reader, buffer, number) is { } line; number++)
+        {
+            if (string.IsNullOrWhiteSpace(line) || (!hasBegun && !TryBegin(line)))
+            {
+                continue;
+            }
+
+            hasBegun = true;
+            var cells = Split(line, _delimiter!.Value);
+            yield return new SourceRow(number, cells.Count, column => Unquote(line.AsSpan(cells[column])));
+        }
+    }
+
+    /// <summary>Detects the delimiter. Returns false for a line that precedes the table.</summary>
+    private bool TryBegin(string line)
+    {
+        var isPreamble = line.StartsWith('#') || line.StartsWith("sep=", StringComparison.Ordinal)
+            || line.Contains("://", StringComparison.Ordinal);
+        var index = isPreamble ? -1 : Array.FindIndex(Delimiters, delimiter => Split(line, delimiter).Count > 1);
+        if (index < 0)
+        {
+            return false;
+        }
+
+        _delimiter = Delimiters[index];
+        return true;
+    }
+
+    private string? ReadLine(StreamReader reader, char[] buffer, int number)
+    {
+        var length = 0;
+        for (var next = reader.Read(); next >= 0; next = reader.Read())
+        {
+            if (next == '\r' && reader.Peek() == '\n')
+            {
+                continue;
+            }
+
+            if (next is '\n' or '\r')
+            {
+                return new string(buffer, 0, length);
+            }
+
+            if (length == buffer.Length)
+            {
+                throw new PriceFileException($"{file}: line {number} has more than {MaxLineLength} characters");
+            }
+
+            buffer[length++] = (char)next;
+        }
+
+        return length == 0 ? null : new string(buffer, 0, length);
+    }
+
+    private static List<Range> Split(string line, char delimiter)
+    {
+        var cells = new List<Range>(16);
+        var start = 0;
+        var isQuoted = false;
+        for (var i = 0; i < line.Length; i++)
+        {
+            if (line[i] == '"')
+            {
+                isQuoted = !isQuoted;
+            }
+            else if (line[i] == delimiter && !isQuoted)
+            {
+                cells.Add(start..i);
+                start = i + 1;
+            }
+        }
+
+        cells.Add(start..line.Length);
+        return cells;
+    }
+
+    private static string Unquote(ReadOnlySpan<char> cell) => cell.Trim().Trim('"').Trim().ToString();
+}
