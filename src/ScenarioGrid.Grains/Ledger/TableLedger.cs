@@ -1,3 +1,4 @@
+using System.Collections.Concurrent;
 using ScenarioGrid.Data;
 
 namespace ScenarioGrid.Grains;
@@ -20,6 +21,9 @@ public sealed class TableLedger(ILedgerStore store, AdmissionLimits limits)
 
     private const int MaxTablesPerOwner = 1024;
     private const int MaxAttempts = 100;
+
+    /// <summary>The verified tables that plans on this silo still use, so that campaigns share one copy.</summary>
+    private readonly ConcurrentDictionary<(string Owner, string Hash), WeakReference<Table>> _loaded = new();
 
     /// <summary>The time for which an upload is kept while no campaign refers to it.</summary>
     public static TimeSpan UnusedLifetime { get; } = TimeSpan.FromHours(1);
@@ -106,8 +110,19 @@ public sealed class TableLedger(ILedgerStore store, AdmissionLimits limits)
     /// <summary>Reads and verifies whole tables.</summary>
     /// <exception cref="GridException">TABLE_MISSING, TABLE_DAMAGED. INVALID: they are too large for one campaign.
     /// </exception>
-    public Task<TableSet> LoadAsync(string owner, IReadOnlyList<string> hashes) =>
-        TableTransfer.AssembleAsync(hashes, (hash, offset) => ReadAsync(owner, hash, offset));
+    public async Task<TableSet> LoadAsync(string owner, IReadOnlyList<string> hashes)
+    {
+        var tables = await TableTransfer.AssembleAsync(hashes, (hash, offset) => ReadAsync(owner, hash, offset));
+        foreach (var unused in _loaded.Where(pair => !pair.Value.TryGetTarget(out _)))
+        {
+            _loaded.TryRemove(unused);
+        }
+
+        return new TableSet(tables.All.Select(table =>
+            _loaded.GetOrAdd((owner, table.Hash), new WeakReference<Table>(table)).TryGetTarget(out var shared)
+                ? shared
+                : table));
+    }
 
     /// <summary>Deletes the expired uploads of all owners.</summary>
     public async Task SweepAsync()

@@ -1,3 +1,4 @@
+using System.Runtime.CompilerServices;
 using ScenarioGrid.Models.Kernel;
 
 namespace ScenarioGrid.Data;
@@ -35,6 +36,8 @@ public sealed record SeriesTable(PriceSeries Series, double? Start)
     /// <summary>More than the log ratio of any two positive doubles, in units.</summary>
     private const long MaxUnits = 1L << 33;
 
+    private static readonly ConditionalWeakTable<Table, SeriesTable> Decoded = [];
+
     /// <summary>Encodes the series.</summary>
     /// <exception cref="TableException">The result is larger than <see cref="Table.MaxBytes"/>.</exception>
     public Table Encode()
@@ -69,9 +72,11 @@ public sealed record SeriesTable(PriceSeries Series, double? Start)
         return new Table(bytes.ToArray());
     }
 
-    /// <summary>Decodes a table.</summary>
+    /// <summary>Decodes a table. Campaigns that share a table object also share the decoded bars.</summary>
     /// <exception cref="TableException">The table does not contain a valid price series.</exception>
-    public static SeriesTable Decode(Table table)
+    public static SeriesTable Decode(Table table) => Decoded.GetValue(table, Read);
+
+    private static SeriesTable Read(Table table)
     {
         using var bytes = new MemoryStream(table.Bytes.ToArray());
         using var reader = new BinaryReader(bytes);

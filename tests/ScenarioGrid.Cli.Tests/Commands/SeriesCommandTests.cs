@@ -4,21 +4,25 @@ namespace ScenarioGrid.Cli.Tests.Commands;
 
 public class SeriesCommandTests
 {
-    private const string Eth = "time,close\n0,100\n3600,200\n7200,100\n10800,200\n14400,800\n";
-    private const string Btc = "time,close\n0,10\n3600,20\n7200,10\n14400,80\n18000,40\n";
+    private const string Eth = "time,close\n1970-01-01 00:00,100\n1970-01-01 01:00,200\n1970-01-01 02:00,100\n"
+        + "1970-01-01 03:00,200\n1970-01-01 04:00,800\n";
+
+    private const string Btc = "time,close\n1970-01-01 00:00,10\n1970-01-01 01:00,20\n1970-01-01 02:00,10\n"
+        + "1970-01-01 04:00,80\n1970-01-01 05:00,40\n";
 
     [Fact]
     public async Task Statistics_of_files_stand_side_by_side()
     {
         using var folder = new TempFolder();
         var (eth, btc) = Files(folder);
-        using var json = JsonDocument.Parse(
-            (await ConsoleRun.Of("series", eth, btc, "-o", "json")).Expect(Exit.Ok).Out);
+        var ended = (await ConsoleRun.Of("series", eth, btc, "-o", "json")).Expect(Exit.Ok);
+        Assert.Contains("btc.csv: dropped 1 of 5 rows", Assert.Single(ended.ErrorLines), StringComparison.Ordinal);
+        using var json = JsonDocument.Parse(ended.Out);
         JsonElement Of(string statistic, int file) => json.RootElement.EnumerateArray()
             .Single(r => r.GetProperty("statistic").GetString() == statistic).GetProperty($"file{file}");
 
         Assert.Equal((eth, btc), (Of("file", 1).GetString(), Of("file", 2).GetString()));
-        Assert.Equal((4, 3), (Of("returns", 1).GetInt32(), Of("returns", 2).GetInt32()));
+        Assert.Equal((4, 2), (Of("returns", 1).GetInt32(), Of("returns", 2).GetInt32()));
         Assert.Equal((0, 1), (Of("missing bars", 1).GetInt32(), Of("missing bars", 2).GetInt32()));
         Assert.Equal(
             Math.Sqrt(19.0 / 16) * Math.Log(2) * Math.Sqrt(8760), Of("volatility a year", 1).GetDouble(), 1e-12);
@@ -47,7 +51,21 @@ public class SeriesCommandTests
 
         var (eth, _) = Files(folder);
         var date = (await ConsoleRun.Of("series", eth, "--from", "noon")).Expect(Exit.Usage);
-        Assert.Contains("'noon' is no date; write 2020-03-12", date.Error, StringComparison.Ordinal);
+        Assert.Contains("'noon' is not a date; write 2020-03-12", date.Error, StringComparison.Ordinal);
+    }
+
+    [Fact]
+    public async Task An_option_applies_to_all_files_or_to_one_file_each()
+    {
+        var wide = Repository.Path("tests", "cases", "prices", "unnamed-index.csv");
+        var yahoo = Repository.Path("tests", "cases", "prices", "yfinance.csv");
+        var unnamed = (await ConsoleRun.Of("series", wide)).Expect(Exit.Usage);
+        Assert.Contains("(columns: WETH, USDC)", unnamed.Error, StringComparison.Ordinal);
+
+        var both = (await ConsoleRun.Of("series", wide, yahoo, "--close", "WETH", "--close", "auto")).Expect(Exit.Ok);
+        Assert.Matches("correlation +1 +1\n", both.Out);
+        Assert.Empty(both.Error);
+        (await ConsoleRun.Of("series", wide, "--close", "WETH", "--close", "USDC")).Expect(Exit.Usage);
     }
 
     private static (string Eth, string Btc) Files(TempFolder folder)

@@ -23,8 +23,7 @@ public class SystemBinderTests
         Assert.NotSame(series["eth"]!.Order, series["own"]!.Order);
         Assert.NotSame(series["eth"]!.Order, series["replayed"]!.Order);
         Assert.Null(series["default"]);
-        Assert.Equal(Texts("luna-2022", "luna-2022-btc"), [SeriesText.Write(series["eth"]!),
-            SeriesText.Write(series["btc"]!)]);
+        Assert.Equal(Texts("luna-2022", "luna-2022-btc"), [Hash(series["eth"]!), Hash(series["btc"]!)]);
     }
 
     [Fact]
@@ -35,7 +34,7 @@ public class SystemBinderTests
                 btc: {kind: bootstrap-market, series: black-thursday-2020-btc}
             """);
         Assert.Same(series["eth"]!.Order, series["btc"]!.Order);
-        Assert.Equal(Texts("black-thursday-2020"), [SeriesText.Write(series["eth"]!)]);
+        Assert.Equal(Texts("black-thursday-2020"), [Hash(series["eth"]!)]);
     }
 
     [Fact]
@@ -83,7 +82,9 @@ public class SystemBinderTests
     }
 
     private static IEnumerable<string> Texts(params string[] names) =>
-        names.Select(n => SeriesText.Write(Models.Records.RecordedSeries.Find(n)!));
+        names.Select(n => Hash(RecordedSeries.Find(n)!));
+
+    private static string Hash(PriceSeries series) => new SeriesTable(series, null).Encode().Hash;
 
     private static Dictionary<string, PriceSeries?> Read(string instances)
     {

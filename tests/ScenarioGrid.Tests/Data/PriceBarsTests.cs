@@ -68,7 +68,7 @@ public class PriceBarsTests
     public void Records_with_nothing_in_common_are_refused_in_one_line()
     {
         var bars = Bars("a.csv", 60, Closes);
-        Assert.Equal("b.csv: bars of 120 s, a.csv has bars of 60 s; take two files with bars of one length",
+        Assert.Equal("b.csv: bars of 120 s, but a.csv has bars of 60 s; use files with bars of one length",
             Problem(bars, Bars("b.csv", 120, Closes)));
         Assert.Equal("b.csv: 1 returns in common with a.csv; a correlation needs at least 2",
             Problem(bars, Bars("b.csv", 60, Closes, start: 180)));

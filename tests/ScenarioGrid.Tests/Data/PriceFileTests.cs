@@ -1,38 +1,168 @@
+using System.Text;
 using Parquet;
 using Parquet.Schema;
-using ScenarioGrid.Campaigns;
 using ScenarioGrid.Data;
-using ScenarioGrid.Models.Kernel;
+using ScenarioGrid.Tests.Campaigns;
 
 namespace ScenarioGrid.Tests.Data;
 
 public sealed class PriceFileTests : IDisposable
 {
+    /// <summary>2023-01-11 00:00 UTC.</summary>
+    private const double Start = 1_673_395_200;
+
+    private const double Day = 86_400;
+
+    private static readonly PriceBar[] Bars =
+    [
+        new(0, Start, 1000.5, 1100.25, 990.75, 1050.5),
+        new(0, Start + Day, 1050.5, 1060.25, 950.75, 1000.5),
+        new(0, Start + 2 * Day, 1000.5, 1010.25, 980.75, 1005.5),
+    ];
+
+    private static readonly DateTime[] Days = [.. Bars.Select(bar => DateTime.UnixEpoch.AddSeconds(bar.Time))];
+
     private readonly string _folder = Directory.CreateTempSubdirectory("prices").FullName;
 
     public void Dispose() => Directory.Delete(_folder, recursive: true);
 
+    /// <summary>In a row, 0 is the date, 1 the Unix seconds, and 2 to 5 are open, high, low and close.</summary>
     [Theory]
-    [InlineData("time,open,high,low,close\n0,100,110,90,105\n3600,105,106,95,100\n7200,100,101,99,100\n")]
-    [InlineData("Close,Low,High,Open,Date\n105,90,110,100,1970-01-01 00:00\n100,95,106,105,1970-01-01 01:00\n"
-        + "100,99,101,100,1970-01-01 02:00\n")]
-    [InlineData("unix,open,high,low,close\n1600000000000,100,110,90,105\n1600003600000,105,106,95,100\n"
-        + "1600007200000,100,101,99,100\n")]
-    [InlineData("unix,open,high,low,close\n1600000000000000,100,110,90,105\n1600003600000000,105,106,95,100\n"
-        + "1600007200000000,100,101,99,100\n")]
-    [InlineData("unix,open,high,low,close\n"
-        + "1600000000000000000,100,110,90,105\n1600003600000000000,105,106,95,100\n"
-        + "1600007200000000000,100,101,99,100\n")]
-    [InlineData("\"unix\",\"note\",\"open\",\"high\",\"low\",\"close\"\n"
-        + "\"0\",\"a, b\",\"100\",\"110\",\"90\",105\n"
-        + " \"3600\" ,,105,106,95,100\n   \n7200,x,100,101,99,100\n")]
-    [InlineData("date,open,high,low,close\n"
-        + "\"Jan 1, 1970 00:00\",100,110,90,105\n\"Jan 1, 1970 01:00\",105,106,95,100\n"
-        + "\"Jan 1, 1970 02:00\",100,101,99,100\n")]
-    public async Task Columns_are_found_by_name_and_times_in_their_usual_forms(string text)
+    [InlineData("Binance", "", "{1}000,{2},{3},{4},{5},7.5,{1}999,100,8,1,1,0")]
+    [InlineData("Binance in microseconds", "", "{1}000000,{2},{3},{4},{5},7.5,{1}999999,100,8,1,1,0")]
+    [InlineData("Binance futures", "open_time,open,high,low,close,volume,close_time", "{1}000,{2},{3},{4},{5},1,9")]
+    [InlineData("Kraken", "", "{1},{2},{3},{4},{5},12.5,40")]
+    [InlineData("Coinbase", "", "{1},{4},{3},{2},{5},12.5")]
+    [InlineData("Coinbase with a header", "start,low,high,open,close,volume", "{1},{4},{3},{2},{5},12.5")]
+    [InlineData("Bitfinex", "", "{1}000,{2},{5},{3},{4},12.5")]
+    [InlineData("Bybit", "startTime,openPrice,highPrice,lowPrice,closePrice,volume", "{1}000,{2},{3},{4},{5},1")]
+    [InlineData("Bybit for MetaTrader", "", "{0:yyyy.MM.dd HH:mm},{2},{3},{4},{5},1")]
+    [InlineData("MetaTrader", "", "{0:yyyy.MM.dd},{0:HH:mm},{2},{3},{4},{5},1")]
+    [InlineData("Bitstamp", "Timestamp,Open,High,Low,Close,Volume", "{1}.0,{2},{3},{4},{5},1")]
+    [InlineData("OKX", "ts,o,h,l,c,vol,confirm", "{1}000,{2},{3},{4},{5},1,1")]
+    [InlineData("OKX download", "instrument_name,open,high,low,close,open_time", "ETH-USDT,{2},{3},{4},{5},{1}000")]
+    [InlineData("CoinMarketCap", "\ufefftimeOpen;timeClose;name;open;high;low;close;timestamp",
+        "\"{0:s}.000Z\";\"{0:yyyy-MM-dd}T23:59:59.999Z\";\"2781\";{2};{3};{4};{5};\"{0:yyyy-MM-dd}T23:59:59.999Z\"")]
+    [InlineData("CryptoDataDownload", "https://www.CryptoDataDownload.com,,,\nDate,Symbol,Open,High,Low,Close",
+        "{0:yyyy-MM-dd hh-tt},ETHUSD,{2},{3},{4},{5}")]
+    [InlineData("Investing.com", "\ufeff\"Date\",\"Price\",\"Open\",\"High\",\"Low\",\"Vol.\",\"Change %\"",
+        "\"{0:MM/dd/yyyy}\",\"{5:N2}\",\"{2:N2}\",\"{3:N2}\",\"{4:N2}\",\"1.2K\",\"0.5%\"")]
+    [InlineData("Month names", "Date,Open,High,Low,Close/Last", "\"{0:MMM dd, yyyy}\",${2},${3},${4},${5}")]
+    [InlineData("TradingView", "time,open,high,low,close,MA,MA", "{0:yyyy-MM-dd}T02:00:00+02:00,{2},{3},{4},{5},NaN,")]
+    [InlineData("Dune", "close,low,high,open,day", "{5},{4},{3},{2},{0:yyyy-MM-dd HH:mm:ss.fff} UTC")]
+    [InlineData("pandas", ",date,open,high,low,close", "7,{0:yyyy-MM-dd HH:mm:ss}.000000000+00:00,{2},{3},{4},{5}")]
+    [InlineData("PostgreSQL", "time\topen\thigh\tlow\tclose", "{0:yyyy-MM-dd HH:mm:ss}+00\t{2}\t{3}\t{4}\t{5}")]
+    [InlineData("Nanoseconds", "unix,open,high,low,close", " \"{1}000000000\" ,{2},{3},{4},{5}\n  ")]
+    [InlineData("Two time columns", "Date,Time,Open,High,Low,Close", "{0:dd.MM.yyyy},{0:HH:mm:ss},{2},{3},{4},{5}")]
+    [InlineData("Digits only", "date,open,high,low,close", "{0:yyyyMMddHHmm},{2},{3},{4},{5}")]
+    public void A_vendor_layout_gives_the_same_bars_in_either_order(string vendor, string header, string row)
     {
-        var series = await Read(text);
+        var lines = Bars.Zip(Days, (b, day) => string.Format(null, row, day, b.Time, b.Open, b.High, b.Low, b.Close));
+        foreach (var ordered in new[] { lines, lines.Reverse() })
+        {
+            var bars = Read($"{header}\r\n{string.Join("\r\n", ordered)}");
+            Assert.True(bars.HasRange && bars.Warnings.Count == 0, vendor);
+            Assert.Equal(Bars, bars.Rows.Select(bar => bar with { Row = 0 }));
+        }
+    }
 
+    [Theory]
+    [InlineData("coingecko.csv", "")]
+    [InlineData("cryptodatadownload.csv", "")]
+    [InlineData("yfinance.csv", "")]
+    [InlineData("yahoo-null-rows.csv", "")]
+    [InlineData("day-first.csv", "")]
+    [InlineData("yyyymmdd.csv", "")]
+    [InlineData("unnamed-index.csv", "close=WETH")]
+    public void A_downloaded_file_has_the_same_120_daily_closes(string name, string options)
+    {
+        var folder = Path.Combine(Corpus.Root, "tests", "cases", "prices");
+        var expected = File.ReadLines(Path.Combine(folder, "yyyymmdd.csv")).Skip(1)
+            .Select(line => double.Parse(line[9..], null)).ToArray();
+
+        var bars = PriceFile.Read(Path.Combine(folder, name), Options(options));
+
+        Assert.Equal((Day, 120), (bars.Step, bars.Rows.Count + bars.Missing));
+        Assert.Equal(name == "yahoo-null-rows.csv", bars.Missing > 0);
+        Assert.Equal(name == "coingecko.csv", bars.Warnings.Count > 0);
+        Assert.All(bars.Rows, bar => Assert.Equal(expected[(int)((bar.Time - 1_672_531_200) / Day)], bar.Close));
+        Assert.All(bars.Rows, bar => Assert.Equal(0, bar.Time % Day));
+    }
+
+    [Theory]
+    [InlineData("date,close\n01/02/2023,1\n02/02/2023,2\n03/02/2023,3", "dateFormat", "dd/MM/yyyy")]
+    [InlineData("date,close\n2023010100,1\n2023010101,2\n2023010102,3", "dateFormat", "yyyyMMddHH")]
+    [InlineData("time,close\n0,1\n60,2\n120,3", "dateFormat", "unix-s")]
+    [InlineData("date;close\n20230101;1,000\n20230102;2,000\n20230103;3,000", "decimal", "comma")]
+    [InlineData("date;close\n20230101;1.000\n20230102;2.000\n20230103;3.000", "decimal", "point")]
+    [InlineData("20230101,9,1\n20230102,9,2\n20230103,9,3", "close", "3")]
+    [InlineData("20230101,5,1,9,4\n20230102,5,2,9,4\n20230103,5,3,9,4", "close", "3")]
+    [InlineData("date,close,Close\n20230101,9,1\n20230102,9,2\n20230103,9,3", "close", "Close")]
+    [InlineData("date,low,close\n20230101,1,1\n20230102,1,2\n20230103,1,3", "close", "close")]
+    [InlineData("n,when,close\n1,20230101,1\n2,20230102,2\n3,20230103,3", "time", "when")]
+    [InlineData("day,symbol,price\n20230101,A,9\n20230102,B,1\n20230103,B,2\n20230104,B,3", "symbol", "B")]
+    [InlineData("Price,Close,Close\nTicker,A,B\nDate,,\n20230101,9,1\n20230102,9,2\n20230103,9,3", "symbol", "B")]
+    public void An_ambiguous_file_is_rejected_until_the_named_option_is_set(string text, string option, string value)
+    {
+        Assert.Matches($"options? [^;]*{option}", Assert.Throws<PriceFileException>(() => Read(text)).Message);
+        Assert.Equal([1, 2, 3], Read(text, $"{option}={value}").Rows.Select(bar => bar.Close));
+    }
+
+    [Fact]
+    public void Decimal_commas_are_read_from_UTF_16()
+    {
+        var file = Path.Combine(_folder, "p.csv");
+        File.WriteAllText(
+            file, "Datum;Close\n13.01.2023;1.505\n14.01.2023;1.505,5\n15.01.2023;999,25", Encoding.Unicode);
+        Assert.Equal([1505, 1505.5, 999.25], PriceFile.Read(file, new()).Rows.Select(bar => bar.Close));
+    }
+
+    [Fact]
+    public void Concatenated_files_may_repeat_the_header_and_change_the_time_unit() => Assert.Equal(60, Read(
+        "time,close\n1700000040000,1\n1700000100000,2\ntime,close\n1700000160000000,3").Step);
+
+    [Fact]
+    public void The_repeated_hour_of_a_time_zone_is_resolved_by_the_order_of_rows()
+    {
+        int[] hours = [0, 1, 2, 2, 3, 4];
+        var lines = hours.Select((hour, i) => $"2023-10-29 {hour}:00,{i + 1}").ToArray();
+        foreach (var ordered in new[] { lines, Enumerable.Reverse(lines) })
+        {
+            var bars = Read(string.Join('\n', ordered), "timeZone=Europe/Berlin");
+            Assert.Equal("2023-10-28 22:00:00", PriceBars.Date(bars.Rows[0].Time));
+            Assert.Equal([1, 2, 3, 4, 5, 6], bars.Rows.Select(bar => bar.Close));
+            Assert.Equal(0, bars.Missing);
+        }
+    }
+
+    [Theory]
+    [InlineData("timeZone=-05:30", "2023-01-01 05:30:00")]
+    [InlineData("stamp=end", "2022-12-31 00:00:00")]
+    [InlineData("from=2023-01-02", "2023-01-02 00:00:00")]
+    public void An_option_moves_the_first_bar(string option, string expected) => Assert.Equal(
+        expected, PriceBars.Date(Read("20230101,1\n20230102,2\n20230103,3\n20230104,4", option).Rows[0].Time));
+
+    [Theory]
+    [InlineData("from=01/02/2023")]
+    [InlineData("timeZone=Mars")]
+    [InlineData("stamp=middle")]
+    public void An_invalid_or_ambiguous_option_is_rejected(string option) =>
+        Assert.Throws<PriceFileException>(() => Options(option));
+
+    [Fact]
+    public void Times_that_are_all_a_little_late_are_moved_to_the_hour()
+    {
+        var lines = Enumerable.Range(0, 48).Select(hour => $"{Start + 3600 * hour + hour * hour * 37 % 290},1");
+        var bars = Read(string.Join('\n', lines));
+        Assert.Equal((3600, Start, 0), (bars.Step, bars.Rows[0].Time, bars.Missing));
+        Assert.Single(bars.Warnings);
+    }
+
+    [Fact]
+    public void Highs_and_lows_are_relative_to_the_previous_close()
+    {
+        var series = Read("0,100,110,90,105\n3600,105,106,95,100\n7200,100,101,99,100", "dateFormat=unix-s")
+            .ToSeries(fillGaps: false).Series;
         Assert.Equal((3600, 3, true), (series.BarSeconds, series.Count, series.HasRange));
         Assert.Equal(Math.Log(1.05), series[0].Return, 1e-15);
         Assert.Equal(Math.Log(0.9), series[0].Low, 1e-15);
@@ -40,254 +170,122 @@ public sealed class PriceFileTests : IDisposable
     }
 
     [Fact]
-    public async Task Closes_alone_make_one_bar_less()
+    public void A_period_is_cut_and_gaps_are_held_on_request()
     {
-        var series = await Read("time,close\n0,100\n60,110\n120,121\n");
-        Assert.Equal((60, 2, false), (series.BarSeconds, series.Count, series.HasRange));
-        Assert.Equal(Math.Log(1.1), series[1].Return, 1e-15);
-    }
-
-    [Fact]
-    public async Task A_window_is_cut_and_gaps_are_held_when_asked()
-    {
-        const string Text = "time,close\n0,100\n60,110\n240,121\n300,121\n360,0\n";
-        var series = await Read(Text, to: DateTime.UnixEpoch.AddSeconds(360), fill: true);
-        Assert.Equal([Math.Log(1.1), 0, 0, Math.Log(1.1), 0],
-            Enumerable.Range(0, series.Count).Select(b => Math.Round(series[b].Return, 14) switch
-            {
-                0 => 0.0,
-                _ => Math.Log(1.1),
-            }));
+        var series = Read("0,100\n60,110\n240,121\n300,121\n360,0", "dateFormat=unix-s", "to=1970-01-01 00:06")
+            .ToSeries(fillGaps: true).Series;
+        Assert.Equal([1.1, 1, 1, 1.1, 1],
+            Enumerable.Range(0, series.Count).Select(bar => Math.Round(Math.Exp(series[bar].Return), 12)));
     }
 
     [Theory]
-    [InlineData("time,close\n0,1\n60,-1\n120,1\n", "line 3: open is -1; prices must be above 0")]
-    [InlineData("time,close\n0,1\n60,1\n60,1\n", "line 4: 1970-01-01 00:01:00 is there twice; remove one of the rows")]
-    [InlineData("time,close\n0,1\n120,1\n60,1\n", "comes after 1970-01-01 00:02:00; sort the rows by time")]
+    [InlineData("time,close\n0,1\n60,-1\n120,1\n", "line 3: prices must be finite and above 0")]
+    [InlineData("time,close\n0,1\n60,Infinity\n120,1\n", "line 3: prices must be finite and above 0")]
+    [InlineData("time,close\n0,1\n60,1\n60,1\n", "line 4: the bar of 1970-01-01 00:01:00 is also in line 3")]
     [InlineData("time,close\n0,1\n60,1\n240,1\n", "line 4: 2 bars are missing between 1970-01-01 00:01:00 and")]
-    [InlineData("time,close\n0,1\n60,1\n150,1\n", "is no whole number of 60 s bars")]
-    [InlineData("time,close\n0,1\n60,x\n120,1\n", "line 3: close is no number")]
-    [InlineData("time,close\n0,1\n60,\"0,5\"\n120,1\n", "line 3: close is no number")]
-    [InlineData("time,close\n0,1\n\"60,1\n120,1\n", "line 3: 1 cells, the first line has 2")]
-    [InlineData("time,close\n0,1\n60,NaN\n120,1\n", "line 3: open is NaN; prices must be above 0")]
-    [InlineData("time,close\n0,1\nnan,1\n120,1\n", "line 3: the time is none; write seconds since 1970")]
-    [InlineData("time,close\n0,1\n60,1\n1e30,1\n", "line 4: the time is none; write seconds since 1970")]
-    [InlineData("time,close\n0,1\n0.5,1\n1,1\n", "bars of 0.5 s; they must be between 1 s and 31536000 s long")]
-    [InlineData("", "it is empty, or no regular file")]
-    [InlineData("time,close\nnoon,1\n60,1\n120,1\n", "line 2: the time is none; write seconds since 1970")]
-    [InlineData("time,close\n0,1\n60\n120,1\n", "line 3: 1 cells, the first line has 2")]
-    [InlineData("time,bid\n0,1\n60,1\n120,1\n", "no column is called close; needed are one of")]
+    [InlineData("time,close\n0,1\n60,1\n120,NaN\n180,1\n", "line 5: 1 bars are missing")]
+    [InlineData("time,close\n0,1\n60,1\n120,1\n210,1\n", "line 5: 1970-01-01 00:03:30 is 30 s away")]
+    [InlineData("time,close\n0,1\n60,x\n120,1\n", "line 3: the price in column 2 is not a number")]
+    [InlineData("time,close\n0,1.5\n60,\"0,5\"\n120,1\n", "line 3: the price in column 2 is not a number")]
+    [InlineData("time,close\n0,1\n\"60,1\n120,1\n", "line 3: 1 cells, but the first row has 2")]
+    [InlineData("time,close\n0,1\nnan,1\n120,1\n", "line 3: the time does not match")]
+    [InlineData("time,close\n0,1\n60,1\n1e30,1\n", "line 4: the time does not match")]
+    [InlineData("time,close\n0,1\n0.5,1\n1,1\n", "bars of 0.5 s; they must be between 1 s and one year long")]
+    [InlineData("", "it is empty or not a regular file")]
+    [InlineData("time,bid\n0,1\n60,1\n120,1\n", "with the option close (columns: time, bid)")]
     [InlineData("time,close\n0,1\n60,1\n", "2 rows; a series needs at least 3")]
-    [InlineData("time,open,high,low,close\n0,1,1,1,1\n60,1,2,1.5,1\n120,1,1,1,1\n",
-        "line 3: open 1 and close 1 must lie between low 1.5 and high 2")]
-    public async Task What_is_wrong_is_said_with_its_line(string text, string message)
+    [InlineData("time,open,high,low,close\n0,1,1,1,1\n60,1,2,1.5,1\n120,1,1,1,1\n", "line 3: the open and the close")]
+    public void An_error_names_its_line(string text, string message)
     {
-        var problem = await Assert.ThrowsAsync<PriceFileException>(() => Read(text));
-        Assert.Contains(message, problem.Message, StringComparison.Ordinal);
+        var error = Assert.Throws<PriceFileException>(() => Read(text, "dateFormat=unix-s").ToSeries(fillGaps: false));
+        Assert.Contains(message, error.Message, StringComparison.Ordinal);
     }
 
     [Fact]
-    public async Task A_missing_file_is_named()
-    {
-        var wish = new PriceFileWish(Path.Combine(_folder, "none.csv"), null, null, false);
-        var problem = await Assert.ThrowsAsync<PriceFileException>(() => PriceFile.Read(wish));
-        Assert.EndsWith("none.csv: there is no such file", problem.Message, StringComparison.Ordinal);
-    }
-
-    [Fact]
-    public async Task A_file_too_long_to_be_read_is_refused_before_it_is_opened()
+    public void Oversized_input_is_rejected_before_it_takes_memory()
     {
         var file = Path.Combine(_folder, "long.csv");
-        await using (var stream = File.Create(file))
+        Assert.EndsWith("there is no such file", ErrorOf(file), StringComparison.Ordinal);
+        using (var stream = File.Create(file))
         {
-            stream.SetLength(PriceFile.BytesMax + 1);
+            stream.SetLength(PriceFile.MaxBytes + 1);
         }
 
-        Assert.Equal($"{file}: 268435457 bytes, at most 268435456 are read", await ProblemOf(file));
-    }
+        Assert.Contains("the limit is", ErrorOf(file), StringComparison.Ordinal);
+        File.WriteAllText(file, new string('0', 1_000_000));
+        Assert.Contains("line 1 has more than", ErrorOf(file), StringComparison.Ordinal);
 
-    [Fact]
-    public async Task A_gap_of_years_is_not_filled_with_more_bars_than_a_campaign_takes() => Assert.EndsWith(
-        "p.csv: 31536001 bars of 1 s; at most 200000 fit into a campaign; cut the window with from and to, or take "
-            + "longer bars",
-        (await Assert.ThrowsAsync<PriceFileException>(
-            () => Read("time,close\n0,1\n1,1\n31536000,1\n", fill: true))).Message, StringComparison.Ordinal);
-
-    [Theory]
-    [InlineData("no Parquet at all, though it says so")]
-    [InlineData("PAR1")]
-    public async Task A_file_that_only_claims_to_be_Parquet_is_refused_in_one_line(string text)
-    {
-        var file = Path.Combine(_folder, "p.parquet");
-        await File.WriteAllTextAsync(file, text);
-        var problem = await ProblemOf(file);
-        Assert.Contains("p.parquet: cannot be read", problem, StringComparison.Ordinal);
-        Assert.DoesNotContain('\n', problem);
-    }
-
-    [Fact]
-    public async Task A_Parquet_file_cut_short_is_refused_in_one_line()
-    {
-        var file = await Parquet(
-            new DataField<DateTime>("timestamp"), Hours, new DataField<double>("close"), [1.0, 2, 4]);
-        var bytes = await File.ReadAllBytesAsync(file);
-        await File.WriteAllBytesAsync(file, [.. bytes[..40], .. bytes[^60..]]);
-        var problem = await ProblemOf(file);
-        Assert.Contains("p.parquet: cannot be read", problem, StringComparison.Ordinal);
-        Assert.DoesNotContain('\n', problem);
-    }
-
-    [Fact]
-    public async Task A_Parquet_column_of_the_wrong_type_or_with_holes_is_named()
-    {
-        var file = await Parquet(
-            new DataField<DateTime>("timestamp"), Hours, new DataField<DateTime>("close"), Hours);
-        Assert.EndsWith("p.parquet: column close holds DateTime; times must be numbers or dates, prices numbers",
-            await ProblemOf(file), StringComparison.Ordinal);
-
-        file = await Parquet(
-            new DataField<DateTime>("timestamp"), Hours, new DataField<double?>("close"), new double?[] { 1, null, 4 });
-        Assert.EndsWith("p.parquet: row 2: close is empty", await ProblemOf(file), StringComparison.Ordinal);
-    }
-
-    [Fact]
-    public async Task Parquet_times_in_nanoseconds_are_read_like_those_of_text()
-    {
-        var file = await Parquet(new DataField<long>("time"),
-            [1_600_000_000_000_000_000, 1_600_003_600_000_000_000, 1_600_007_200_000_000_000],
-            new DataField<float>("price"), [1f, 2, 4]);
-        var series = await PriceFile.Read(new PriceFileWish(file, null, null, false));
-        Assert.Equal((3600, 2), (series.BarSeconds, series.Count));
+        var sparse = Read("0,1\n1,1\n31536000,1", "dateFormat=unix-s");
+        Assert.Throws<PriceFileException>(() => sparse.ToSeries(fillGaps: true));
     }
 
     [Fact]
     public async Task Parquet_is_read_like_text()
     {
-        var file = await Parquet(
-            new DataField<DateTime>("timestamp"), Hours, new DataField<double?>("close"), new double?[] { 1, 2, 4 });
-        var series = await PriceFile.Read(new PriceFileWish(file, null, null, false));
-        Assert.Equal((3600, 2), (series.BarSeconds, series.Count));
-        Assert.Equal(Math.Log(2), series[1].Return, 1e-15);
-    }
-
-    [Fact]
-    public async Task A_campaign_takes_its_price_files_in()
-    {
-        await File.WriteAllTextAsync(Path.Combine(_folder, "eth.csv"), "time,close\n0,1\n600,2\n1200,4\n");
-        var problems = new Problems();
-        var file = Path.Combine(_folder, "c.yaml");
-        var text = System.Text.Encoding.UTF8.GetBytes(Campaign("{file: eth.csv}"));
-        var source = await CampaignSource.Open(file, text, ComponentCatalog.Default, problems);
-        var campaign = source!.Bind([], problems);
-
-        Assert.Equal("", problems.ToString());
-        Assert.Equal(2, campaign!.Instances[0].Series!.Count);
-        Assert.Equal(2, CampaignFile.Read(campaign.Text, ComponentCatalog.Default, problems)!.Instances[0].Series!
-            .Count);
-    }
-
-    [Fact]
-    public async Task A_campaign_reads_no_file_outside_of_its_folder_unless_that_is_allowed()
-    {
-        var inner = Directory.CreateDirectory(Path.Combine(_folder, "inner")).FullName;
-        var prices = Path.Combine(_folder, "eth.csv");
-        await File.WriteAllTextAsync(prices, "time,close\n0,1\n600,2\n1200,4\n");
-        File.CreateSymbolicLink(Path.Combine(inner, "link.csv"), prices);
-        foreach (var named in new[] { "../eth.csv", prices, "link.csv" })
+        Array[] timeColumns =
+        [
+            Days,
+            Bars.Select(bar => (long)bar.Time * 1_000_000_000).ToArray(),
+            new long[] { 20230111, 20230112, 20230113 },
+            new[] { "2023-01-11", "2023-01-12", "2023-01-13" },
+        ];
+        foreach (var times in timeColumns)
         {
-            Assert.Contains("SERIES_FOLDER", await Open(inner, $"{{file: {named}}}", null), StringComparison.Ordinal);
-            Assert.Contains("SERIES_FOLDER", await Open(inner, named, null), StringComparison.Ordinal);
-            Assert.Equal("", await Open(inner, $"{{file: {named}}}", _folder));
+            var bars = PriceFile.Read(await WriteParquetAsync(times, new double?[] { 1.125, 2, 4 }), new());
+            Assert.Equal(Bars.Select(bar => bar.Time), bars.Rows.Select(bar => bar.Time));
+            Assert.Equal([1.125, 2, 4], bars.Rows.Select(bar => bar.Close));
         }
     }
 
-    [Theory]
-    [InlineData("hunter2")]
-    [InlineData("time,close\nhunter2,1\n")]
-    [InlineData("time,close\n0,hunter2\n")]
-    public async Task What_stands_in_a_file_that_is_none_of_prices_is_not_repeated(string text)
-    {
-        await File.WriteAllTextAsync(Path.Combine(_folder, "secret"), text);
-        var said = await Open(_folder, "{file: secret}", null);
-        Assert.NotEmpty(said);
-        Assert.DoesNotContain("hunter2", said, StringComparison.Ordinal);
-    }
-
     [Fact]
-    public async Task A_file_of_one_endless_line_is_refused_at_the_start()
+    public async Task An_invalid_Parquet_file_is_rejected_in_one_line()
     {
-        await File.WriteAllTextAsync(Path.Combine(_folder, "long"), new string('0', 1_000_000));
-        Assert.Contains("line 1 has more than 4096 characters", await Open(_folder, "{file: long}", null),
-            StringComparison.Ordinal);
+        var file = await WriteParquetAsync(Days, Days);
+        Assert.EndsWith("row 1: the price in column 2 is not a number", ErrorOf(file), StringComparison.Ordinal);
+
+        var bytes = await File.ReadAllBytesAsync(file);
+        byte[][] invalid = [[.. bytes[..40], .. bytes[^60..]], [.. "PAR1"u8], [.. "this is not Parquet at all"u8]];
+        foreach (var content in invalid)
+        {
+            await File.WriteAllBytesAsync(file, content);
+            Assert.Matches("^[^\n]*p.parquet: cannot be read[^\n]*$", ErrorOf(file));
+        }
     }
 
-    [Theory]
-    [InlineData("blak-thursday-2020", "is no recorded series (did you mean 'black-thursday-2020'?)")]
-    [InlineData("bars:3600:%%", "the inline series is broken")]
-    [InlineData("ftx-2022", "bars of 43200 s and ticks of 700 s do not fit; make one a whole number of the other")]
-    public void A_series_that_is_none_is_refused_before_the_run(string series, string message)
-    {
-        var problems = new Problems();
-        var text = Campaign(series).Replace("tick: 10m", message.Contains("700", StringComparison.Ordinal)
-            ? "tick: 700s" : "tick: 10m", StringComparison.Ordinal).Replace("horizon: 1h", "horizon: 7000s",
-            StringComparison.Ordinal).Replace("tick: 10m", "tick: 1000s", StringComparison.Ordinal);
-        Assert.Null(CampaignFile.Read(text, ComponentCatalog.Default, problems));
-        Assert.Contains(message, problems.ToString(), StringComparison.Ordinal);
-    }
+    private static string ErrorOf(string file) =>
+        Assert.Throws<PriceFileException>(() => PriceFile.Read(file, new())).Message;
 
-    /// <summary>What is wrong with a campaign in a folder that names a series.</summary>
-    private static async Task<string> Open(string folder, string series, string? prices)
-    {
-        var problems = new Problems();
-        var text = System.Text.Encoding.UTF8.GetBytes(Campaign(series));
-        await CampaignSource.Open(Path.Combine(folder, "c.yaml"), text, ComponentCatalog.Default, problems, prices);
-        return problems.ToString();
-    }
+    private static PriceFileOptions Options(params string[] settings) => settings
+        .Where(setting => setting.Length > 0).Select(setting => setting.Split('='))
+        .Aggregate(new PriceFileOptions(), (options, pair) =>
+            options.With(PriceFileOptions.All.Single(option => option.Key == pair[0]), pair[1]));
 
-    private static string Campaign(string series) => $$"""
-        version: 1
-        campaign: replay
-        paths: 8
-        scenario:
-          horizon: 1h
-          tick: 10m
-          instances:
-            eth: {kind: replay-market, series: {{series}}}
-        """;
-
-    private static readonly DateTime[] Hours =
-        [.. Enumerable.Range(0, 3).Select(i => DateTime.UnixEpoch.AddHours(i))];
-
-    private static async Task<string> ProblemOf(string file) => (await Assert.ThrowsAsync<PriceFileException>(
-        () => PriceFile.Read(new PriceFileWish(file, null, null, false)))).Message;
-
-    /// <summary>A Parquet file of two columns.</summary>
-    private async Task<string> Parquet<T, TPrice>(DataField time, T[] times, DataField close, TPrice[] closes)
-    {
-        var file = Path.Combine(_folder, "p.parquet");
-        var schema = new ParquetSchema(time, close);
-        await using var stream = File.Create(file);
-        await using var writer = await ParquetWriter.CreateAsync(schema, stream);
-        using var group = writer.CreateRowGroup();
-        await Write(group, schema.DataFields[0], times);
-        await Write(group, schema.DataFields[1], closes);
-        return file;
-    }
-
-    private static Task Write<T>(ParquetRowGroupWriter group, DataField field, T[] values) => values switch
+    private static Task WriteColumnAsync(ParquetRowGroupWriter group, DataField field, Array values) => values switch
     {
         DateTime[] dates => group.WriteAsync<DateTime>(field, dates.AsMemory()),
         double?[] numbers => group.WriteAsync<double>(field, numbers.AsMemory()),
-        double[] numbers => group.WriteAsync<double>(field, numbers.AsMemory()),
         long[] numbers => group.WriteAsync<long>(field, numbers.AsMemory()),
-        float[] numbers => group.WriteAsync<float>(field, numbers.AsMemory()),
-        _ => throw new ArgumentException("a column of another type", nameof(values)),
+        _ => group.WriteAsync(field, (string[])values),
     };
 
-    private Task<PriceSeries> Read(string text, DateTime? to = null, bool fill = false)
+    private async Task<string> WriteParquetAsync(Array times, Array closes)
+    {
+        var file = Path.Combine(_folder, "p.parquet");
+        var schema = new ParquetSchema(
+            new DataField("timestamp", times.GetType().GetElementType()!),
+            new DataField("close", closes.GetType().GetElementType()!));
+        await using var stream = File.Create(file);
+        await using var writer = await ParquetWriter.CreateAsync(schema, stream);
+        using var group = writer.CreateRowGroup();
+        await WriteColumnAsync(group, schema.DataFields[0], times);
+        await WriteColumnAsync(group, schema.DataFields[1], closes);
+        return file;
+    }
+
+    private PriceBars Read(string text, params string[] options)
     {
         var file = Path.Combine(_folder, "p.csv");
         File.WriteAllText(file, text);
-        return PriceFile.Read(new PriceFileWish(file, null, to, fill));
+        return PriceFile.Read(file, Options(options));
     }
 }

@@ -15,9 +15,9 @@ public class PublishedRecordsTests
         .ToDictionary(r => r.Id, StringComparer.Ordinal);
 
     [SkippableFact]
-    public async Task Returns_of_ether_have_the_published_volatility_extremes_and_tails()
+    public void Returns_of_ether_have_the_published_volatility_extremes_and_tails()
     {
-        var bars = await Record("eth");
+        var bars = Record("eth");
         var returns = new Sample(bars.Returns());
         var volatility = Math.Sqrt(returns.Variance * (Tick.YearSeconds / bars.Step));
         Holds("E20", returns.Paths, volatility, returns.Least, returns.Greatest, returns.ExcessKurtosis);
@@ -40,9 +40,9 @@ public class PublishedRecordsTests
 
     /// <summary>Eleven hours of bitcoin are missing; the source does not say whether returns over them count.</summary>
     [SkippableFact]
-    public async Task Returns_of_bitcoin_go_with_them_as_published()
+    public void Returns_of_bitcoin_go_with_them_as_published()
     {
-        var (ether, bitcoin) = (await Record("eth"), await Record("btc"));
+        var (ether, bitcoin) = (Record("eth"), Record("btc"));
         double Correlation(bool overGaps)
         {
             var (own, others) = ether.CommonReturns(bitcoin, overGaps);
@@ -56,10 +56,10 @@ public class PublishedRecordsTests
     private static void Holds(string row, params double[] actual) =>
         Assert.InRange(Rows[row].ErrorOf(actual), 0, Rows[row].Tolerance);
 
-    private static Task<PriceBars> Record(string asset)
+    private static PriceBars Record(string asset)
     {
         var folder = Environment.GetEnvironmentVariable("SCENARIOGRID_RECORDS");
         Skip.If(folder is null, "SCENARIOGRID_RECORDS names no folder of records");
-        return PriceFile.Bars(Path.Combine(folder!, asset + ".csv"), null, null);
+        return PriceFile.Read(Path.Combine(folder!, asset + ".csv"), new PriceFileOptions());
     }
 }
