@@ -55,9 +55,19 @@ public sealed class SearchRounds(SearchGrid grid, string root, int blockPaths, T
     public static Campaign With(Campaign campaign, params string[] overrides)
     {
         var problems = new Problems();
-        return SpecReader.Read(campaign.Name, Encoding.UTF8.GetBytes(campaign.Text), problems) is SpecMap root
-            && CampaignOverrides.Read(campaign.Name, root, overrides, ComponentCatalog.Default, problems) is { } changed
-            ? changed : throw new CommandException(problems);
+        var root = SpecReader.Read(campaign.Name, Encoding.UTF8.GetBytes(campaign.Text), problems) as SpecMap
+            ?? throw new CommandException(problems);
+        var changed = CampaignOverrides.Read(
+            campaign.Name, root, overrides, ComponentCatalog.Default, problems, campaign.Tables)
+            ?? throw new CommandException(problems);
+        if (campaign.Tables.All.Count == 0)
+        {
+            return changed;
+        }
+
+        // The leading comments record the files from which the tables were made.
+        var comments = campaign.Text.Split('\n').TakeWhile(line => line.StartsWith('#'));
+        return changed with { Text = string.Join('\n', [.. comments, changed.Text]) };
     }
 
     /// <summary>The same campaign with some of its cells alone.</summary>
@@ -200,13 +210,13 @@ public sealed class SearchRounds(SearchGrid grid, string root, int blockPaths, T
         var submission = new CampaignSubmission(round.Text, blockPaths, Id: id);
         try
         {
-            await _client.Submit(submission);
+            await _client.Submit(submission, round.Tables);
         }
         catch (GridException e) when (e.Code == "CONFLICT")
         {
             // An earlier start left this round behind, and it was cancelled or belongs to another engine.
             await _client.DiscardAsync(id, "replaced by a new start of its search");
-            await _client.Submit(submission);
+            await _client.Submit(submission, round.Tables);
         }
 
         var engine = (await _client.Status(id)).Engine;

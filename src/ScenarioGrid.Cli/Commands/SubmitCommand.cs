@@ -47,7 +47,7 @@ public static class SubmitCommand
             var submission = new CampaignSubmission(campaign.Text, paths, parsed.GetValue(spread),
                 Enum.Parse<Priority>(parsed.GetValue(priority)!, ignoreCase: true), parsed.GetValue(id));
             await using var link = await ClusterLink.Open(address, terminal, stop);
-            var answer = await link.Cluster.Client.Submit(submission);
+            var answer = await link.Cluster.Client.Submit(submission, campaign.Tables);
             CommonOptions.CheckCampaign(answer.Campaign);
             var isAlone = parsed.GetValue(noWait);
             Say(campaign, answer, parsed.GetValue(output)!, isAlone, terminal);

@@ -1,3 +1,4 @@
+using ScenarioGrid.Data;
 using ScenarioGrid.Measures;
 
 namespace ScenarioGrid.Grains;
@@ -19,8 +20,11 @@ public sealed class CampaignClient(ICampaignFront front, Caller caller, string? 
     private const int ShownHashLength = 16;
 
     /// <summary>Submits a campaign and returns once it is stored.</summary>
+    /// <param name="submission">The campaign.</param>
+    /// <param name="tables">The tables to upload first, or null if the grid has all that the campaign needs.</param>
     /// <exception cref="GridException">INVALID, CONFLICT, BUSY, FORBIDDEN.</exception>
-    public Task<SubmitAnswer> Submit(CampaignSubmission submission) => front.Submit(submission, caller);
+    public Task<SubmitAnswer> Submit(CampaignSubmission submission, TableSet? tables = null) =>
+        TableTransfer.SubmitAsync(front, submission, tables ?? TableSet.Empty, caller);
 
     /// <summary>Returns the status of a campaign.</summary>
     /// <exception cref="GridException">UNKNOWN_CAMPAIGN, STORE_LOST, STORE_DOWN.</exception>

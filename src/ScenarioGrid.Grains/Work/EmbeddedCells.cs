@@ -24,7 +24,8 @@ public sealed class EmbeddedCells(
         await using var grid = await EmbeddedGrid.Start(catalog, workers, plan, kept);
         await grid.Restore(campaign, plan.Cells.Count, known);
         var client = new CampaignClient(grid.Front, Caller.Local);
-        await client.Submit(new CampaignSubmission(plan.Campaign.Text, plan.BlockPaths, Id: campaign));
+        var submission = new CampaignSubmission(plan.Campaign.Text, plan.BlockPaths, Id: campaign);
+        await client.Submit(submission, plan.Campaign.Tables);
         using var results = new StreamingSink(known, arrived);
         try
         {

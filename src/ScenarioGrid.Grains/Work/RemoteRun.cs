@@ -67,7 +67,7 @@ public sealed class RemoteRun(CampaignClient client, RunFolder folder)
             return known;
         }
 
-        var campaign = ReadCampaign(status, text);
+        var campaign = await ReadCampaignAsync(cluster, status, submission.Text);
         return RunFolder.Create(root, id, campaign, submission.BlockPaths, DateTime.UtcNow,
             new RunOrigin(cluster.Address, status.Engine));
     }
@@ -127,7 +127,7 @@ public sealed class RemoteRun(CampaignClient client, RunFolder folder)
         }
 
         var submission = await cluster.Front.Submission(status.Campaign, cluster.Caller);
-        var campaign = earlier?.Campaign ?? ReadCampaign(status, Encoding.UTF8.GetBytes(submission.Text));
+        var campaign = earlier?.Campaign ?? await ReadCampaignAsync(cluster, status, submission.Text);
         var origin = new RunOrigin(cluster.Address, status.Engine);
         var folder = RunFolder.CreateInMemory(
             status.Campaign, campaign, submission.BlockPaths, DateTime.UtcNow, origin, maxResultBytes);
@@ -166,10 +166,13 @@ public sealed class RemoteRun(CampaignClient client, RunFolder folder)
         return status;
     }
 
-    private static Campaign ReadCampaign(CampaignStatus status, byte[] text)
+    private static async Task<Campaign> ReadCampaignAsync(RemoteCluster cluster, CampaignStatus status, string text)
     {
+        var hashes = TableReferences.Find(text);
+        var tables = await TableTransfer.DownloadAsync(cluster.Front, hashes, status.Campaign, cluster.Caller);
+        var bytes = Encoding.UTF8.GetBytes(text);
         var problems = new Problems();
-        return CampaignFile.Read(status.Campaign, text, ComponentCatalog.Default, problems)
+        return CampaignFile.Read(status.Campaign, bytes, ComponentCatalog.Default, problems, tables)
             ?? throw new RunFolderException($"{status.Campaign} was accepted by version {status.Engine}, and this is "
                 + $"{RunFolder.EngineVersion}, which cannot read it: {problems.Sorted()[0]}");
     }

@@ -21,11 +21,11 @@ public sealed class ClusterRuns(ICampaignFront front, string address, TimeProvid
     /// <summary>The cached runs, least recently used first. A cached run is never modified.</summary>
     private readonly List<(SeenRun Seen, RunFolder Run)> _cache = [];
 
-    /// <summary>The memory limit for the results of all cached runs, and therefore of one run, in bytes.</summary>
+    private EditedTables? _edited;
+
+    /// <summary>The memory limit for the results and tables of all cached runs, in bytes.</summary>
     /// <remarks>The default is a quarter of the memory that the process may use.</remarks>
     public long MaxResultBytes { get; init; } = GC.GetGCMemoryInfo().TotalAvailableMemoryBytes / 4;
-
-    private EditedTables? _edited;
 
     public bool IsCluster => true;
 
@@ -85,13 +85,16 @@ public sealed class ClusterRuns(ICampaignFront front, string address, TimeProvid
 
     public async Task<ClusterStatus?> Cluster(Caller caller) => await front.Cluster(caller);
 
+    private static long EstimateBytes(RunFolder run) =>
+        run.ResultBytes + run.Campaign.Tables.All.Sum(table => (long)table.Bytes.Length) * Table.MaxMemoryFactor;
+
     private void AddToCache(SeenRun seen, RunFolder run)
     {
         lock (_lock)
         {
             _cache.RemoveAll(entry => entry.Seen.Key == seen.Key);
             _cache.Add((seen, run));
-            while (_cache.Count > MaxCachedRuns || _cache.Sum(entry => entry.Run.ResultBytes) > MaxResultBytes)
+            while (_cache.Count > MaxCachedRuns || _cache.Sum(entry => EstimateBytes(entry.Run)) > MaxResultBytes)
             {
                 _cache.RemoveAt(0);
             }

@@ -14,6 +14,9 @@ public sealed class Table
     /// <summary>The maximum size of one table in bytes.</summary>
     public const int MaxBytes = 32 * 1024 * 1024;
 
+    /// <summary>The maximum ratio of a table's memory to its size: the bytes, and a double decoded from each.</summary>
+    public const int MaxMemoryFactor = 1 + sizeof(double);
+
     /// <summary>The text that precedes the hash in a reference.</summary>
     public const string ReferencePrefix = "table:";
 

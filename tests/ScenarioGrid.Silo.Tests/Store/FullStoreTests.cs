@@ -1,3 +1,4 @@
+using ScenarioGrid.Data;
 using ScenarioGrid.Grains;
 
 namespace ScenarioGrid.Silo.Tests.Store;
@@ -17,6 +18,29 @@ public sealed class FullStoreTests : IAsyncLifetime
     }
 
     public Task DisposeAsync() => RedisServer.IsRedis ? server.DisposeAsync() : Task.CompletedTask;
+
+    [SkippableFact]
+    public async Task A_full_store_rejects_tables_and_releases_those_of_removed_campaigns()
+    {
+        await using var store = await RedisStore.Open(RedisOptions.Parse(server.Address), "sg:test:");
+        var campaigns = new CampaignLedger(store, new AdmissionLimits());
+        var bytes = new byte[TableChunk.MaxBytes];
+        var table = new Table(bytes);
+        var chunk = new TableChunk(table.Hash, bytes.Length, 0, bytes);
+        await campaigns.Tables.WriteAsync("ann", chunk);
+        await campaigns.Accept(new($"a: {table.Reference}", 8), "first", 10, "ann", "1");
+        await campaigns.Accept(new($"b: {table.Reference}", 8), "second", 10, "ann", "1");
+        await Fill(store, "second-01");
+
+        var error = await Assert.ThrowsAsync<GridException>(() => campaigns.Tables.WriteAsync("bob", chunk));
+        Assert.Equal("BUSY", error.Code);
+        await campaigns.Cancel("first-01", "full");
+        await campaigns.Remove("first-01");
+        Assert.Single((await campaigns.Tables.LoadAsync("ann", [table.Hash])).All);
+        await campaigns.Cancel("second-01", "full");
+        await campaigns.Remove("second-01");
+        Assert.Null((await store.Read(LedgerKeys.TableChunk("ann", table.Hash, 0)))[0].Value);
+    }
 
     [SkippableFact]
     public async Task A_full_store_refuses_campaigns_and_is_emptied_by_removing_what_has_ended()

@@ -39,7 +39,9 @@ public sealed class SeriesFilesTests : IDisposable
         Assert.Empty(cut.Warnings);
         Assert.Contains("dropped 1 of", Assert.Single(joined.Warnings).Message, StringComparison.Ordinal);
         Assert.Contains("# btc-193-days.csv: dropped 1 of", joined.Text, StringComparison.Ordinal);
-        Assert.Equal(0.86, Correlation(joined), 0.01);
+
+        // Computed from the common dates of the two files with the statistics module of Python.
+        Assert.Equal(0.879377, Correlation(joined), 1e-5);
     }
 
     [Theory]

@@ -1,4 +1,4 @@
-# One file is a day longer. The series must be joined on their dates, or the markets lose their correlation of 0.86.
+# One file is a day longer. The series must be joined on their dates, or the markets lose their correlation of 0.88.
 version: 1
 campaign: two-files
 seed: 1

@@ -1,0 +1,151 @@
+using ScenarioGrid.Cli.Tests.Cluster;
+using ScenarioGrid.Cli.Tests.Pages;
+using ScenarioGrid.Data;
+using ScenarioGrid.Grains;
+using ScenarioGrid.Models.Kernel;
+using ScenarioGrid.Reports.Pages;
+using ScenarioGrid.Reports.Runs;
+using ScenarioGrid.Silo;
+
+namespace ScenarioGrid.Cli.Tests.Commands;
+
+/// <summary>Campaigns whose price files are larger than a campaign file may be.</summary>
+public sealed class PriceTableTests : IDisposable
+{
+    private const int MinutesPerYear = 525_600;
+
+    private readonly TempFolder _folder = new();
+
+    private string Campaign => _folder["campaign.yaml"];
+
+    public void Dispose() => _folder.Dispose();
+
+    [Fact]
+    public async Task A_year_of_minute_bars_gives_the_same_results_locally_and_on_a_cluster()
+    {
+        WriteCampaign(MinutesPerYear);
+        await using var grid = await EmbeddedGrid.Start(ComponentCatalog.Default, workers: 1);
+        await using var cluster = await FakeCluster.StartForAsync(grid.Front);
+        string[] remote = ["--cluster", cluster.Address, "--runs", _folder["remote"]];
+
+        (await ConsoleRun.Of("run", Campaign, "--id", "year", "--runs", _folder["local"])).Expect(Exit.Ok);
+        File.Delete(_folder["eth.csv"]);
+        File.Delete(_folder["btc.csv"]);
+        (await ConsoleRun.Of(["submit", _folder["local/year/campaign.yaml"], "--id", "year", .. remote]))
+            .Expect(Exit.Ok);
+
+        var local = RunManifest.Read(_folder["local/year/manifest.json"]);
+        Assert.NotNull(local.ResultHash);
+        Assert.Equal(local.ResultHash, RunManifest.Read(_folder["remote/year/manifest.json"]).ResultHash);
+        (await ConsoleRun.Of("verify", "year", "--runs", _folder["remote"])).Expect(Exit.Ok);
+        await AssertPagesAsync(new ClusterRuns(grid.Front, cluster.Address, TimeProvider.System), "year");
+
+        var table = new FileInfo(Directory.GetFiles(_folder["remote/year/tables"])[0]);
+        Assert.True(table.Length > 4 * TableChunk.MaxBytes);
+        foreach (var campaign in await grid.Front.List(Caller.Local))
+        {
+            await new CampaignClient(grid.Front, Caller.Local).DiscardAsync(campaign.Campaign, "test");
+        }
+
+        await AssertNotStoredAsync(grid.Front, table.Name);
+    }
+
+    [Fact]
+    public async Task A_run_needs_its_tables_but_not_the_original_files()
+    {
+        WriteCampaign(500);
+        string[] run = ["small", "--runs", _folder["runs"]];
+        (await ConsoleRun.Of(["run", Campaign, "--id", .. run])).Expect(Exit.Ok);
+        File.Delete(_folder["eth.csv"]);
+        File.Delete(_folder["btc.csv"]);
+
+        (await ConsoleRun.Of(["verify", .. run])).Expect(Exit.Ok);
+        (await ConsoleRun.Of(["trace", .. run, "--cell", "0"])).Expect(Exit.Ok);
+        (await ConsoleRun.Of(["report", .. run])).Expect(Exit.Ok);
+        (await ConsoleRun.Of(["resume", .. run, "--paths", "32"])).Expect(Exit.Ok);
+        await AssertPagesAsync(new Cli.Pages.FolderRuns(_folder["runs"]), "small");
+
+        var table = Directory.GetFiles(_folder["runs/small/tables"])[0];
+        await File.AppendAllTextAsync(table, "x");
+        var damaged = await ConsoleRun.Of(["verify", .. run]);
+        Assert.NotEqual(Exit.Ok, damaged.Exit);
+        Assert.Contains($"{table} is damaged", damaged.Error, StringComparison.Ordinal);
+    }
+
+    [Fact]
+    public async Task A_search_on_a_cluster_uploads_its_tables_and_leaves_none_behind()
+    {
+        WriteCampaign(500);
+        await using var grid = await EmbeddedGrid.Start(ComponentCatalog.Default, workers: 1);
+        await using var cluster = await FakeCluster.StartForAsync(grid.Front);
+        string[] run = ["found", "--runs", _folder["runs"]];
+
+        (await ConsoleRun.Of(["balance", Campaign, "--cluster", cluster.Address, "--id", .. run])).Expect(Exit.Ok);
+
+        (await ConsoleRun.Of(["verify", .. run])).Expect(Exit.Ok);
+        Assert.Contains("read from eth.csv", await File.ReadAllTextAsync(_folder["runs/found/campaign.yaml"]),
+            StringComparison.Ordinal);
+        await AssertNotStoredAsync(grid.Front, Path.GetFileName(Directory.GetFiles(_folder["runs/found/tables"])[0]));
+    }
+
+    [Fact]
+    public async Task A_run_folder_with_a_symbolic_link_is_rejected()
+    {
+        WriteCampaign(500);
+        string[] run = ["small", "--runs", _folder["runs"]];
+        (await ConsoleRun.Of(["run", Campaign, "--id", .. run])).Expect(Exit.Ok);
+        File.Delete(_folder["runs/small/report.html"]);
+        File.CreateSymbolicLink(_folder["runs/small/report.html"], _folder["eth.csv"]);
+
+        var ended = await ConsoleRun.Of(["show", .. run]);
+
+        Assert.NotEqual(Exit.Ok, ended.Exit);
+        Assert.Contains("report.html is a symbolic link", ended.Error, StringComparison.Ordinal);
+    }
+
+    private static async Task AssertNotStoredAsync(ICampaignFront front, string hash) => Assert.Equal(
+        TableLedger.Missing,
+        (await Assert.ThrowsAsync<GridException>(() => front.ReadTable(hash, 0, null, Caller.Local))).Code);
+
+    /// <summary>Opens the pages that run paths again, and checks and starts the campaign as the editor does.</summary>
+    private static async Task AssertPagesAsync(IRunSource source, string id)
+    {
+        await using var site = await PageSite.Start(source);
+        await site.Client.GetStringAsync($"/runs/{id}/report");
+        await site.Client.GetStringAsync($"/runs/{id}{PathPage.Address}");
+
+        using var folder = await source.Open(id, Caller.Local, default);
+        Assert.Contains(Table.ReferencePrefix, folder.Campaign.Text, StringComparison.Ordinal);
+        using var check = await site.Client.PostAsync("/try/check", new StringContent(folder.Campaign.Text));
+        Assert.Contains("\"problems\":[]", await check.Content.ReadAsStringAsync(), StringComparison.Ordinal);
+        Assert.True((await source.Start(folder.Campaign.Text, Caller.Local)).IsNew);
+    }
+
+    private void WriteCampaign(int bars)
+    {
+        WriteCloses("eth.csv", bars, seed: 1);
+        WriteCloses("btc.csv", bars + 1, seed: 2);
+        File.WriteAllText(Campaign, """
+            version: 1
+            campaign: minutes
+            paths: 16
+            scenario:
+              horizon: 1h
+              tick: 1m
+              instances:
+                eth: {kind: bootstrap-market, series: eth.csv}
+                btc: {kind: bootstrap-market, series: btc.csv}
+            sweep: {eth.scale: [1, 2]}
+            measures: {both: eth.price + btc.price}
+            objectives: {spread: minimise both.sd}
+            across: {}
+            """);
+    }
+
+    private void WriteCloses(string name, int bars, int seed)
+    {
+        var random = new Random(seed);
+        File.WriteAllLines(_folder[name], Enumerable.Range(0, bars)
+            .Select(minute => $"{1_704_067_200_000 + 60_000L * minute},{100_000 + random.Next(500)}"));
+    }
+}
