@@ -41,7 +41,7 @@ public class AskingCommandTests(SmallRun run)
         // The calibrated block allocates by the clock; the plan itself must not.
         var problems = new Problems();
         var bytes = await File.ReadAllBytesAsync(SmallRun.File);
-        var source = (await CampaignSource.Open(SmallRun.File, bytes, ComponentCatalog.Default, problems))!;
+        var source = CampaignSource.Open(SmallRun.File, bytes, ComponentCatalog.Default, problems)!;
         source.Bind([], problems);
         var before = GC.GetAllocatedBytesForCurrentThread();
         var plan = new ScenarioPlan(source.Bind([Windows, Fees], problems)!);

@@ -135,9 +135,12 @@ public sealed class PriceTableTests : IDisposable
               instances:
                 eth: {kind: bootstrap-market, series: eth.csv}
                 btc: {kind: bootstrap-market, series: btc.csv}
-            sweep: {eth.scale: [1, 2]}
+                ethereum: {kind: proof-of-stake-chain, market: eth}
+                pool: {kind: constant-product-venue, chain: ethereum, market: eth}
+                twap: {kind: twap-oracle, venue: pool}
+            sweep: {twap.window: [5m, 30m]}
             measures: {both: eth.price + btc.price}
-            objectives: {spread: minimise both.sd}
+            objectives: {spread: minimise both.sd, lag: minimise twap.lag.mean}
             across: {}
             """);
     }
