@@ -27,7 +27,8 @@ public static class TableTransfer
 
                 return await front.Submit(submission, caller);
             }
-            catch (GridException e) when (e.Code == TableLedger.Missing && tables.All.Count > 0 && attempt < MaxAttempts)
+            catch (GridException e)
+                when (e.Code == TableLedger.Missing && tables.All.Count > 0 && attempt < MaxAttempts)
             {
                 // Another campaign with the same table was removed between the upload and the submission.
             }
