@@ -2,9 +2,7 @@ using System.Text.Encodings.Web;
 using System.Text.Json;
 using System.Text.Json.Nodes;
 using System.Text.RegularExpressions;
-using ScenarioGrid.Data;
 using ScenarioGrid.Models.Kernel;
-using ScenarioGrid.Models.Records;
 using MemberInfo = System.Reflection.MemberInfo;
 
 namespace ScenarioGrid.Campaigns;
@@ -121,7 +119,7 @@ public sealed partial class CampaignSchema
 
         if (kind.ReadsSeries)
         {
-            properties[SystemBinder.SeriesKey] = Series();
+            properties[SystemBinder.SeriesKey] = SeriesSchema.Create();
         }
 
         if (kind.Shock is { } shock)
@@ -147,29 +145,6 @@ public sealed partial class CampaignSchema
         map["required"] = Texts(required);
         map["description"] = _describe(kind.Type);
         return map;
-    }
-
-    private static JsonObject Series()
-    {
-        static JsonObject Described(JsonObject value, string description)
-        {
-            value["description"] = description;
-            return value;
-        }
-
-        var file = Map([
-            ("file", Described(new JsonObject { ["type"] = "string" }, "a CSV or Parquet file of prices")),
-            .. PriceFileOptions.All.Select(option => (
-                option.Key, Described(option.Choices is { } choices ? Choice(choices) : Scalar(), option.Description))),
-            ("gaps", Described(Choice(SeriesFiles.GapChoices), "whether to hold the price over missing bars")),
-            ("join", Described(Choice(SeriesFiles.JoinChoices),
-                "whether to cut the file to the dates that all markets of this kind have")),
-        ]);
-        return new JsonObject
-        {
-            ["anyOf"] = new JsonArray(new JsonObject { ["type"] = "string" }, Needing(file, "file")),
-            ["description"] = "Recorded prices: a file, or one of " + string.Join(", ", RecordedSeries.Names),
-        };
     }
 
     private JsonObject Parameter(ParameterInfo parameter)

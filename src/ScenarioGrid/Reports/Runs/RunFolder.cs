@@ -1,7 +1,6 @@
 using System.Reflection;
 using System.Runtime.InteropServices;
 using System.Security.Cryptography;
-using System.Text;
 using ScenarioGrid.Assessment;
 using ScenarioGrid.Campaigns;
 using ScenarioGrid.Cells;
@@ -55,15 +54,13 @@ public sealed partial class RunFolder : IDisposable
         string root, string? id, Campaign campaign, int blockPaths, DateTime nowUtc, RunOrigin? origin = null)
     {
         Directory.CreateDirectory(root);
-        var text = Encoding.UTF8.GetBytes(campaign.Text);
         var draft = Path.Combine(root, $".{Guid.NewGuid():N}.partial");
         var manifest = RunManifest.Create(id, campaign, blockPaths, nowUtc, origin);
         Directory.CreateDirectory(draft);
         var folder = new RunFolder(draft, campaign, manifest);
         try
         {
-            AtomicFile.Write(Path.Combine(draft, "campaign.yaml"), s => s.Write(text));
-            WriteTables(draft, campaign.Tables);
+            RunInputs.Write(draft, campaign);
             folder.Hold();
             folder.MoveTo(root, id);
             return folder;
@@ -89,22 +86,7 @@ public sealed partial class RunFolder : IDisposable
     public static async Task<RunFolder> Open(string path, ComponentCatalog catalog, bool isMended = false)
     {
         var manifest = RunManifest.Read(Path.Combine(path, "manifest.json"));
-        RejectLinks(path);
-        var file = Path.Combine(path, "campaign.yaml");
-        if (!File.Exists(file))
-        {
-            throw new RunFolderException($"{path} has no campaign.yaml; start the campaign again into a new folder");
-        }
-
-        var bytes = await File.ReadAllBytesAsync(file);
-        if (HashOf(bytes) != manifest.InputHash)
-        {
-            throw new RunFolderException($"{file} was changed after the run began; put it back, or start a new run");
-        }
-
-        var problems = new Problems();
-        var campaign = CampaignFile.Read(file, bytes, catalog, problems, ReadTables(path, bytes))
-            ?? throw new RunFolderException(problems.Sorted()[0].ToString());
+        var campaign = await RunInputs.ReadAsync(path, manifest.InputHash, catalog);
         var folder = new RunFolder(path, campaign, manifest);
         await folder.Load(isMended);
         return folder;
