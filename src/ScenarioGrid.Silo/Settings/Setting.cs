@@ -52,7 +52,7 @@ public sealed record Setting(string Flag, string? Default, string Help, string? 
         "requests-per-second", "20", "HTTP requests a second of one token to this silo; twice as many at once");
 
     public static Setting SubmitsPerMinute { get; } = new(
-        "submits-per-minute", "10", "campaigns that one token may submit to this silo in a minute");
+        "submits-per-minute", "10", "campaigns and model checks that one token may submit to this silo in a minute");
 
     public static Setting OrleansDashboard { get; } = new(
         "orleans-dashboard", "false", "true to show operators the dashboard of Orleans at /orleans");

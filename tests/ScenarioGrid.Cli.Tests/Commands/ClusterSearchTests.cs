@@ -186,6 +186,22 @@ public sealed class ClusterSearchTests : IAsyncLifetime, IDisposable
         Assert.Contains("NOT_FINITE", ended.Out + ended.Error, StringComparison.Ordinal);
     }
 
+    [Theory]
+    [InlineData(0.001, 0.002, "pass", Exit.Ok)]
+    [InlineData(0.001, 0.02, "undecided", Exit.Undecided)]
+    [InlineData(0.02, 0.03, "fail", Exit.Threshold)]
+    public async Task Break_has_the_verdict_of_its_base_case(double low, double high, string status, int exit)
+    {
+        void SetEstimates(FakeCampaign campaign) => Replace(
+            campaign, WithInterval(Compute(campaign.Submission), low, high));
+        _afterRound = (campaign, _) => SetEstimates(campaign);
+        Front.Retried = SetEstimates;
+
+        using var json = JsonDocument.Parse((await BreakAsync()).Expect(exit).Out);
+
+        Assert.Equal(status, json.RootElement.GetProperty("status").GetString());
+    }
+
     private static IReadOnlyList<CellResult> Compute(CampaignSubmission submission)
     {
         var text = Encoding.UTF8.GetBytes(submission.Text);
@@ -202,10 +218,13 @@ public sealed class ClusterSearchTests : IAsyncLifetime, IDisposable
     }
 
     /// <summary>Returns the results of a faulty silo, which reports every estimate as 1.</summary>
-    private static IReadOnlyList<CellResult> Corrupt(IReadOnlyList<CellResult> results) =>
+    private static IReadOnlyList<CellResult> Corrupt(IReadOnlyList<CellResult> results) => WithInterval(results, 1, 1);
+
+    /// <summary>Replaces every estimate by an interval, with the value at its lower end.</summary>
+    private static IReadOnlyList<CellResult> WithInterval(IReadOnlyList<CellResult> results, double low, double high) =>
         [.. results.Select(result => result with
         {
-            Estimates = [.. result.Estimates.Select(estimate => estimate with { Value = 1, Low = 1, High = 1 })],
+            Estimates = [.. result.Estimates.Select(estimate => estimate with { Value = low, Low = low, High = high })],
         })];
 
     private static void Replace(FakeCampaign campaign, IReadOnlyList<CellResult> results)
