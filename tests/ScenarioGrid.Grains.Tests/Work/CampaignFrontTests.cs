@@ -210,9 +210,10 @@ public sealed class CampaignFrontTests : IAsyncLifetime
         var (before, _) = await Run("again", Bomb("false", "[1, 2, 3]"));
         Assert.Equal(1, before.Failed);
         await _cluster.Front.Retry("again", Caller.Local);
-        var (after, results) = await Run("again", Bomb("false", "[1, 2, 3]"));
+        var (after, _) = await Run("again", Bomb("false", "[1, 2, 3]"));
         Assert.Equal((3, 1, before.PathTicks), (after.Done, after.Failed, after.PathTicks));
-        Assert.Equal(4, results.Count);
+        var stored = await _cluster.Front.Results("again", shard: 0, from: 0, Caller.Local);
+        Assert.Equal(4, stored.Batches.SelectMany(PackedResults.ReadSound).Count());
     }
 
     [Fact]

@@ -95,16 +95,31 @@ public sealed class CheckGrainTests(CheckGrainTests.ThreeSilos silos) : IClassFi
     public async Task A_check_begins_anew_when_a_silo_dies()
     {
         await using var cluster = await TestCluster.Start(3);
-        var dying = Task.CompletedTask;
-        var outcome = await Ended(cluster, Question("two-phase", "n=8"), now =>
+        using var stop = new CancellationTokenSource(TimeSpan.FromMinutes(5));
+        var pace = new PollPace();
+        var job = await cluster.Front.SubmitCheck(Question("two-phase", "n=8"), Caller.Local);
+        while (job.Status!.Distinct <= 1000)
         {
-            if (now.Distinct > 1000 && cluster.Cluster.Silos.Count == 3 && dying.IsCompleted)
-            {
-                dying = cluster.Cluster.KillSiloAsync(cluster.Cluster.Silos[^1]);
-            }
-        });
-        await dying;
+            await pace.Wait(true, stop.Token);
+            job = await cluster.Front.PollCheck(job.Id, Caller.Local);
+        }
 
+        await cluster.Cluster.KillSiloAsync(cluster.Cluster.Silos[^1]);
+        while (job.State == CheckState.Running)
+        {
+            await pace.Wait(true, stop.Token);
+            try
+            {
+                job = await cluster.Front.PollCheck(job.Id, Caller.Local);
+            }
+            catch (Exception e) when (e is OrleansException or TimeoutException or GridException { Code: "STORE_DOWN" })
+            {
+                // The lost silo was the gateway or the coordinator. The command line also polls again in this case.
+            }
+        }
+
+        Assert.Equal(CheckState.Completed, job.State);
+        var outcome = job.Status!.ToOutcome()!;
         Assert.Equal(2, cluster.Cluster.Silos.Count);
         Assert.Equal((1_745_408, 18_507_778, true),
             (outcome.Progress.Distinct, outcome.Progress.Generated, outcome.IsExhaustive));
@@ -175,13 +190,12 @@ public sealed class CheckGrainTests(CheckGrainTests.ThreeSilos silos) : IClassFi
 
     private static string Text(CheckOutcome outcome) => JsonSerializer.Serialize(outcome with { Bytes = 0 });
 
-    private static async Task<CheckOutcome> Ended(
-        TestCluster cluster, CheckQuestion question, Action<CheckStatus>? progress = null)
+    private static async Task<CheckOutcome> Ended(TestCluster cluster, CheckQuestion question)
     {
         using var stop = new CancellationTokenSource(TimeSpan.FromSeconds(120));
         var client = new CampaignClient(cluster.Front, Caller.Local);
         var submitted = await client.SubmitCheckAsync(question);
-        var completed = await client.FollowCheckAsync(submitted.Id, status => progress?.Invoke(status), stop.Token);
+        var completed = await client.FollowCheckAsync(submitted.Id, _ => { }, stop.Token);
         return completed.Status!.ToOutcome()!;
     }
 
