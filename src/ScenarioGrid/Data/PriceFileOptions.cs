@@ -103,7 +103,9 @@ public sealed record PriceFileOptions
             return zone;
         }
 
-        if (text is ['+' or '-', ..] && TimeFormat.Iso().Parse("1970-01-01 00:00" + text) is { } midnight)
+        const double MaxOffsetSeconds = 14 * 3600;
+        if (text is ['+' or '-', ..] && TimeFormat.Iso().Parse("1970-01-01 00:00" + text) is { } midnight
+            && Math.Abs(midnight.Seconds) <= MaxOffsetSeconds)
         {
             return TimeZoneInfo.CreateCustomTimeZone(text, TimeSpan.FromSeconds(-midnight.Seconds), text, text);
         }

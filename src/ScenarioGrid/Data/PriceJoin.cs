@@ -102,8 +102,9 @@ public sealed class PriceJoin
         var late = Files[lag > 0 ? second : first].File;
         var early = Files[lag > 0 ? first : second].File;
         return new TimeShift(first, second, $"the times of {late} appear to be {Math.Abs(lag) * step} s later than "
-            + $"those of {early}: the correlation is {unshifted:0.00} as dated and {shifted:0.00} after that shift; "
-            + "set stamp to end for a file whose times are the ends of its bars (CoinGecko), or set timeZone");
+            + $"those of {early}: the signs of their returns imply a correlation of {unshifted:0.00} as dated and "
+            + $"{shifted:0.00} after that shift; set stamp to end for a file whose times are the ends of its bars "
+            + "(CoinGecko), or set timeZone");
     }
 
     /// <summary>Returns the log-return of each step of the grid, or NaN where it is unknown.</summary>

@@ -145,9 +145,18 @@ public sealed class PriceFileTests : IDisposable
     [Theory]
     [InlineData("from=01/02/2023")]
     [InlineData("timeZone=Mars")]
+    [InlineData("timeZone=+25:00")]
+    [InlineData("timeZone=../../../etc/localtime")]
     [InlineData("stamp=middle")]
     public void An_invalid_or_ambiguous_option_is_rejected(string option) =>
         Assert.Throws<PriceFileException>(() => Options(option));
+
+    [Theory]
+    [InlineData("yyyy'")]
+    [InlineData("yyyy%")]
+    [InlineData("MM/dd")]
+    public void A_malformed_date_format_is_an_error_of_the_file(string format) =>
+        Assert.Throws<PriceFileException>(() => Read("01/13,1\n01/14,2\n01/15,3", $"dateFormat={format}"));
 
     [Fact]
     public void Times_that_are_all_a_little_late_are_moved_to_the_hour()
