@@ -20,7 +20,6 @@ scenario:
     - {at: 30d, shock: chain-halt, chain: ethereum, for: 6h}
     - {at: 60d, shock: chain-reorganisation, chain: ethereum, blocks: 7 blocks}
 measures:
-  loss: bridge.expectedLoss + bridge.undone
   upkeep: bridge.runningCost + bridge.livenessCost
 sweep:
   bridge.threshold: {from: 7, to: 16, steps: 10}
@@ -33,9 +32,9 @@ across:
   chain-reorganisation.blocks: [60 blocks]
 current: {bridge.threshold: 10, bridge.dailyLimit: 50M USD, bridge.confirmations: 32 blocks}
 objectives:
-  robustness: minimise loss.mean
+  robustness: minimise bridge.expectedLoss.mean
   scalability: minimise bridge.delay.p95
   efficiency: minimise upkeep.mean
 thresholds:
-  - loss.mean < 500k USD
+  - bridge.expectedLoss.mean < 500k USD
   - bridge.delay.p95 < 6h

@@ -17,7 +17,7 @@ scenario:
     # NiceHash had 0.3 % of bitcoin's hash power for rent in March 2020 (Messari).
     bitcoin: {kind: proof-of-work-chain, market: btc, rentableHash: 0.003, accidentRate: 0.12 /yr}
     ethereum: {kind: proof-of-stake-chain, market: eth, accidentRate: 0.3 /yr, accidentDepth: 7 blocks}
-    # The double spenders are those below: expectedLoss counts accidents only.
+    # The only double spenders are the two attacks below, so there are no random ones.
     btc-desk: {kind: deposit-desk, chain: bitcoin, inflow: 5M USD/d, depositSize: 10M USD, doubleSpends: 0 /yr}
     eth-desk: {kind: deposit-desk, chain: ethereum, inflow: 5M USD/d, depositSize: 10M USD, depositLimit: 20M USD,
                doubleSpends: 0 /yr}
@@ -28,9 +28,8 @@ scenario:
     - {name: miner, at: 10d, attack: double-spend, target: btc-desk, budget: 30M USD}
     - {name: staker, at: 10d, attack: double-spend, target: eth-desk, budget: 30M USD}
 measures:
-  loss: btc-desk.stolen + btc-desk.expectedLoss + eth-desk.stolen + eth-desk.expectedLoss
-  cost: btc-desk.stolen + btc-desk.expectedLoss + btc-desk.waitingCost + eth-desk.stolen + eth-desk.expectedLoss
-        + eth-desk.waitingCost
+  loss: btc-desk.expectedLoss + eth-desk.expectedLoss
+  cost: btc-desk.expectedLoss + btc-desk.waitingCost + eth-desk.expectedLoss + eth-desk.waitingCost
 sweep:
   btc-desk.confirmations: [3 blocks, 6 blocks, 12 blocks, 24 blocks, 36 blocks, 48 blocks]
   btc-desk.depositLimit: [10M USD, 20M USD, 50M USD]

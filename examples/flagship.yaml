@@ -60,7 +60,7 @@ ledger:
   bad-debt-on-ethereum: vaults.badDebt
   bad-debt-of-wrapped-loans: loans.badDebt
   losses-of-the-exchange: perps.badDebt
-  thefts: bridge.stolen + bridge.expectedLoss
+  thefts: bridge.expectedLoss
   rollups: optimistic.expectedLoss + validity.expectedLoss
   keys-and-hosts: bridge.runningCost
   waiting: bridge.livenessCost + optimistic.lockedCost + validity.lockedCost

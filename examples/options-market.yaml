@@ -30,7 +30,7 @@ across:
   fall.size: [-30 %]
   halt.for: [40m]
 sweep:
-  exchange.marginModel: [isolated, cross, deribit, derive]
+  exchange.marginModel: [isolated, cross, grid-35, derive]
   exchange.makerInterval: [2m, 10m, 1h]
   exchange.insuranceStart: [20M USD, 50M USD]
 current: {exchange.marginModel: derive, exchange.makerInterval: 1h, exchange.insuranceStart: 20M USD}

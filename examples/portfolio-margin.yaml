@@ -18,7 +18,7 @@ scenario:
              liquiditySpeed: 0 /yr}
     feed: {kind: push-feed, chain: rollup, market: eth}
     surface: {kind: option-surface, market: eth, interval: 10m}
-    exchange: {kind: portfolio-margin, chain: rollup, oracle: feed, surface: surface, router: venues, marginModel: deribit,
+    exchange: {kind: portfolio-margin, chain: rollup, oracle: feed, surface: surface, router: venues, marginModel: grid-35,
                insuranceStart: 20M USD}
   stress:
     # Volatility comes in clusters: in a bad world the day is wilder than the surface knew the day before.

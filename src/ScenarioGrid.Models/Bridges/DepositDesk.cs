@@ -16,6 +16,7 @@ namespace ScenarioGrid.Models.Bridges;
 /// thefts      = doubleSpends odds / (1 + (effort / (odds L))^4)
 /// expected    = h L thefts / (1 + thefts pauseTime)        after each the desk is closed
 ///             + h accidents exp(-z/m) unseen respent L       m blocks undone by an accident, on average
+///             + stolen + undone without an accident           what the scenario's attacks and shocks take on the path
 /// unseen      = exp(-z d/noticeTime)                         chance that the desk is open when such a deposit counts
 /// stolen      what attackers have spent twice, when the chain undoes z blocks; the desk then closes for a while
 /// undone      respent L, when an accident undoes z blocks unseen: all see both branches, and some spend on both
@@ -100,6 +101,9 @@ public sealed class DepositDesk(DepositDesk.Parameters p) : Component
     /// <summary>Blocks that one undoes, the mean.</summary>
     public Lane<Block> AccidentBlocks { get; } = Lane.Input<Block>("chain.accidentBlocks");
 
+    /// <summary>1 in a tick in which only an accident undoes blocks.</summary>
+    public Lane<Fraction> IsAccident { get; } = Lane.Input<Fraction>("chain.isAccident");
+
     /// <summary>Value of deposits whose makers have spent it elsewhere in the blocks that the chain takes
     /// instead.</summary>
     public Lane<Usd> DoubleSpent { get; } = Lane.Inbox<Usd>();
@@ -126,7 +130,8 @@ public sealed class DepositDesk(DepositDesk.Parameters p) : Component
     [Called("chance that a double spend succeeds")]
     [Bounds(0, 1)] public Lane<Fraction> Odds { get; } = Lane.Output<Fraction>(0, Over.Max);
 
-    /// <summary>Value lost on average, by the odds, whether anything happens on a path or not.</summary>
+    /// <summary>Value lost to double spends and reorganisations. Random ones count at their rates, and the scenario's
+    /// attacks and shocks as simulated. Do not add stolen or undone to it.</summary>
     [Bounds(0)] public Lane<Usd> ExpectedLoss { get; } = Lane.Output<Usd>(0, Over.Total);
 
     /// <summary>Value that the cost of a majority attack protects.</summary>
@@ -159,11 +164,12 @@ public sealed class DepositDesk(DepositDesk.Parameters p) : Component
 
     protected override void Step(in Tick tick, int i)
     {
-        Lose(tick, i);
+        var scenarioLoss = Lose(tick, i);
         var isOpen = (PauseLeft[i] <= 0) & (Halted[i] < 0.5);
         PauseLeft[i] = Vec.Max(PauseLeft[i] - tick.Seconds, 0);
         Prize[i] = Vec.Where(isOpen, p.DepositLimit);
         Reckon(tick, i, isOpen);
+        ExpectedLoss[i] += scenarioLoss;
 
         Deposits[i] = Counts.Poisson(p.Inflow * tick.Seconds / p.DepositSize, tick.Uniform(DepositDraw, i));
         Queue[i] += Deposits[i] * p.DepositSize;
@@ -177,13 +183,14 @@ public sealed class DepositDesk(DepositDesk.Parameters p) : Component
     }
 
     /// <summary>Blocks are undone, and with them deposits that counted.</summary>
-    private void Lose(in Tick tick, int i)
+    /// <returns>The part of the loss that the scenario's attacks and shocks caused.</returns>
+    private Vec Lose(in Tick tick, int i)
     {
         IsDraining[i] = 0;
         var isDeep = ReorgDepth[i] >= _depth;
         if (isDeep.None)
         {
-            return;
+            return 0;
         }
 
         var loot = Vec.Where(isDeep, Vec.Min(DoubleSpent[i], Prize[i]));
@@ -193,7 +200,9 @@ public sealed class DepositDesk(DepositDesk.Parameters p) : Component
         PauseLeft[i] = Vec.Select(loot > 0, p.PauseTime, PauseLeft[i]);
 
         var isUnseen = isDeep & (Prize[i] > 0) & (DoubleSpent[i] <= 0) & (tick.Uniform(NoticeDraw, i) < Unseen(i));
-        Undone[i] += Vec.Where(isUnseen, p.Respent * p.DepositLimit);
+        var undone = Vec.Where(isUnseen, p.Respent * p.DepositLimit);
+        Undone[i] += undone;
+        return loot + Vec.Where(IsAccident[i] <= 0, undone);
     }
 
     /// <summary>Chance that nobody notices a split until deposits count.</summary>

@@ -89,11 +89,14 @@ public sealed class LightClientBridge(LightClientBridge.Parameters p) : Componen
         var reach = Escrow.Reach(tick, i);
         var forged = Forgeries.Step(tick, i, tick.Uniform(TickDraw, i), running, reach, CorruptionRate[i]);
         var claim = Vec.Select(betrays | captured, reach, p.Forgeries.ClaimShare * reach);
-        Loot.Add(i, Escrow.Rob(tick, i, betrays | captured | forged, claim));
+        var stolen = Escrow.Rob(tick, i, betrays | captured | forged, claim);
+        Loot.Add(i, stolen);
+        Escrow.ScenarioLoss[i] += Vec.Where(betrays | Forgeries.Trust.IsCapturedByAttack(i), stolen);
 
         Escrow.Transfer(tick, i, ArrivalDraw, !(Forgeries.IsFrozen[i] > 0) & Escrow.Hosting.IsUp(i));
         var check = 0.5 * p.HeaderInterval + Forgeries.Trust.ProvingTime[i] + p.Forgeries.ExecutionDelay;
         Escrow.Publish(tick, i, check, Loot.Stolen[i]);
         Escrow.RunningCost[i] += Gas.Of(i, 1) * GasUsed[i] + Forgeries.Trust.ProofCost[i];
+        Forgeries.Trust.ExpectedLoss[i] += Escrow.ScenarioLoss[i];
     }
 }

@@ -99,7 +99,8 @@ public sealed class LiquidityNetworkBridge(LiquidityNetworkBridge.Parameters p) 
     /// <summary>Backing of what has crossed: tokens that are at home there need none.</summary>
     [Bounds(0, 1)] public Lane<Fraction> KnownBacking { get; } = Lane.Output<Fraction>(1);
 
-    /// <summary>What failures take in the tick in expectation, whether any comes on a path or not.</summary>
+    /// <summary>Value lost to failures, counted at their rate, and to undone deposits, counted as simulated. Do not add
+    /// stolen or undone to it.</summary>
     [Bounds(0)] public Lane<Usd> ExpectedLoss { get; } = Lane.Output<Usd>(0, Over.Total);
 
     /// <summary>Capital cost of the pool.</summary>
@@ -134,7 +135,7 @@ public sealed class LiquidityNetworkBridge(LiquidityNetworkBridge.Parameters p) 
         Gone[i] = paid * (1 - p.Fee) + lost + undone;
         PauseLeft[i] = Vec.Select(fails, p.PauseTime, Vec.Max(PauseLeft[i] - tick.Seconds, 0));
         Delay[i] = DelayMax[i] = Confirmations.Wait(i) + PauseLeft[i] + Queue[i] / Math.Max(p.Outflow, 1e-9);
-        ExpectedLoss[i] = InTransit[i] * _failure;
+        ExpectedLoss[i] = InTransit[i] * _failure + undone;
         RunningCost[i] = (Liquid[i] + InTransit[i]) * (p.CapitalCost * tick.Years);
         LivenessCost[i] += Queue[i] * (p.CapitalCost * tick.Years);
     }

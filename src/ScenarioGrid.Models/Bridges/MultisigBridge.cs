@@ -8,6 +8,8 @@ namespace ScenarioGrid.Models.Bridges;
 /// <para>Per path and tick of h seconds; V = locked value in dollars:</para>
 /// <code>
 /// governor    holds large transfers 24 h; an unnoticed thief gets the rest after 24 h
+/// expected loss = h (key thefts + deceptions a year) min(V, limits until the pause)
+///                 + what the scenario's attacks and shocks take + deposits undone
 /// </code>
 /// <para>Shapes: lanes [paths], keys [organisations x paths], three rings of 25 hours. Signing failures are independent
 /// of key breaches; a thief uses the limiter before honest transfers. After a pause all keys are new.</para>
@@ -67,6 +69,7 @@ public sealed class MultisigBridge(MultisigBridge.Parameters p) : Component
         Escrow.RunningCost[i] += KeyHolders.KeyCost[i];
         var rate = KeyHolders.KeyTheftRate[i] + Escrow.Hosting.Deceptions(i);
         Theft.Publish(tick, i, Escrow.OutflowLimit, Escrow.Locked[i], rate);
+        Theft.ExpectedLoss[i] += Escrow.ScenarioLoss[i];
     }
 
     private void Steal(in Tick tick, int i, Mask isOpen)
@@ -78,7 +81,9 @@ public sealed class MultisigBridge(MultisigBridge.Parameters p) : Component
         }
 
         var takes = drains & isOpen & (Escrow.ChainIsUp[i] >= 0.5);
-        Escrow.Lose(i, Theft.Take(tick, i, takes, Escrow.OutflowLimit, Escrow.Locked[i]));
+        var stolen = Theft.Take(tick, i, takes, Escrow.OutflowLimit, Escrow.Locked[i]);
+        Escrow.Lose(i, stolen);
+        Escrow.ScenarioLoss[i] += Vec.Where(KeyHolders.IsAttacked[i] > 0, stolen);
         var ends = Theft.Notice(tick, i, drains, Escrow.Halted[i] >= 0.5);
         Escrow.Pause(i, ends);
         KeyHolders.RenewAll(i, ends);

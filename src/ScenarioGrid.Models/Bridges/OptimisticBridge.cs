@@ -12,6 +12,7 @@ namespace ScenarioGrid.Models.Bridges;
 /// stolen          when it stands at the end of the window; the bridge then pauses
 /// delay           finality of the source chain + window + queue
 /// expected loss = fraudRate h tempted odds x claimShare x reach
+///                 + what the scenario's attacks, shocks and censorship take + deposits undone
 /// </code>
 /// <para>Shapes: every lane is [paths]. One honest watcher who is awake, and whose transaction is included in time, is
 /// enough: no key can take anything, and whoever censors the chain for a window can.</para>
@@ -50,7 +51,8 @@ public sealed class OptimisticBridge(OptimisticBridge.Parameters p) : Component
     /// <summary>Time until a message counts.</summary>
     public Lane<Second> FinalityDelay { get; } = Lane.Output<Second>(p.Disputes.Window);
 
-    /// <summary>What false messages take in the tick in expectation, whether any comes on a path or not.</summary>
+    /// <summary>Value lost to thefts and undone deposits. Random ones count at their rates, and the
+    /// scenario's attacks and shocks as simulated. Do not add stolen or undone to it.</summary>
     [Bounds(0)] public Lane<Usd> ExpectedLoss { get; } = Lane.Output<Usd>(0, Over.Total);
 
     protected override void Start(in Tick tick, int i) => Escrow.Start(i);
@@ -68,7 +70,9 @@ public sealed class OptimisticBridge(OptimisticBridge.Parameters p) : Component
         var reach = Escrow.Reach(tick, i);
         Disputes.Open(tick, i, draws.Uniform0, reach, forgery: 0);
         Disputes.Grief(i, draws.Uniform1, Vec.Where(isOpen, tick.Seconds));
-        Loot.Add(i, Escrow.Rob(tick, i, Disputes.Play(tick, i, isOpen), Disputes.Claim[i]));
+        var stolen = Escrow.Rob(tick, i, Disputes.Play(tick, i, isOpen), Disputes.Claim[i]);
+        Loot.Add(i, stolen);
+        Escrow.ScenarioLoss[i] += Vec.Where(Disputes.IsOutsideOdds[i] > 0, stolen);
         Loot.Add(i, Escrow.Deceive(tick, i, isOpen));
 
         Escrow.Transfer(tick, i, ArrivalDraw, !(Disputes.IsGriefed[i] > 0) & Escrow.Hosting.Agrees(i));
@@ -76,6 +80,6 @@ public sealed class OptimisticBridge(OptimisticBridge.Parameters p) : Component
         Escrow.Publish(tick, i, p.Disputes.Window, Loot.Stolen[i]);
         Escrow.RunningCost[i] += p.Disputes.Watchers * p.WatcherCost * tick.Seconds;
         var frauds = Disputes.Tempted(reach, 0) * (p.Disputes.FraudRate * Disputes.Odds * p.Disputes.ClaimShare);
-        ExpectedLoss[i] = reach * (frauds + Escrow.Hosting.Deceptions(i)) * tick.Years;
+        ExpectedLoss[i] = reach * (frauds + Escrow.Hosting.Deceptions(i)) * tick.Years + Escrow.ScenarioLoss[i];
     }
 }

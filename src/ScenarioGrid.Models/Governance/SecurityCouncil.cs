@@ -53,6 +53,12 @@ public sealed class SecurityCouncil(SecurityCouncil.Parameters p) : Component
     /// <summary>An upgrade by thieves.</summary>
     public Reprieve Hostile { get; } = new();
 
+    /// <summary>1 when the latest hostile upgrade was made with keys that an attack of the scenario stole.</summary>
+    public Lane<Fraction> IsAttackUpgrade { get; } = Lane.State<Fraction>();
+
+    /// <summary>1 in the tick in which such an upgrade takes effect; it is not part of captureRate.</summary>
+    [Bounds(0, 1)] public Lane<Fraction> IsAttackCapture { get; } = Lane.Output<Fraction>();
+
     /// <summary>Time from an upgrade to its effect.</summary>
     public Lane<Second> UpgradeWait { get; } = Lane.Output<Second>(p.UpgradeDelay);
 
@@ -65,8 +71,8 @@ public sealed class SecurityCouncil(SecurityCouncil.Parameters p) : Component
     /// <summary>Share of what is wrong that nobody notices.</summary>
     public Lane<Fraction> Overlooks { get; } = Lane.Output<Fraction>(p.Blindness);
 
-    /// <summary>Hostile upgrades per year that nobody stops.</summary>
-    [Called("hostile upgrades a year")] [Bounds(0)]
+    /// <summary>Hostile upgrades per year that nobody stops, without an attack; captures includes attacks.</summary>
+    [Called("hostile upgrades a year without an attack")] [Bounds(0)]
     public Lane<PerYear> CaptureRate { get; } = Lane.Output<PerYear>(0, Over.Mean);
 
     /// <summary>Hostile upgrades that took effect.</summary>
@@ -97,10 +103,12 @@ public sealed class SecurityCouncil(SecurityCouncil.Parameters p) : Component
         if (starts.Any)
         {
             Hostile.Begin(i, starts, p.UpgradeDelay, p.ReactionTime, p.Blindness, tick.Uniform(NoticeDraw, i));
+            IsAttackUpgrade[i] = Vec.Select(starts, KeyHolders.IsAttacked[i], IsAttackUpgrade[i]);
         }
 
         var lands = Hostile.Step(i, tick.Seconds, tick.Seconds, out var stopped);
         (Captures[i], Stops[i]) = (lands.AsOne(), stopped.AsOne());
+        IsAttackCapture[i] = Vec.Where(lands, IsAttackUpgrade[i]);
         KeyHolders.RenewAll(i, lands | stopped);
         Prize[i] = _passes * Secured[i];
         Stolen[i] += Vec.Where(lands, Secured[i]);

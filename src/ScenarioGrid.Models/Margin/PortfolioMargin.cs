@@ -29,6 +29,9 @@ public sealed class PortfolioMargin : Component
     /// <summary>Point of the ladder, 2 % from the price, by which the depth of a venue is judged.</summary>
     private const int DepthPoint = 3;
 
+    /// <summary>Iterations for the opening collateral; each divides its error by 4 at the default range.</summary>
+    private const int CollateralRounds = 12;
+
     private readonly Parameters _p;
     private readonly OptionTraders _traders;
     private readonly int _levels;
@@ -44,7 +47,7 @@ public sealed class PortfolioMargin : Component
         Margin = new(p.Margin);
         PriceCheck = new(p.PriceCheck);
         OptionAccounts = new(p.Accounts, _traders, _levels);
-        Maintenance = Lane.State<Usd>(0, _traders.Kinds);
+        Maintenance = Lane.State<Usd>(0, _traders.Kinds * _levels);
     }
 
     public sealed record Parameters
@@ -105,7 +108,7 @@ public sealed class PortfolioMargin : Component
     /// <summary>From 0.5 on nobody is liquidated, and makers cannot trade.</summary>
     public Lane<Fraction> Halted { get; } = Lane.Dial<Fraction>(0);
 
-    /// <summary>Maintenance margin of a whole account of each kind of trader.</summary>
+    /// <summary>Maintenance margin of each account, before liquidators have taken any of it.</summary>
     public Lane<Usd> Maintenance { get; }
 
     /// <summary>Equity of the makers at the start.</summary>
@@ -136,17 +139,15 @@ public sealed class PortfolioMargin : Component
         Book.Open(tick, i, OptionAccounts.OraclePrice[i]);
         OptionAccounts.Start(i, Book);
         Margin.Begin(Book);
-        Span<Vec> initial = stackalloc Vec[Maintenance.Rows];
-        Ask(i, initial);
+        Span<Vec> collateral = stackalloc Vec[Maintenance.Rows];
+        OpenAccounts(i, collateral);
 
-        Vec capital = _p.Accounts.InsuranceStart, makers = 0;
-        for (var a = 0; a < OptionAccounts.Balance.Rows; a++)
+        Vec capital = _p.Accounts.InsuranceStart;
+        var makers = Vec.Zero;
+        for (var a = 0; a < collateral.Length; a++)
         {
-            var z = Gaussian.Inverse((a % _levels + 0.5) / _levels);
-            var collateral = initial[a / _levels] * (1 + _p.Traders.Buffer * LaneMath.Exp(_p.Traders.BufferSpread * z));
-            OptionAccounts.Open(i, a, collateral);
-            capital += collateral;
-            makers += a < _levels ? collateral : 0;
+            capital += collateral[a];
+            makers += a < _levels ? collateral[a] : 0;
         }
 
         MakersStart[i] = Vec.Max(makers, 1);
@@ -192,7 +193,39 @@ public sealed class PortfolioMargin : Component
         MakersLoss[i] = 1 - makers / MakersStart[i];
     }
 
-    /// <summary>Works out what every kind of trader needs to open and to keep a whole account.</summary>
+    /// <summary>Gives every account its initial margin and a buffer, and returns that collateral.</summary>
+    private void OpenAccounts(int i, Span<Vec> collateral)
+    {
+        for (var a = 0; a < collateral.Length; a++)
+        {
+            OptionAccounts.Open(i, a, 0);
+        }
+
+        Span<Vec> cashMargin = stackalloc Vec[collateral.Length];
+        Span<Vec> initial = stackalloc Vec[collateral.Length];
+        Ask(i, cashMargin);
+        cashMargin.CopyTo(initial);
+
+        // Token collateral changes the margin that it has to cover: a fixed point, found by iteration.
+        var dependsOnCollateral = Margin.HasCollateralHaircut && _p.Accounts.TokenCollateral > 0;
+        for (var round = 0; round < (dependsOnCollateral ? CollateralRounds : 1); round++)
+        {
+            for (var a = 0; a < collateral.Length; a++)
+            {
+                var z = Gaussian.Inverse((a % _levels + 0.5) / _levels);
+                var buffer = _p.Traders.Buffer * LaneMath.Exp(_p.Traders.BufferSpread * z);
+                collateral[a] = cashMargin[a] * (1 + buffer) + (initial[a] - cashMargin[a]);
+                OptionAccounts.Open(i, a, collateral[a]);
+            }
+
+            if (dependsOnCollateral)
+            {
+                Ask(i, initial);
+            }
+        }
+    }
+
+    /// <summary>Computes the initial and the maintenance margin of every account before any liquidation.</summary>
     private void Ask(int i, Span<Vec> initial)
     {
         Span<Vec> maintenance = stackalloc Vec[initial.Length];
@@ -203,21 +236,28 @@ public sealed class PortfolioMargin : Component
         }
     }
 
-    /// <summary>Computes both margins of every kind of trader, in dollars. The book must be marked at the
+    /// <summary>Computes both margins of every account, in dollars. The book must be marked at the
     /// price.</summary>
     private void ComputeMargins(int i, Vec price, Span<Vec> initial, Span<Vec> maintenance)
     {
-        Span<Vec> perpetuals = stackalloc Vec[initial.Length];
-        for (var k = 0; k < initial.Length; k++)
+        Span<Vec> perpetuals = stackalloc Vec[_traders.Kinds];
+        for (var k = 0; k < perpetuals.Length; k++)
         {
             perpetuals[k] = OptionAccounts.Perpetuals[k, i];
         }
 
-        Margin.Ask(Book, i, price, _traders.Options, perpetuals, initial, maintenance);
-        for (var k = 0; k < initial.Length; k++)
+        var unit = OptionAccounts.Unit[i];
+        Span<Vec> tokens = stackalloc Vec[initial.Length];
+        for (var a = 0; a < tokens.Length; a++)
         {
-            initial[k] *= OptionAccounts.Unit[i];
-            maintenance[k] *= OptionAccounts.Unit[i];
+            tokens[a] = OptionAccounts.Tokens[a, i] / unit;
+        }
+
+        Margin.Ask(Book, i, price, new MarginPositions(_traders.Options, perpetuals, tokens), initial, maintenance);
+        for (var a = 0; a < initial.Length; a++)
+        {
+            initial[a] *= unit;
+            maintenance[a] *= unit;
         }
     }
 
@@ -274,7 +314,7 @@ public sealed class PortfolioMargin : Component
         for (var a = 0; a < slices.Length; a++)
         {
             var (equity, kind, share) = (OptionAccounts.Equity(i, a), a / _levels, OptionAccounts.Share[a, i]);
-            var needed = share * Maintenance[kind, i];
+            var needed = share * Maintenance[a, i];
             var taken = Margin.Takes(i, equity, needed, _p.Discount * needed, share * _traders.Size(kind));
             var isWrittenOff = OptionAccounts.MarketEquity(i, a) < _least;
             slices[a] = Vec.Select(isWrittenOff, 1, Vec.Where(isOpen & (share > 1e-6), pace * taken));
@@ -296,7 +336,7 @@ public sealed class PortfolioMargin : Component
         {
             if ((slices[a] > 0).Any)
             {
-                loss += TakeOver(i, a, slices[a], cost, marketMaintenance[a / _levels]);
+                loss += TakeOver(i, a, slices[a], cost, marketMaintenance[a]);
             }
         }
 
@@ -308,7 +348,7 @@ public sealed class PortfolioMargin : Component
     private Vec TakeOver(int i, int account, Vec slice, Vec cost, Vec marketMaintenance)
     {
         var (kind, share) = (account / _levels, OptionAccounts.Share[account, i]);
-        var discount = _p.Discount * share * Maintenance[kind, i];
+        var discount = _p.Discount * share * Maintenance[account, i];
         var marketEquity = OptionAccounts.MarketEquity(i, account);
         var openingPrice = Vec.Max(OptionAccounts.Equity(i, account) - discount, 0);
         var valueToBidder = marketEquity - discount - Vec.Abs(OptionAccounts.Delta(i, account)) * cost;

@@ -94,8 +94,11 @@ public sealed class BalancedPortfolio(BalancedPortfolio.Parameters p) : Componen
     /// <summary>Weight that it aims at.</summary>
     public Lane<Number> Target { get; } = Lane.State<Number>();
 
-    /// <summary>Value of its tokens over its own.</summary>
-    [Called("tokens held over the value of the portfolio")]
+    /// <summary>1 while the portfolio has a positive value and has not been liquidated.</summary>
+    public Lane<Fraction> IsActive { get; } = Lane.State<Fraction>(1);
+
+    /// <summary>Value of its tokens over its own, until it is liquidated.</summary>
+    [Called("tokens held over the value of the portfolio")] [MeanOver(nameof(IsActive))]
     [Bounds(0, 100)] public Lane<Number> Held { get; } = Lane.Output<Number>(0, Over.Mean);
 
     /// <summary>Deviation per year of its returns from those of the target.</summary>
@@ -137,6 +140,7 @@ public sealed class BalancedPortfolio(BalancedPortfolio.Parameters p) : Componen
         Variance[i] = _kept * Variance[i] + (1 - _kept) / tick.Years * move * move;
         Vec before = Performance.Worth[i], worth = cash + tokens * price;
         Performance.Follow(i, worth);
+        IsActive[i] = ((worth > 0) & (IsLiquidated[i] < 0.5)).AsOne();
         Held[i] = Vec.Where(worth > 0, Vec.Clamp(tokens * price / worth, 0, 100));
         var missed = worth / before - 1 - Target[i] * LaneMath.Expm1(move);
         Missed[i] += Vec.Where(worth > 0, missed * missed);

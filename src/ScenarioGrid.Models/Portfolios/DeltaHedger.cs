@@ -43,7 +43,11 @@ public sealed class DeltaHedger(DeltaHedger.Parameters p) : Component
     /// <summary>Money and tokens at the last tick.</summary>
     public Lane<Usd> Worth { get; } = Lane.State<Usd>();
 
-    /// <summary>Share of the book that is not hedged.</summary>
+    /// <summary>1 while the book has positions.</summary>
+    public Lane<Fraction> HasPositions { get; } = Lane.State<Fraction>();
+
+    /// <summary>Share of the book that is not hedged, while it has positions.</summary>
+    [MeanOver(nameof(HasPositions))]
     [Bounds(0)] public Lane<Fraction> OpenShare { get; } = Lane.Output<Fraction>(0, Over.Mean);
 
     protected override void Begin(in Tick tick) => Rebalancer.Begin(tick);
@@ -53,6 +57,7 @@ public sealed class DeltaHedger(DeltaHedger.Parameters p) : Component
         Rebalancer.Settle(i);
         var price = Rebalancer.Sales.Spot[i];
         var gap = BookDelta[i] - Rebalancer.Expected(i, price);
+        HasPositions[i] = (BookSize[i] > 0).AsOne();
         OpenShare[i] = Vec.Where(BookSize[i] > 0, Vec.Min(Vec.Abs(gap) / BookSize[i], 10));
         Rebalancer.Trade(i, Rebalancer.Due(i, gap, BookSize[i], BookBend[i]), price);
 

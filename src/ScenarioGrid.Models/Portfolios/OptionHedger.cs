@@ -114,8 +114,11 @@ public sealed class OptionHedger : Component
     /// <summary>Money, tokens and options at the last tick.</summary>
     public Lane<Usd> Worth { get; } = Lane.State<Usd>();
 
-    /// <summary>Share of the gamma of the book that is not offset.</summary>
-    [Called("gamma left open")]
+    /// <summary>1 while the book has gamma.</summary>
+    public Lane<Fraction> HasGamma { get; } = Lane.State<Fraction>();
+
+    /// <summary>Share of the gamma of the book that is not offset, while it has any.</summary>
+    [Called("gamma left open")] [MeanOver(nameof(HasGamma))]
     [Bounds(0)] public Lane<Fraction> OpenGamma { get; } = Lane.Output<Fraction>(0, Over.Mean);
 
     /// <summary>Spreads, fees and gas of its trades.</summary>
@@ -158,6 +161,7 @@ public sealed class OptionHedger : Component
 
         var gap = delta - Rebalancer.Expected(i, price);
         Rebalancer.Trade(i, Rebalancer.Due(i, gap, BookSize[i], Vec.Abs(left) / Vec.Max(BookSize[i], 1e-9)), price);
+        HasGamma[i] = (gamma > 0).AsOne();
         OpenGamma[i] = Vec.Where(gamma > 0, Vec.Min(Vec.Abs(left) / gamma, 10));
         worth += Rebalancer.Cash[i] + Rebalancer.Tokens[i] * price;
         Profit[i] = worth - Worth[i];

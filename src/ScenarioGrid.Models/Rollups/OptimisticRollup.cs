@@ -16,7 +16,8 @@ namespace ScenarioGrid.Models.Rollups;
 /// </code>
 /// <para>Shapes: all lanes [paths], cohorts of exits [33 x paths]. A dispute is played in blocks. It pauses every exit,
 /// as all later roots rest on the disputed one; one that opens and closes inside a tick pauses none.</para>
-/// <para>The expected loss counts what watchers and rules miss, and not what builders censor.</para>
+/// <para>The expected loss counts what watchers and rules miss at its rate. What the scenario's attacks take, and
+/// claims that win through censorship or congestion, count as simulated.</para>
 /// <para>Source: own derivation; disputes, exits and sequencer as their parts say.</para>
 /// </remarks>
 [Component("optimistic-rollup")]
@@ -77,15 +78,17 @@ public sealed class OptimisticRollup(OptimisticRollup.Parameters p) : Component
 
         var total = Exits.Total(i);
         Disputes.Open(tick, i, draws.Uniform1, total, Trust.Forgery[i]);
-        Exits.Lose(i, captured, total);
+        var upgradeLoss = Exits.Lose(i, captured, total);
         Disputes.Grief(i, tick.Words(1, i).Uniform1, tick.Seconds * Sequencer.ChainIsUp[i]);
-        Exits.Lose(i, Passes(tick, i, Disputes.Play(tick, i, chainUp)), Disputes.Claim[i]);
+        var claimLoss = Exits.Lose(i, Passes(tick, i, Disputes.Play(tick, i, chainUp)), Disputes.Claim[i]);
 
         var forced = Sequencer.ForcedWait(i);
         var interval = Vec.Max(p.PostInterval, Trust.ProvingTime[i]);
         var held = (Disputes.IsDisputed[i] > 0) | (Disputes.IsGriefed[i] > 0);
         Exits.Step(tick, i, chainUp, forced <= 0, interval, held);
         Publish(tick, i, interval, forced);
+        Trust.ExpectedLoss[i] += Vec.Where(Trust.IsCapturedByAttack(i), upgradeLoss)
+            + Vec.Where(Disputes.IsOutsideOdds[i] > 0, claimLoss);
     }
 
     private void Publish(in Tick tick, int i, Vec interval, Vec forced)

@@ -72,7 +72,8 @@ public sealed class ValidityRollup(ValidityRollup.Parameters p) : Component
         var captured = Forgeries.Trust.Step(tick, i, Sequencer.Executed(i, tick.Seconds));
         Vec total = Exits.Total(i), running = Vec.Where(chainUp, tick.Seconds);
         Exits.Lose(i, Forgeries.Step(tick, i, draws.Uniform1, running, total), p.Forgeries.ClaimShare * total);
-        Exits.Lose(i, captured, Exits.Total(i));
+        var upgradeLoss = Exits.Lose(i, captured, Exits.Total(i));
+        Forgeries.Trust.ExpectedLoss[i] += Vec.Where(Forgeries.Trust.IsCapturedByAttack(i), upgradeLoss);
 
         var forced = Sequencer.ForcedWait(i);
         var interval = Vec.Max(Forgeries.Trust.ProvingTime[i], 1);

@@ -72,6 +72,9 @@ public sealed class SharedHost(SharedHost.Parameters p) : Component
     [Called("share of time with false data")] [Bounds(0, 1)]
     public Lane<Fraction> IsFalse { get; } = Lane.Output<Fraction>(0, Over.Mean);
 
+    /// <summary>1 while a shock of the scenario has taken it over.</summary>
+    [Bounds(0, 1)] public Lane<Fraction> IsAttacked { get; } = Lane.Output<Fraction>();
+
     /// <summary>Error of the prices that it tells, in ln.</summary>
     public Lane<Number> PriceError { get; } = Lane.Output<Number>();
 
@@ -113,6 +116,7 @@ public sealed class SharedHost(SharedHost.Parameters p) : Component
 
         IsUp[i] = ((IsOut[i] <= 0) & (Halted[i] < 0.5)).AsOne();
         IsFalse[i] = ((IsTaken[i] > 0) | (Overtaken[i] >= 0.5)).AsOne() * IsUp[i];
+        IsAttacked[i] = Vec.Where(Overtaken[i] >= 0.5, IsUp[i]);
         PriceError[i] = IsFalse[i] * p.PriceError;
         Price[i] = p.Fee * tick.Seconds;
     }

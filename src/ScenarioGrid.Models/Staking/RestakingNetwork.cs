@@ -10,6 +10,7 @@ namespace ScenarioGrid.Models.Staking;
 /// buffer   = cheapest R/V - 1             cheapest: least share of the stake for each share of the value it attacks
 /// reward   = payment V / (all stake)
 /// attacks  = attackRate / (1 + (1 + buffer)^4)          a year; the first takes all
+/// expected = what these attacks take at their rate + what cascades take on the path
 /// net      = expected + h operatorFaults R - h payment V
 /// fault      an operator loses his stake; then groups attack as long as one gains, and lose theirs
 /// bound    = (1 + 1/buffer) / operators   of the stake, whatever the first fault sets off
@@ -107,7 +108,7 @@ public sealed class RestakingNetwork(RestakingNetwork.Parameters p) : Component
     [Harm] [Called("value taken in cascades")]
     [Bounds(0)] public Lane<Usd> Stolen { get; } = Lane.Output<Usd>(0, Over.Final);
 
-    protected override void Start(in Tick tick, int i) => Publish(i, 0);
+    protected override void Start(in Tick tick, int i) => Publish(i, years: 0, stolen: 0);
 
     protected override void Begin(in Tick tick) =>
         _fault = -LaneMath.Expm1(-p.OperatorFaults * p.Operators * tick.Years);
@@ -117,16 +118,13 @@ public sealed class RestakingNetwork(RestakingNetwork.Parameters p) : Component
         Burned[i] = 0;
         var words = tick.Words(FaultDraw, i);
         var faults = (words.Uniform0 < _fault) & (Value[i] > 0);
-        if (faults.Any)
-        {
-            Fall(i, faults, Vec.Floor(words.Uniform1 * p.Operators));
-        }
-
-        Publish(i, tick.Years);
+        var stolen = faults.Any ? Fall(i, faults, Vec.Floor(words.Uniform1 * p.Operators)) : 0;
+        Publish(i, tick.Years, stolen);
     }
 
     /// <summary>One operator falls, and with him who gains by it.</summary>
-    private void Fall(int i, Mask faults, Vec who)
+    /// <returns>The value stolen.</returns>
+    private Vec Fall(int i, Mask faults, Vec who)
     {
         Span<double> stake = stackalloc double[Vec.Width], value = stackalloc double[Vec.Width];
         Vec isFaulty = faults.AsOne(), ratio = Value[i] / Vec.Max(Restaked(i), 1e-9);
@@ -139,9 +137,10 @@ public sealed class RestakingNetwork(RestakingNetwork.Parameters p) : Component
         Burned[i] = Vec.Load(stake, 0) * p.RestakedShare;
         Stolen[i] += taken * Value[i];
         Left[i] = Vec.Max(Left[i] * (1 - taken), 0);
+        return taken * Value[i];
     }
 
-    private void Publish(int i, double years)
+    private void Publish(int i, double years, Vec stolen)
     {
         var restaked = Restaked(i);
         Value[i] = p.Value * Left[i];
@@ -149,7 +148,7 @@ public sealed class RestakingNetwork(RestakingNetwork.Parameters p) : Component
         var cover = Vec.Min(_graph.Cheapest * restaked / Vec.Max(Value[i], 1e-9), 1e6);
         Buffer[i] = cover - 1;
         LossBound[i] = Vec.Where(Value[i] > 0, RestakingGraph.Bound(Buffer[i], 1 / p.Operators));
-        ExpectedTheft.Count(i, Value[i], Temptation.Share(cover, 1) * p.AttackRate, years);
+        ExpectedTheft.Count(i, Value[i], Temptation.Share(cover, 1) * p.AttackRate, years, stolen);
         NetLoss[i] = ExpectedTheft.ExpectedLoss[i]
             + (restaked * p.OperatorFaults - Value[i] * p.Payment) * years;
     }

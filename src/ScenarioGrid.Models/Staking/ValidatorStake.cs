@@ -20,9 +20,14 @@ namespace ScenarioGrid.Models.Staking;
 /// cost        = S/3 P s caught                                             of corrupting the chain
 /// at stake    = securedValue + that of rollups and restaked services
 /// attacks     = attackRate / (1 + (cost / at stake)^4)                     a year; the first takes all
-/// votes       = online / (online + offline left)                           offline stake leaks away below 2/3
-/// left of it  = exp(-t^2 / 2^25)                                          after t epochs without finality
+/// expected    = what these attacks take at their rate + what bribed validators take on the path
+/// votes       = online / (online + offline remaining)                      finality needs 2/3
+/// remaining   = exp(-t^2 / 2^25)                                           after t epochs without finality
+/// S'          = S - what the offline stake lost                            the inactivity leak; it ends with the stall
 /// </code>
+/// <para>After a corruption nothing is left to protect. Cost and cover price keep their last values, the corruption
+/// rate is averaged over the time before, and the remaining time counts as uncovered. The leak does not eject
+/// validators, and it stops as soon as finality returns.</para>
 /// <para>Stake is counted in tokens, what hangs on it in dollars, so that a falling token thins the one and not the
 /// other. Shapes: every lane is [paths]. Assumes that a third of the stake can be had, bought or bribed.</para>
 /// <para>Sources: Ethereum consensus specification (base reward factor 64, proportional slashing multiplier 3,
@@ -41,6 +46,12 @@ public sealed class ValidatorStake(ValidatorStake.Parameters p) : Component
 
     /// <summary>Votes that make blocks final, and stake that can make two histories final.</summary>
     private const double VotesMin = 2.0 / 3, CorruptingShare = 1.0 / 3;
+
+    /// <summary>Twice Ethereum's inactivity penalty quotient of 2^24, in squared epochs.</summary>
+    private const double LeakScale = 1 << 25;
+
+    /// <summary>Share of its stake that an offline validator always keeps, so that the stake stays positive.</summary>
+    private const double MinOfflineRemaining = 1e-6;
 
     private readonly double _faultLoss = p.FaultShare * Penalty(p.FaultShare, p.SlashedShare)[0];
 
@@ -137,6 +148,12 @@ public sealed class ValidatorStake(ValidatorStake.Parameters p) : Component
     /// <summary>Time without enough votes.</summary>
     public Lane<Second> StallTime { get; } = Lane.State<Second>();
 
+    /// <summary>Share of their stake that the offline validators still have.</summary>
+    public Lane<Fraction> OfflineRemaining { get; } = Lane.State<Fraction>(1);
+
+    /// <summary>1 until the chain is corrupted.</summary>
+    public Lane<Fraction> IsIntact { get; } = Lane.State<Fraction>(1);
+
     /// <summary>Staked tokens.</summary>
     [Called("staked tokens")]
     [Bounds(0)] public Lane<Token> Staked { get; } = Lane.Output<Token>(0, Over.Final);
@@ -157,23 +174,23 @@ public sealed class ValidatorStake(ValidatorStake.Parameters p) : Component
     /// <summary>Share of the votes that are given.</summary>
     [Reserve] [Bounds(0, 1)] public Lane<Fraction> Participation { get; } = Lane.Output<Fraction>(1, Over.Min);
 
-    /// <summary>What a third of the stake loses if it corrupts the chain.</summary>
+    /// <summary>Loss of a third of the stake if it corrupts the chain; constant after a corruption.</summary>
     [Called("cost of corrupting the chain")]
     [Bounds(0)] public Lane<Usd> Cost { get; } = Lane.Output<Usd>(0, Over.Min);
 
     /// <summary>What it could take.</summary>
     [Bounds(0)] public Lane<Usd> AtStake { get; } = Lane.Output<Usd>(0, Over.Max);
 
-    /// <summary>Price below which the stake no longer covers what hangs on it.</summary>
+    /// <summary>Price below which the stake no longer covers the secured value; constant after a corruption.</summary>
     [Called("price at which stake covers no more")]
     [Bounds(0)] public Lane<UsdPerToken> CoverPrice { get; } = Lane.Output<UsdPerToken>(0, Over.Max);
 
-    /// <summary>1 while the cost is below what could be taken.</summary>
+    /// <summary>1 while the cost is below what could be taken, and after a corruption.</summary>
     [Called("share of time uncovered")]
     [Bounds(0, 1)] public Lane<Fraction> IsUncovered { get; } = Lane.Output<Fraction>(0, Over.Mean);
 
-    /// <summary>Times a year that a third of the stake attacks, as things are.</summary>
-    [Called("expected attacks by validators a year")]
+    /// <summary>Random attacks per year by a third of the stake, while the chain is intact.</summary>
+    [Called("expected attacks by validators a year")] [MeanOver(nameof(IsIntact))]
     [Bounds(0)] public Lane<PerYear> CorruptionRate { get; } = Lane.Output<PerYear>(0, Over.Mean);
 
     /// <summary>Honest stake lost to faults on average.</summary>
@@ -182,6 +199,10 @@ public sealed class ValidatorStake(ValidatorStake.Parameters p) : Component
     /// <summary>Honest stake lost to faults.</summary>
     [Harm] [Called("honest stake slashed")]
     [Bounds(0)] public Lane<Usd> Slashed { get; } = Lane.Output<Usd>(0, Over.Total);
+
+    /// <summary>Value of the stake that the inactivity leak burned.</summary>
+    [Harm] [Called("stake lost to the inactivity leak")]
+    [Bounds(0)] public Lane<Usd> Leaked { get; } = Lane.Output<Usd>(0, Over.Total);
 
     /// <summary>Value taken by who corrupted the chain.</summary>
     [Harm] [Called("value taken by corrupt validators")]
@@ -200,7 +221,7 @@ public sealed class ValidatorStake(ValidatorStake.Parameters p) : Component
         var asked = Vec.Max(Asked - ServiceReward[i], 1e-4);
         Staked[i] = StakeAtStart[i] = StakeAt(asked, p.Issuance, p.Fees);
         MeanPrice[i] = MarketPrice[i];
-        Publish(i, 0);
+        Publish(i, years: 0, stolen: 0);
     }
 
     protected override void Begin(in Tick tick)
@@ -212,7 +233,7 @@ public sealed class ValidatorStake(ValidatorStake.Parameters p) : Component
 
     protected override void Step(in Tick tick, int i)
     {
-        Slash(tick, i);
+        var stolen = Slash(tick, i);
         MeanPrice[i] += (MarketPrice[i] - MeanPrice[i]) * _fresh;
         var fall = Vec.Max(1 - MarketPrice[i] / MeanPrice[i], 0);
         Leaving[i] += (Staked[i] - Leaving[i]) * -LaneMath.Expm1(fall * (-p.Flight * tick.Years));
@@ -224,44 +245,64 @@ public sealed class ValidatorStake(ValidatorStake.Parameters p) : Component
         Sold[i] += left - joined;
         Pressure[i] = Vec.Max(Sold[i], 0) / StakeAtStart[i] * -p.SaleImpact;
         Vote(tick, i);
-        Publish(i, tick.Years);
+        Publish(i, tick.Years, stolen);
     }
 
     /// <summary>Takes stake from who had a fault, and from who was bribed to attack.</summary>
-    private void Slash(in Tick tick, int i)
+    /// <returns>The value that bribed validators stole in this tick.</returns>
+    private Vec Slash(in Tick tick, int i)
     {
         var faulty = Vec.Where(tick.Uniform(FaultDraw, i) < _fault, _faultLoss);
         var corrupts = (Bribed[i] >= 0.5) & (IsCorrupted[i] <= 0);
-        Stolen[i] += Vec.Where(corrupts, AtStake[i]);
+        var stolen = Vec.Where(corrupts, AtStake[i]);
+        Stolen[i] += stolen;
         IsCorrupted[i] = Vec.Max(IsCorrupted[i], corrupts.AsOne());
+        IsIntact[i] = 1 - IsCorrupted[i];
         var lost = faulty + Burned[i] + Vec.Where(corrupts, Vec.Min(Cost[i] / (Staked[i] * MarketPrice[i]), 1));
         Slashed[i] = faulty * Staked[i] * MarketPrice[i];
         ExpectedFaults[i] = p.FaultRate * tick.Years * _faultLoss * Staked[i] * MarketPrice[i];
         Staked[i] *= 1 - Vec.Min(lost, 0.9);
         Leaving[i] = Vec.Min(Leaving[i], Staked[i]);
+        return stolen;
     }
 
     /// <summary>Counts the votes: stake that is offline leaks away while they are too few.</summary>
     private void Vote(in Tick tick, int i)
     {
         var offline = Vec.Clamp(Vec.Max(Offline[i], IsCorrupted[i] * ShutOut), 0, 1);
-        StallTime[i] = Vec.Where(1 - offline < VotesMin, StallTime[i] + tick.Seconds);
-        Participation[i] = (1 - offline) / (1 - offline + offline * Idle(StallTime[i]));
+        var online = 1 - offline;
+        var remainingBefore = Vec.Select(offline > 0, OfflineRemaining[i], 1);
+        var totalBefore = online + offline * remainingBefore;
+        var isStalled = online < VotesMin * totalBefore;
+
+        var epochsBefore = StallTime[i] * (1 / EpochSeconds);
+        StallTime[i] = Vec.Where(isStalled, StallTime[i] + tick.Seconds);
+        var epochs = StallTime[i] * (1 / EpochSeconds);
+        var leakExponent = Vec.Where(isStalled, (epochs - epochsBefore) * (epochs + epochsBefore) / LeakScale);
+        OfflineRemaining[i] = Vec.Max(remainingBefore * LaneMath.Exp(-leakExponent), MinOfflineRemaining);
+
+        var total = online + offline * OfflineRemaining[i];
+        var keptShare = Vec.Min(total / totalBefore, 1);
+        Leaked[i] = (1 - keptShare) * Staked[i] * MarketPrice[i];
+        Staked[i] *= keptShare;
+        Leaving[i] *= keptShare;
+        Participation[i] = online / total;
     }
 
-    private void Publish(int i, double years)
+    private void Publish(int i, double years, Vec stolen)
     {
         Yield[i] = YieldOf(Staked[i], p.Issuance, p.Fees);
         ExitDelay[i] = p.UnbondingTime + Leaving[i] / Staked[i] * (Tick.YearSeconds / p.ExitLimit);
         Discount[i] = -LaneMath.Expm1(ExitDelay[i] * (-p.DiscountRate / Tick.YearSeconds));
         var perDollar = Staked[i] * CostOfCorruption(CorruptingShare, _caught, p.SlashedShare);
-        Cost[i] = perDollar * MarketPrice[i];
+        var isIntact = IsCorrupted[i] <= 0;
+        Cost[i] = Vec.Select(isIntact, perDollar * MarketPrice[i], Cost[i]);
         var hangs = p.SecuredValue + RollupValue[i] + ServiceValue[i];
-        AtStake[i] = Vec.Where(IsCorrupted[i] <= 0, hangs);
-        CoverPrice[i] = Vec.Min(hangs / Vec.Max(perDollar, 1e-6), 1e12);
-        IsUncovered[i] = (Cost[i] < hangs).AsOne();
-        CorruptionRate[i] = p.AttackRate * Temptation.Share(Cost[i], hangs);
-        ExpectedTheft.Count(i, hangs, CorruptionRate[i], years);
+        AtStake[i] = Vec.Where(isIntact, hangs);
+        CoverPrice[i] = Vec.Select(isIntact, Vec.Min(hangs / Vec.Max(perDollar, 1e-6), 1e12), CoverPrice[i]);
+        IsUncovered[i] = (!isIntact | (Cost[i] < hangs)).AsOne();
+        CorruptionRate[i] = Vec.Where(isIntact, p.AttackRate * Temptation.Share(Cost[i], hangs));
+        ExpectedTheft.Count(i, AtStake[i], CorruptionRate[i], years, stolen);
     }
 
     /// <summary>Yield per year of so much stake.</summary>
@@ -280,11 +321,4 @@ public sealed class ValidatorStake(ValidatorStake.Parameters p) : Component
     /// <summary>What a share of the stake loses if it attacks.</summary>
     public static Vec CostOfCorruption(Vec share, Vec value, double slashedShare) =>
         share * value * Penalty(share, slashedShare);
-
-    /// <summary>What is left of idle stake after a time without finality.</summary>
-    public static Vec Idle(Vec seconds)
-    {
-        var epochs = seconds * (1 / EpochSeconds);
-        return LaneMath.Exp(epochs * epochs * (-1.0 / (1 << 25)));
-    }
 }

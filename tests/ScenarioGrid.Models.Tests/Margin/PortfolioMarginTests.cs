@@ -12,8 +12,8 @@ public class PortfolioMarginTests
     [Theory]
     [InlineData(MarginModel.Isolated)]
     [InlineData(MarginModel.Cross)]
-    [InlineData(MarginModel.Span)]
-    [InlineData(MarginModel.Deribit)]
+    [InlineData(MarginModel.Grid16)]
+    [InlineData(MarginModel.Grid35)]
     [InlineData(MarginModel.Derive)]
     public void Nothing_is_liquidated_while_nothing_moves(MarginModel model)
     {
@@ -21,6 +21,16 @@ public class PortfolioMarginTests
         Assert.Equal((0, 0, 0), (Value(exchange.Liquidated), Value(exchange.OptionAccounts.Waterfall.BadDebt),
             Value(exchange.MakersClosed)));
         Assert.Equal(0, Value(exchange.MakersLoss), 0.02);
+    }
+
+    [Fact]
+    public void Under_Derive_rules_token_collateral_raises_the_capital_and_accounts_open_healthy()
+    {
+        var (cash, _) = Run(new() { Traders = new() { Buffer = new(0) } }, (1, Start));
+        var (tokens, _) = Run(
+            new() { Traders = new() { Buffer = new(0) }, Accounts = new() { TokenCollateral = new(1) } }, (1, Start));
+        Assert.True(Value(tokens.CapitalPerNotional) > 1.1 * Value(cash.CapitalPerNotional));
+        Assert.Equal(0, Value(tokens.Liquidated));
     }
 
     /// <summary>What option margins are for: makers who hedge need half the money.</summary>

@@ -96,6 +96,7 @@ public class BalancedPortfolioTests
         At(portfolio, harness, 69, 2);
         Assert.Equal((1, 0), (Value(portfolio.IsLiquidated), Value(portfolio.Rebalancer.Tokens)));
         Assert.Equal(0.93, Value(portfolio.Performance.Lost), 1e-9);
+        Assert.Equal(0, Value(portfolio.IsActive));
     }
 
     /// <summary>Four times what is above a floor of 80: 80 in tokens. A fall of a quarter at once ends on the floor;

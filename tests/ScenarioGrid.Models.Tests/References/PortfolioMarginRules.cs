@@ -5,9 +5,8 @@ namespace ScenarioGrid.Models.Tests.References;
 /// <summary>An option in a portfolio.</summary>
 public readonly record struct HeldOption(double Amount, double Strike, double Sign, double Volatility);
 
-/// <summary>Derive's portfolio margin (v2-core, PMRM2) with all that <c>MarginGrid</c> leaves out: interest, a
-/// forward beside the price, moves of the skew and of the basis. One expiry, all feeds trusted, no collateral
-/// but dollars.</summary>
+/// <summary>A scalar implementation of Derive's portfolio margin (v2-core, PMRM2), independent of the product's. One
+/// expiry, distinct strikes, all feeds trusted, and no collateral but dollars.</summary>
 /// <param name="Up">Share of itself by which the volatility rises, 30 days from expiry.</param>
 /// <param name="Down">Share by which it falls.</param>
 /// <param name="Least">What it rises to at least.</param>

@@ -1,4 +1,5 @@
 using ScenarioGrid.Models.Staking;
+using ScenarioGrid.Models.Tests.Kernel;
 
 namespace ScenarioGrid.Models.Tests.Staking;
 
@@ -48,6 +49,11 @@ public class ValidatorStakeRuleTests
     [InlineData(2048, 28.272349605)]
     [InlineData(4096, 19.510269012)]
     [InlineData(4686, 16.749669693)]
-    public void Idle_stake_leaks_away_ST_4(double epochs, double left) =>
-        Assert.Equal(left, 32 * ValidatorStake.Idle(epochs * ValidatorStake.EpochSeconds)[0], 0.008 * left);
+    public void Idle_stake_leaks_away_ST_4(double epochs, double left)
+    {
+        var stake = new ValidatorStake(new() { FaultRate = new(0) });
+        var harness = new Harness(stake, seconds: 2 * ValidatorStake.EpochSeconds).Set(stake.MarketPrice, 1).Start();
+        harness.Set(stake.Offline, 1).Step((int)epochs / 2);
+        Assert.Equal(left, 32 * stake.OfflineRemaining.Span[0], 0.008 * left);
+    }
 }

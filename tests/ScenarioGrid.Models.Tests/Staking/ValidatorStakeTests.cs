@@ -141,6 +141,42 @@ public class ValidatorStakeTests
         Assert.True(Value(stake.Participation) > 2.0 / 3);
     }
 
+    /// <summary>With 60 % offline, finality returns when a third of that stake is left: after 6072 epochs.</summary>
+    [Theory]
+    [InlineData(384)]
+    [InlineData(7200)]
+    public void The_inactivity_leak_burns_offline_stake_until_finality_returns(double seconds)
+    {
+        var stake = new ValidatorStake(Calm);
+        var harness = new Harness(stake, seconds: seconds).Set(stake.MarketPrice, Price).Start();
+        var stakedAtStart = Value(stake.Staked);
+        harness.Set(stake.Offline, 0.6);
+        var leaked = 0.0;
+        for (var tick = 0; tick < 40 * Day / seconds; tick++)
+        {
+            harness.Step();
+            leaked += Value(stake.Leaked);
+        }
+
+        // The higher yield attracts a little new stake.
+        Assert.Equal(0.4, leaked / Price / stakedAtStart, 0.005);
+        Assert.Equal(0.6, Value(stake.Staked) / stakedAtStart, 0.015);
+        Assert.Equal(2.0 / 3, Value(stake.Participation), 0.002);
+    }
+
+    [Fact]
+    public void The_stake_burned_by_a_corruption_does_not_move_the_cover_price()
+    {
+        var (stake, harness) = Run(Calm);
+        var coverPrice = Value(stake.CoverPrice);
+        var cost = Value(stake.Cost);
+        harness.Set(stake.Bribed, 1).Step(10);
+        Assert.Equal(coverPrice, Value(stake.CoverPrice));
+        Assert.Equal(cost, Value(stake.Cost));
+        Assert.Equal(1, Value(stake.IsUncovered));
+        Assert.Equal(0, Value(stake.CorruptionRate));
+    }
+
     private static double Value(Lane lane) => lane.Span[0];
 
     private static (ValidatorStake Stake, Harness Harness) Run(ValidatorStake.Parameters p)

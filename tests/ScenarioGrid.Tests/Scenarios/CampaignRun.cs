@@ -3,15 +3,15 @@ using ScenarioGrid.Scenarios;
 
 namespace ScenarioGrid.Tests.Scenarios;
 
-/// <summary>Runs the first cell of a campaign that stands in a test.</summary>
+/// <summary>Runs one cell of a campaign that stands in a test.</summary>
 internal static class CampaignRun
 {
     /// <summary>The mean of every measure by its name.</summary>
-    public static Func<string, double> Means(string text)
+    public static Func<string, double> Means(string text, long cell = 0)
     {
         var campaign = Written.Campaign(text);
         var plan = new ScenarioPlan(campaign);
-        var runner = new CellRunner(plan, ScenarioFactory.Instances(plan), [0]);
+        var runner = new CellRunner(plan, ScenarioFactory.Instances(plan), [cell]);
         while (!runner.IsDone)
         {
             runner.Advance(long.MaxValue / 2);

@@ -25,6 +25,17 @@ public class StakingScenarioTests
         Assert.Equal(0.4, stalled("validators.participation"), 0.01);
     }
 
+    [Fact]
+    public void A_long_outage_burns_stake_and_lowers_the_cost_of_an_attack()
+    {
+        var calm = CampaignRun.Means(Written.Case("inactivity-leak"), cell: 0);
+        var outage = CampaignRun.Means(Written.Case("inactivity-leak"), cell: 1);
+        Assert.Equal(0, calm("stake.leaked"));
+        Assert.Equal(0.4, outage("stake.leaked") / (80 * calm("stake.staked")), 0.01);
+        Assert.Equal(0.6, outage("stake.staked") / calm("stake.staked"), 0.02);
+        Assert.Equal(0.6, outage("stake.cost") / calm("stake.cost"), 0.02);
+    }
+
     private static Func<string, double> Run(string fall, string offline = "0 %", string flight = "4 /yr") =>
         CampaignRun.Means($$"""
         version: 1

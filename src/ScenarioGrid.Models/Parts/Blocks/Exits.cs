@@ -155,11 +155,12 @@ public sealed class Exits(ExitParameters p, double hold) : Part
     }
 
     /// <summary>Takes value from everything in the rollup, pro rata.</summary>
-    public void Lose(int i, Mask lost, Vec value)
+    /// <returns>The value lost.</returns>
+    public Vec Lose(int i, Mask lost, Vec value)
     {
         if (lost.None)
         {
-            return;
+            return 0;
         }
 
         var total = Total(i);
@@ -178,6 +179,7 @@ public sealed class Exits(ExitParameters p, double hold) : Part
         Stolen[i] += loot;
         Left[i] += loot;
         FraudAccepted[i] = Vec.Select(lost & (loot > 0), 1, FraudAccepted[i]);
+        return loot;
     }
 
     /// <summary>Tells what waiting costs, and how long it takes from now on: an exit that nobody holds up has matured

@@ -46,6 +46,9 @@ public sealed class Reversals(ReversalParameters p) : Part
     /// <summary>Blocks that one undoes, the mean.</summary>
     public Lane<Block> AccidentBlocks { get; } = Lane.Output<Block>(p.AccidentDepth);
 
+    /// <summary>1 in a tick in which an accident undoes blocks, as opposed to a shock or an attack.</summary>
+    [Bounds(0, 1)] public Lane<Fraction> IsAccident { get; } = Lane.Output<Fraction>();
+
     /// <summary>Lets accidents happen, after the host has been told of its tick.</summary>
     public void Step(in Tick tick, int i, Host host)
     {
@@ -54,6 +57,7 @@ public sealed class Reversals(ReversalParameters p) : Part
             var words = tick.Words(AccidentDraw, i);
             var strikes = (words.Uniform0 < -LaneMath.Expm1(-p.AccidentRate * tick.Years)) & (host.IsUp[i] > 0);
             var depth = strikes.None ? 0 : -p.AccidentDepth * LaneMath.Log(words.Uniform1);
+            IsAccident[i] = (strikes & (host.ReorgDepth[i] <= 0)).AsOne();
             host.ReorgDepth[i] += Vec.Where(strikes, depth);
         }
 

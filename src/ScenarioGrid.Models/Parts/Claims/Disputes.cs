@@ -156,6 +156,10 @@ public sealed class Disputes(DisputesParameters p, double capitalCost) : Part
     /// <summary>1 when the game will decide wrongly.</summary>
     public Lane<Fraction> IsBugged { get; } = Lane.State<Fraction>();
 
+    /// <summary>1 when a win of the latest claim is not part of <see cref="FraudOdds"/>: an attack of the scenario made
+    /// it, or only censorship or congestion can let it win.</summary>
+    public Lane<Fraction> IsOutsideOdds { get; } = Lane.State<Fraction>();
+
     /// <summary>1 when the live claim is disputed.</summary>
     public Lane<Fraction> IsDisputed { get; } = Lane.State<Fraction>();
 
@@ -233,6 +237,8 @@ public sealed class Disputes(DisputesParameters p, double capitalCost) : Part
         if (starts.Any)
         {
             StartClaim(tick, i, starts, Vec.Min(total, Vec.Select(attacked, FraudClaim[i], p.ClaimShare * total)));
+            var isWithinOdds = natural & ((IsBugged[i] > 0) | (Unseen[i] >= p.Window));
+            IsOutsideOdds[i] = Vec.Select(starts, (!isWithinOdds).AsOne(), IsOutsideOdds[i]);
         }
     }
 

@@ -1,25 +1,33 @@
 namespace ScenarioGrid.Models.Parts.Claims;
 
-/// <summary>Thefts by the odds: what has been taken once is gone.</summary>
+/// <summary>The expected loss of a value that can be stolen once: by random attacks at a rate, or by a simulated
+/// theft.</summary>
 /// <remarks>
 /// <code>
-/// expected = value left (1 - exp(-rate h)),     left' = left exp(-rate h)
+/// expected = untaken (stolen + value (1 - exp(-rate h))),     untaken' = untaken exp(-rate h)
 /// </code>
-/// <para>So no more is lost than there was, however many attack.</para>
+/// <para>Stolen is what the path lost in the tick, and value is what is left after that. The total never exceeds what
+/// there was, however many attacks occur.</para>
 /// </remarks>
 public sealed class ExpectedTheft : Part
 {
-    /// <summary>Chance that nobody has taken it yet.</summary>
+    /// <summary>Probability that no random attack has taken the value yet.</summary>
     public Lane<Fraction> Untaken { get; } = Lane.State<Fraction>(1);
 
-    /// <summary>Value lost to attacks on average, by the odds, whether any happens on a path or not.</summary>
+    /// <summary>Value lost to attacks. Random ones count at their rate, and thefts on the path as simulated. Do not add
+    /// stolen to it.</summary>
     [Bounds(0)] public Lane<Usd> ExpectedLoss { get; } = Lane.Output<Usd>(0, Over.Total);
 
-    /// <summary>Counts a time in which all of a value is taken at a rate per year.</summary>
-    public void Count(int i, Vec value, Vec rate, double years)
+    /// <summary>Computes the expected loss of one tick.</summary>
+    /// <param name="i">The vector of paths.</param>
+    /// <param name="value">Value that is still at risk, in USD.</param>
+    /// <param name="rate">Random attacks per year, each of which takes all of it.</param>
+    /// <param name="years">Length of the tick.</param>
+    /// <param name="stolen">Value that the path lost in this tick, in USD.</param>
+    public void Count(int i, Vec value, Vec rate, double years, Vec stolen = default)
     {
         var gone = Untaken[i] * -LaneMath.Expm1(rate * -years);
-        ExpectedLoss[i] = gone * value;
+        ExpectedLoss[i] = gone * value + Untaken[i] * stolen;
         Untaken[i] -= gone;
     }
 }

@@ -9,6 +9,7 @@ namespace ScenarioGrid.Models.Parts.Claims;
 /// used    = breaks (1 - exp(-a (repair + upgrade delay)))
 /// claims  = used a / (used + a) + a / (1 + (cost / prize)^rationality)
 /// loss    = value (1 - exp(-h (claims x share taken + hostile upgrades)))
+///           + what the scenario's attacks and shocks take, which the owner of this part adds
 /// </code>
 /// <para>a is the rate of false claims that pay for certain. The first term is what breaks to come will bring, the
 /// second what can be done today; a break that chance has brought counts in the first only, so that the expected loss
@@ -50,6 +51,9 @@ public sealed class Trust : Part
     /// <summary>Hostile upgrades that took effect in the last tick.</summary>
     public Lane<Count> Captures { get; } = Lane.Input<Count>("council.captures", absent: 0);
 
+    /// <summary>1 when such an upgrade was made with keys that an attack of the scenario stole.</summary>
+    public Lane<Fraction> IsAttackCapture { get; } = Lane.Input<Fraction>("council.isAttackCapture", absent: 0);
+
     /// <summary>Gas to be proven.</summary>
     public Lane<Gas> Work { get; } = Lane.Push<Gas>("prover.work");
 
@@ -65,7 +69,8 @@ public sealed class Trust : Part
     /// <summary>Its share of what the prover costs.</summary>
     [Bounds(0)] public Lane<Usd> ProofCost { get; } = Lane.Output<Usd>(0, Over.Total);
 
-    /// <summary>Value that false claims and hostile upgrades steal in the tick, in expectation.</summary>
+    /// <summary>Value lost to false claims and hostile upgrades. Random ones count at their rates, and the
+    /// scenario's attacks and shocks as simulated. Do not add stolen, or a bridge's undone, to it.</summary>
     [Bounds(0)] public Lane<Usd> ExpectedLoss { get; } = Lane.Output<Usd>(0, Over.Total);
 
     /// <summary>Begins with the proofs as they are.</summary>
@@ -81,6 +86,9 @@ public sealed class Trust : Part
         Forgery[i] = Vec.Select(isMended & (MendLeft[i] > 0), Forgery[i], ForgeryCost[i]);
         return Captures[i] > 0;
     }
+
+    /// <summary>Returns the paths on which an attack's hostile upgrade took effect, which no rate counts.</summary>
+    public Mask IsCapturedByAttack(int i) => IsAttackCapture[i] > 0;
 
     /// <summary>Chance that something false gets through a delay.</summary>
     public Vec Unfrozen(int i, double delay) => Reprieve.Chance(delay, Reaction[i], Overlooked[i]);

@@ -122,6 +122,10 @@ public sealed class Escrow(EscrowParameters p) : Part
     /// <summary>Price of the last tick.</summary>
     public Lane<UsdPerToken> PriceLast { get; } = Lane.State<UsdPerToken>(1);
 
+    /// <summary>Value lost in the tick that no rate accounts for: deposits undone, and thefts by the scenario's attacks
+    /// and shocks. The bridge adds it to its expected loss.</summary>
+    public Lane<Usd> ScenarioLoss { get; } = Lane.State<Usd>();
+
     /// <summary>Value that came in during the tick: deposits, and the change of value of what is locked.</summary>
     [Enters("usd")] public Lane<Usd> Entered { get; } = Lane.State<Usd>();
 
@@ -194,6 +198,7 @@ public sealed class Escrow(EscrowParameters p) : Part
     public Mask Open(in Tick tick, int i)
     {
         (Entered[i], Outgoing[i]) = (Cover.CoverPaid[i], 0);
+        ScenarioLoss[i] = 0;
         Locked[i] += Cover.CoverPaid[i];
         Asked.Turn(i);
         Ready[i] += Large.Turn(i);
@@ -236,8 +241,12 @@ public sealed class Escrow(EscrowParameters p) : Part
 
     /// <summary>Those who vouch for transfers see some that never were, where all their nodes lie; returns what it
     /// cost.</summary>
-    public Vec Deceive(in Tick tick, int i, Mask isOpen) =>
-        Rob(tick, i, isOpen & (ChainIsUp[i] >= 0.5) & Hosting.IsDeceived(i), Locked[i]);
+    public Vec Deceive(in Tick tick, int i, Mask isOpen)
+    {
+        var stolen = Rob(tick, i, isOpen & (ChainIsUp[i] >= 0.5) & Hosting.IsDeceived(i), Locked[i]);
+        ScenarioLoss[i] += Vec.Where(Hosting.IsOutsideRate(i), stolen);
+        return stolen;
+    }
 
     /// <summary>Pauses the bridge after a theft.</summary>
     public void Pause(int i, Mask where) => PauseLeft[i] = Vec.Select(where, p.PauseTime, PauseLeft[i]);
@@ -260,7 +269,9 @@ public sealed class Escrow(EscrowParameters p) : Part
         var unasked = Vec.Max(Minted[i] - Line[i] - Ready[i] - Large.Sum[i], 0);
         Enqueue(i, Vec.Min(Counts.Poisson(asked, arrivals.Uniform1) * p.TransferSize, unasked));
         Pay(i, up);
-        Lose(i, Confirmations.Undo(i, up, Locked[i]));
+        var undone = Confirmations.Undo(i, up, Locked[i]);
+        Lose(i, undone);
+        ScenarioLoss[i] += undone;
     }
 
     /// <summary>Tells what became of the tick, from the time that it takes to vouch for a transfer and the value stolen

@@ -102,6 +102,10 @@ public sealed class KeyHolders(KeyParameters p) : Part
     /// <summary>Organisations with a compromised key.</summary>
     public Lane<Count> Breached { get; } = Lane.State<Count>();
 
+    /// <summary>1 from a breach during an attack until all keys are sound again: a theft then counts as the attack's,
+    /// and is not part of <see cref="KeyTheftRate"/>.</summary>
+    public Lane<Fraction> IsAttacked { get; } = Lane.State<Fraction>();
+
     /// <summary>Keys in wrong hands.</summary>
     [Bounds(0, 64)] public Lane<Count> KeysCompromised { get; } = Lane.Output<Count>(0, Over.Max);
 
@@ -177,6 +181,10 @@ public sealed class KeyHolders(KeyParameters p) : Part
     /// at.</summary>
     private void Change(int i, Mask breach, Mask renewal, Mask common, Vec soundTurn, Vec breachedTurn, Vec spread)
     {
+        var isBelowThreshold = !CanSign(i);
+        IsAttacked[i] = Vec.Select(breach & isBelowThreshold & (CompromiseRate[i] > 0), 1, IsAttacked[i]);
+        IsAttacked[i] = Vec.Where(!(common & isBelowThreshold), IsAttacked[i]);
+
         Vec sound = 0, breached = 0;
         for (var organisation = 0; organisation < Keys.Rows; organisation++)
         {
@@ -211,6 +219,7 @@ public sealed class KeyHolders(KeyParameters p) : Part
             KeysCompromised[i] += lost;
         }
 
+        IsAttacked[i] = Vec.Where(KeysCompromised[i] > 0, IsAttacked[i]);
         IsCompromised[i] = Vec.Select(CanSign(i), 1, IsCompromised[i]);
         BreachesMissing[i] = -Vec.Floor(-Vec.Max(p.Threshold - KeysCompromised[i], 0) / p.PerBreach);
     }

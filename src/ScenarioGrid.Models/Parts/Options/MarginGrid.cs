@@ -16,18 +16,16 @@ public readonly record struct VolatilityMove(double Up, double Down, double Leas
 /// <summary>Margin by scenarios: what a portfolio loses in the worst of many moves of price and volatility.</summary>
 /// <remarks>
 /// <code>
-/// profit_k = sum_e (v_ek d(v_ek) - v_e)      v_ek: value of what it has of expiry e in scenario k, v_e its mark
-/// d(v)     = 0.95 exp(-0.08 T) above 0 where gains are discounted (Derive), else 1
+/// profit_k = sum_e (v_ek - v_e)      v_ek: value of what it has of expiry e in scenario k, v_e its mark
 /// sigma_k  = max(sigma (1 + up m), least) or sigma (1 - down m),   m = (30 / days)^0.3 below 30 days, ^0.13 above
 /// margin   = max_k -weight_k profit_k
 /// </code>
-/// <para>Sources: Derive, PMRM2 (v2-core); Deribit, "Portfolio Margin" (support pages); CME SPAN, by L. McMillan,
-/// "Options as a Strategic Investment". Left out: interest, the add-ons for basis and confidence.</para>
+/// <para>Sources: Deribit, "Portfolio Margin" (support pages); CME SPAN, by L. McMillan,
+/// "Options as a Strategic Investment". The grids follow their scenarios only, not their whole margin rules.</para>
 /// </remarks>
 /// <param name="points">The scenarios.</param>
 /// <param name="move">How the volatility moves.</param>
-/// <param name="discountsGains">Whether what is worth something counts for less.</param>
-public sealed class MarginGrid(StressPoint[] points, VolatilityMove move, bool discountsGains = false)
+public sealed class MarginGrid(StressPoint[] points, VolatilityMove move)
 {
     private const int ExpiriesMax = 8;
 
@@ -35,34 +33,24 @@ public sealed class MarginGrid(StressPoint[] points, VolatilityMove move, bool d
     private readonly (double Multiple, double Added, double Least)[] _shifts =
         new (double, double, double)[points.Length * ExpiriesMax];
 
-    private readonly double[] _gains = new double[ExpiriesMax];
-
     /// <summary>The scenarios.</summary>
     public IReadOnlyList<StressPoint> Points => points;
 
-    /// <summary>SPAN: thirds of the range with the volatility up and down by ten points, and twice the range, of which
-    /// a third counts.</summary>
-    public static MarginGrid Span(double range, double shock = 0.5) => new(
+    /// <summary>Creates 16 scenarios after CME SPAN: thirds of the range with the volatility up and down by ten points,
+    /// and twice the range, of which a third counts.</summary>
+    public static MarginGrid Create16(double range, double shock = 0.5) => new(
     [
         .. Enumerable.Range(-3, 7).SelectMany(k => new[] { 1, -1 }.Select(v => new StressPoint(range * k / 3, v))),
         new(-2 * range, 0, 0.33), new(2 * range, 0, 0.33),
     ], new(0, 0, Added: 0.2 * shock));
 
-    /// <summary>Deribit: quarters of the range with the volatility up, unchanged and down, and far moves, of which
-    /// range / move counts.</summary>
-    public static MarginGrid Deribit(double range, double shock = 0.5) => new(
+    /// <summary>Creates 35 scenarios after Deribit: quarters of the range with the volatility up, unchanged and down,
+    /// and far moves, of which range / move counts (assumed).</summary>
+    public static MarginGrid Create35(double range, double shock = 0.5) => new(
     [
         .. Enumerable.Range(-4, 9).SelectMany(k => new[] { 1, 0, -1 }.Select(v => new StressPoint(range * k / 4, v))),
         .. Far(range, -0.66, -0.33, 0.5, 1, 2, 3, 4, 5),
     ], new(shock, 0.5 * shock, 0.5));
-
-    /// <summary>Derive: the same with the ends only up, and 0.77 range / move of the far ones.</summary>
-    public static MarginGrid Derive(double range, double shock = 0.5) => new(
-    [
-        .. Enumerable.Range(-4, 9).SelectMany(k => (Math.Abs(k) == 4 ? [1] : new[] { 1, 0, -1 })
-            .Select(v => new StressPoint(range * k / 4, v))),
-        .. Far(0.77 * range, -0.66, -0.33, 0.5, 1, 2, 3, 4, 5),
-    ], new(shock, 0.6 * shock, 0.4), discountsGains: true);
 
     /// <summary>Sets what depends on the time until each expiry: the same on all paths.</summary>
     public void Begin(OptionBook book)
@@ -71,7 +59,6 @@ public sealed class MarginGrid(StressPoint[] points, VolatilityMove move, bool d
         {
             var (years, days) = (book.Years(e), Math.Max(book.Years(e) * 365, 1));
             var (root, scale) = (Math.Sqrt(years), LaneMath.Pow(30 / days, days < 30 ? 0.3 : 0.13));
-            _gains[e] = discountsGains ? 0.95 * LaneMath.Exp(-0.08 * years) : 1;
             for (var s = 0; s < points.Length; s++)
             {
                 _shifts[s * ExpiriesMax + e] = points[s].Volatility switch
@@ -103,7 +90,7 @@ public sealed class MarginGrid(StressPoint[] points, VolatilityMove move, bool d
                 Value(book, i, price, options, s, e, value, profit);
                 for (var k = 0; k < worst.Length; k++)
                 {
-                    profit[k] += value[k] * Vec.Select(value[k] > 0, _gains[e], 1);
+                    profit[k] += value[k];
                 }
             }
 

@@ -1,3 +1,5 @@
+using ScenarioGrid.Models.Formulas.Pricing;
+
 namespace ScenarioGrid.Models.Parts.Options;
 
 /// <summary>How an exchange of options takes margin.</summary>
@@ -9,32 +11,54 @@ public enum MarginModel
     /// <summary>All legs of an owner on one account, where a spread needs no more than it can lose.</summary>
     Cross,
 
-    /// <summary>The worst of 16 scenarios.</summary>
-    Span,
+    /// <summary>The worst of 16 scenarios, modelled on those of CME SPAN.</summary>
+    Grid16,
 
-    /// <summary>The worst of 35 scenarios.</summary>
-    Deribit,
+    /// <summary>The worst of 35 scenarios, modelled on those of Deribit.</summary>
+    Grid35,
 
-    /// <summary>The worst of 31 scenarios, gains discounted.</summary>
+    /// <summary>Derive's portfolio margin (PMRM2): 33 scenarios, basis risk and contingencies.</summary>
     Derive,
 }
 
 /// <summary>Parameters of <see cref="OptionMargin"/>.</summary>
 public sealed record OptionMarginParameters : PartParameters
 {
-    /// <summary>How margin is taken.</summary>
+    /// <summary>Margin rules. The choice derive runs Derive's portfolio margin (PMRM2), with Derive's scenarios at the
+    /// default priceRange and volatilityShock. The grids are generic and are not any exchange's margin.</summary>
     public MarginModel MarginModel { get; init; } = MarginModel.Derive;
 
     /// <summary>Largest move of the price in the core of a grid (Deribit 16 %, Derive 18 %).</summary>
     [Bounds(0.01, 0.45)] public Quantity<Fraction> PriceRange { get; init; } = new(0.18);
 
     /// <summary>Share of itself by which a grid lets the volatility rise, 30 days from expiry (Deribit and Derive 50
-    /// %); SPAN adds a fifth of it as a volatility.</summary>
+    /// %); grid-16 adds a fifth of it as a volatility.</summary>
     [Bounds(0, 1.5)] public Quantity<Fraction> VolatilityShock { get; init; } = new(0.5);
 
     /// <summary>What liquidators leave an account with above its maintenance margin, over that margin (Derive, 15
     /// %).</summary>
     [Bounds(0.01, 5)] public Quantity<Fraction> LiquidationBuffer { get; init; } = new(0.15);
+}
+
+/// <summary>The positions for which <see cref="OptionMargin"/> computes margins. Each kind of trader has the same
+/// number of accounts, which differ only in their collateral. Makers are the first kind.</summary>
+/// <param name="options">Contracts held, [kind][contract]. Kinds without options come last and have no row.</param>
+/// <param name="perpetuals">Perpetuals of each kind, in tokens.</param>
+/// <param name="collateral">Collateral of each account that is held in the underlying, in tokens.</param>
+public readonly ref struct MarginPositions(
+    double[][] options, ReadOnlySpan<Vec> perpetuals, ReadOnlySpan<Vec> collateral)
+{
+    /// <summary>Contracts held, [kind][contract].</summary>
+    public double[][] Options { get; } = options;
+
+    /// <summary>Perpetuals of each kind, in tokens.</summary>
+    public ReadOnlySpan<Vec> Perpetuals { get; } = perpetuals;
+
+    /// <summary>Token collateral of each account, kind after kind.</summary>
+    public ReadOnlySpan<Vec> Collateral { get; } = collateral;
+
+    /// <summary>Accounts of each kind.</summary>
+    public int Levels { get; } = collateral.Length / perpetuals.Length;
 }
 
 /// <summary>Margin that opens a portfolio of options and perpetuals, and below which it is liquidated.</summary>
@@ -43,19 +67,33 @@ public sealed record OptionMarginParameters : PartParameters
 /// standard   initial = that of the options by <see cref="StandardMargin"/> + 10 % P a perpetual, maintenance 6.5 %
 /// by grid    initial = worst loss + 0.5 % P a short option + 2 % P a perpetual
 ///            maintenance = 0.8 worst loss + 0.3 % and 1.5 %
+/// derive     <see cref="DeriveMargin"/>, without interest, with trusted feeds and a settlement coin at its peg
+///            token collateral moves in the scenarios and has a haircut of 2 % (maintenance 1.5 %)
 /// </code>
-/// <para>Who has no options gains nothing by a grid, and keeps the margin of the single contract. Source: Derive
-/// (standard margin and PMRM2); for grids <see cref="MarginGrid"/>.</para>
+/// <para>Accounts without options have the standard margin under every model. Under derive their token collateral has
+/// the haircut of Derive's standard margin, 25 % (maintenance 20 %). The other models apply no haircut.</para>
+/// <para>Source: Derive (standard margin and PMRM2); for grids <see cref="MarginGrid"/>.</para>
 /// </remarks>
 public sealed class OptionMargin(OptionMarginParameters p) : Part
 {
+    private const double StandardInitialHaircut = 0.25;
+    private const double StandardMaintenanceHaircut = 0.2;
+
+    private static readonly DeriveContingency PortfolioHaircut = new(0.015, 0.005);
+
     private readonly StandardMargin _standard = new();
+
+    private readonly DeriveMargin? _derive = p.MarginModel != MarginModel.Derive ? null : new(new DeriveMarginRules
+    {
+        Scenarios = DeriveMarginRules.CreateScenarios(p.PriceRange),
+        VolatilityUp = p.VolatilityShock,
+        VolatilityDown = 0.6 * p.VolatilityShock,
+    });
 
     private readonly MarginGrid? _grid = p.MarginModel switch
     {
-        MarginModel.Span => MarginGrid.Span(p.PriceRange, p.VolatilityShock),
-        MarginModel.Deribit => MarginGrid.Deribit(p.PriceRange, p.VolatilityShock),
-        MarginModel.Derive => MarginGrid.Derive(p.PriceRange, p.VolatilityShock),
+        MarginModel.Grid16 => MarginGrid.Create16(p.PriceRange, p.VolatilityShock),
+        MarginModel.Grid35 => MarginGrid.Create35(p.PriceRange, p.VolatilityShock),
         _ => null,
     };
 
@@ -68,6 +106,9 @@ public sealed class OptionMargin(OptionMarginParameters p) : Part
 
     /// <summary>What gas and a wrong price cost who liquidates an account, over the value of its underlying.</summary>
     public Lane<Fraction> CostShare { get; } = Lane.Input<Fraction>("pricer.costShare", absent: 0);
+
+    /// <summary>True when the margin of an account depends on its token collateral.</summary>
+    public bool HasCollateralHaircut => _derive is not null;
 
     /// <summary>Share that liquidators take in a tick of an account below its maintenance margin: what they reach,
     /// where their reward for all of it pays for its size in the underlying, and no more than brings the rest back to
@@ -83,37 +124,94 @@ public sealed class OptionMargin(OptionMarginParameters p) : Part
     /// <summary>Sets what depends on the time until each expiry: the same on all paths.</summary>
     public void Begin(OptionBook book) => _grid?.Begin(book);
 
-    /// <summary>Both margins of each portfolio of options and perpetuals, in dollars of its positions, at the marks of
-    /// the book. The first is that of makers; those without options come last and have no row of them.</summary>
-    public void Ask(OptionBook book, int i, Vec price, double[][] options, ReadOnlySpan<Vec> tokens,
-        Span<Vec> initial, Span<Vec> maintenance)
+    /// <summary>Computes both margins of each account at the marks of the book, in the units of its positions times the
+    /// price.</summary>
+    /// <param name="book">The listed options.</param>
+    /// <param name="i">The vector of paths.</param>
+    /// <param name="price">Price of the underlying.</param>
+    /// <param name="positions">Positions and token collateral of the accounts.</param>
+    /// <param name="initial">Receives the initial margin of each account.</param>
+    /// <param name="maintenance">Receives the maintenance margin of each account.</param>
+    public void Ask(
+        OptionBook book, int i, Vec price, in MarginPositions positions, Span<Vec> initial, Span<Vec> maintenance)
     {
-        initial.Clear();
-        _grid?.Scan(book, i, price, options, tokens[..options.Length], initial[..options.Length]);
-        for (var k = 0; k < initial.Length; k++)
+        var optionKinds = positions.Options.Length;
+        if (_derive is not null)
         {
-            var byGrid = _grid is not null && k < options.Length;
-            var stake = Vec.Abs(tokens[k]) * price;
-            Vec first = (byGrid ? 0.02 : 0.1) * stake, least = (byGrid ? 0.015 : 0.065) * stake;
-            if (byGrid)
-            {
-                var sold = Sold(options[k]) * price;
-                first += 0.005 * sold;
-                least += 0.003 * sold;
-            }
-
-            for (var e = 0; e < (byGrid || k >= options.Length ? 0 : book.Expiries); e++)
-            {
-                var legs = _standard.Of(book, i, price, options[k], e, p.MarginModel == MarginModel.Cross);
-                first += legs.Initial;
-                least += legs.Maintenance;
-            }
-
-            // Makers come first, and are the ones who hold more than fits into an account.
-            var split = k == 0 ? SplitCost[i] : 1;
-            maintenance[k] = split * (0.8 * initial[k] + least);
-            initial[k] = split * (initial[k] + first);
+            AskByDerive(_derive, book, i, price, positions, initial, maintenance);
         }
+
+        Span<Vec> worstLosses = stackalloc Vec[optionKinds];
+        worstLosses.Clear();
+        _grid?.Scan(book, i, price, positions.Options, positions.Perpetuals[..optionKinds], worstLosses);
+        for (var kind = _derive is null ? 0 : optionKinds; kind < positions.Perpetuals.Length; kind++)
+        {
+            var notional = Vec.Abs(positions.Perpetuals[kind]) * price;
+            var options = kind < optionKinds ? positions.Options[kind] : null;
+            var margins = _grid is not null && options is not null
+                ? AskByGrid(worstLosses[kind], notional, Sold(options) * price)
+                : AskByStandard(book, i, price, notional, options);
+            for (var a = kind * positions.Levels; a < (kind + 1) * positions.Levels; a++)
+            {
+                var collateral = HasCollateralHaircut ? positions.Collateral[a] * price : 0;
+                initial[a] = margins.Initial + StandardInitialHaircut * collateral;
+                maintenance[a] = margins.Maintenance + StandardMaintenanceHaircut * collateral;
+            }
+        }
+
+        // Makers come first, and are the ones who hold more than fits into an account.
+        for (var a = 0; a < positions.Levels; a++)
+        {
+            initial[a] *= SplitCost[i];
+            maintenance[a] *= SplitCost[i];
+        }
+    }
+
+    /// <summary>Computes the margins of the accounts that hold options by Derive's portfolio margin.</summary>
+    private static void AskByDerive(DeriveMargin derive, OptionBook book, int i, Vec price,
+        in MarginPositions positions, Span<Vec> initial, Span<Vec> maintenance)
+    {
+        Span<DeriveExpiry> expiries = stackalloc DeriveExpiry[book.Expiries];
+        for (var e = 0; e < expiries.Length; e++)
+        {
+            expiries[e] = new DeriveExpiry(e * book.Strikes, book.Strikes, book.Years(e), Forward: price);
+        }
+
+        Span<DeriveOption> options = stackalloc DeriveOption[book.Contracts];
+        for (var c = 0; c < options.Length; c++)
+        {
+            options[c] = new DeriveOption(book.Strike[c, i], book.Moneyness[c, i], book.Deviation[c, i], book.Sign(c));
+        }
+
+        Span<DeriveAccount> accounts = stackalloc DeriveAccount[positions.Options.Length * positions.Levels];
+        for (var a = 0; a < accounts.Length; a++)
+        {
+            var kind = a / positions.Levels;
+            var account = derive.AddPerpetuals(new DeriveAccount(kind), positions.Perpetuals[kind], price, price);
+            var collateral = positions.Collateral[a] * price;
+            accounts[a] = derive.AddCollateral(account, collateral, PortfolioHaircut, isRiskCancelling: true);
+        }
+
+        derive.Compute(new DeriveMarket(price, expiries, options), positions.Options, accounts, initial, maintenance);
+    }
+
+    private static (Vec Initial, Vec Maintenance) AskByGrid(Vec worstLoss, Vec perpetuals, Vec shortOptions) => (
+        worstLoss + (0.02 * perpetuals + 0.005 * shortOptions),
+        0.8 * worstLoss + (0.015 * perpetuals + 0.003 * shortOptions));
+
+    private (Vec Initial, Vec Maintenance) AskByStandard(
+        OptionBook book, int i, Vec price, Vec perpetuals, double[]? options)
+    {
+        var initial = 0.1 * perpetuals;
+        var maintenance = 0.065 * perpetuals;
+        for (var e = 0; options is not null && e < book.Expiries; e++)
+        {
+            var legs = _standard.Of(book, i, price, options, e, p.MarginModel == MarginModel.Cross);
+            initial += legs.Initial;
+            maintenance += legs.Maintenance;
+        }
+
+        return (initial, maintenance);
     }
 
     private static double Sold(double[] held)

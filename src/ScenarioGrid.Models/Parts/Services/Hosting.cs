@@ -44,6 +44,15 @@ public sealed class Hosting : Part
         return Vec.Select(IsOne(i), First.Takeovers[i], both);
     }
 
+    /// <summary>Returns the paths on which a deception is not among <see cref="Deceptions"/>: a shock has taken a host
+    /// over, or one of two hosts lies while the other is down.</summary>
+    public Mask IsOutsideRate(int i)
+    {
+        var isAttacked = First.IsAttacked[i] + Second.IsAttacked[i] > 0;
+        var hasTwoHosts = (Second.Mark[i] >= 0) & !IsOne(i);
+        return isAttacked | (hasTwoHosts & (First.IsUp[i] + Second.IsUp[i] < 2));
+    }
+
     /// <summary>Pays for the tick.</summary>
     public Vec Pay(int i) => HostingCost[i] = First.Price[i] + Vec.Where(!IsOne(i), Second.Price[i]);
 
@@ -62,6 +71,9 @@ public sealed class HostView(string slot, double isUp, double falseShare, double
 
     /// <summary>1 while it lies.</summary>
     public Lane<Fraction> IsFalse { get; } = Lane.Input<Fraction>(slot + ".isFalse", absent: 0);
+
+    /// <summary>1 while a shock of the scenario has taken it over.</summary>
+    public Lane<Fraction> IsAttacked { get; } = Lane.Input<Fraction>(slot + ".isAttacked", absent: 0);
 
     /// <summary>Error of the prices that it tells, in ln.</summary>
     public Lane<Number> PriceError { get; } = Lane.Input<Number>(slot + ".priceError", absent: 0);

@@ -2,7 +2,6 @@ using ScenarioGrid.Models.Formulas.Pricing;
 using ScenarioGrid.Models.Kernel;
 using ScenarioGrid.Models.Parts.Options;
 using ScenarioGrid.Models.Tests.Kernel;
-using ScenarioGrid.Models.Tests.References;
 
 namespace ScenarioGrid.Models.Tests.Parts.Options;
 
@@ -16,7 +15,7 @@ public class MarginGridTests
     /// others.</summary>
     [Fact]
     public void Far_moves_bind_a_book_that_is_short_of_calls() => Assert.Equal(2488.9399127545,
-        Margin(MarginGrid.Deribit(0.16), ShortCalls, 14, 2000), 1e-6);
+        Margin(MarginGrid.Create35(0.16), ShortCalls, 14, 2000), 1e-6);
 
     /// <summary>Aevo: price by 10 and 20 %, volatility up by 50 and down by 25 points.</summary>
     [Fact]
@@ -29,7 +28,7 @@ public class MarginGridTests
     /// <summary>SPAN with a range of 15 %; of the far moves a third counts.</summary>
     [Fact]
     public void Span_takes_the_end_of_its_range() =>
-        Assert.Equal(1087.64750496, Margin(MarginGrid.Span(0.15), ShortCalls, 14, 2000), 1e-6);
+        Assert.Equal(1087.64750496, Margin(MarginGrid.Create16(0.15), ShortCalls, 14, 2000), 1e-6);
 
     /// <summary>Deribit's grids of 10 %, 12.5 % and 16 % without the far moves, and a straddle of 30 days at a
     /// volatility of 70 %: own calculation, in per cent of the underlying.</summary>
@@ -40,26 +39,8 @@ public class MarginGridTests
     public void A_short_straddle_needs_a_tenth_of_its_underlying(double range, double percent)
     {
         (double, double, double, double)[] straddle = [(1, 100, 0.7, -1), (-1, 100, 0.7, -1)];
-        var near = MarginGrid.Deribit(range).Points.Take(27).ToArray();
+        var near = MarginGrid.Create35(range).Points.Take(27).ToArray();
         Assert.Equal(percent, Margin(new(near, new(0.5, 0.25, 0.5)), straddle, 30, 100, isHedged: true), 0.1);
-    }
-
-    /// <summary>Without interest, and where neither the skew nor the basis binds, Derive's grid is that of its
-    /// published rules, which <see cref="PortfolioMarginRules"/> follows to their digits.</summary>
-    [Theory]
-    [InlineData(2, 1, 1)]
-    [InlineData(14, -10, 5)]
-    [InlineData(14, -1, -1)]
-    [InlineData(60, 3, -4)]
-    public void A_grid_asks_what_the_published_rules_ask(double days, double calls, double puts)
-    {
-        var far = new[] { 0.34, 0.67, 1.5, 2, 3, 4, 5, 6 }
-            .Select(x => (x, 0.77 * 0.18 / Math.Abs(x - 1))).ToArray();
-        var rules = new PortfolioMarginRules(0.5, 0.3, 0.4, far);
-        var (_, _, worst) = rules.Of(2000, 2000, days * 86_400, 0,
-            [new(calls, 2200, 1, 0.7), new(puts, 1800, -1, 0.75)], perpetuals: 2, perpetualPrice: 2000);
-        var margin = Margin(MarginGrid.Derive(0.18), [(1, 2200, 0.7, calls), (-1, 1800, 0.75, puts)], days, 2000);
-        Assert.Equal(-worst, margin, 1e-7);
     }
 
     /// <summary>12 March 2020: bitcoin closed 37 % lower. The same straddle, hedged at the start and not again, loses

@@ -28,11 +28,32 @@ public class OptionMarginTests
         Assert.True(both[0] < 0.6 * alone[0], $"{both[0]} against {alone[0]}");
     }
 
+    /// <summary>A put and a call of one week at a volatility of 80 %, with perpetuals.</summary>
+    [Theory]
+    [InlineData(1, 1, 0)]
+    [InlineData(5, -10, 2)]
+    [InlineData(-1, -1, 0)]
+    [InlineData(-1, 1, -1)]
+    public void The_derive_model_asks_what_the_independent_rules_ask(double puts, double calls, double perpetuals)
+    {
+        const double Week = 7 * 86_400;
+        var tails = new[] { 0.34, 0.67, 1.5, 2, 3, 4, 5, 6 }.Select(x => (x, 0.1386 / Math.Abs(x - 1))).ToArray();
+        var spacing = Math.Exp(0.04 * Math.Sqrt(7 / 30.0));
+        HeldOption[] held = [new(puts, 1000 / spacing, -1, 0.8), new(calls, 1000 * spacing, 1, 0.8)];
+        var expected = new PortfolioMarginRules(0.5, 0.3, 0.4, tails).Of(1000, 1000, Week, 0, held, perpetuals, 1000);
+
+        var (initial, maintenance) = Ask(MarginModel.Derive, [[puts, calls]], [perpetuals], out _);
+
+        var shorts = Math.Max(-puts, 0) + Math.Max(-calls, 0);
+        Assert.Equal(-expected.Worst + 5 * shorts + 20 * Math.Abs(perpetuals), initial[0], 1e-7);
+        Assert.Equal(expected.Maintenance - expected.Initial, initial[0] - maintenance[0], 1e-7);
+    }
+
     [Fact]
     public void Who_has_no_options_pays_the_same_under_every_model()
     {
         var byLegs = Ask(MarginModel.Cross, [[0, 1]], [0, 1], out _);
-        var byGrid = Ask(MarginModel.Deribit, [[0, 1]], [0, 1], out _);
+        var byGrid = Ask(MarginModel.Grid35, [[0, 1]], [0, 1], out _);
         Assert.Equal(byLegs.Initial[1], byGrid.Initial[1]);
     }
 
@@ -83,7 +104,7 @@ public class OptionMarginTests
         margin.Hold().Set(margin.SplitCost, split);
         margin.Begin(book);
         Vec[] held = [.. tokens.Select(t => (Vec)t)], initial = new Vec[held.Length], least = new Vec[held.Length];
-        margin.Ask(book, 0, 1000, options, held, initial, least);
+        margin.Ask(book, 0, 1000, new MarginPositions(options, held, new Vec[held.Length]), initial, least);
         return ([.. initial.Select(v => v[0])], [.. least.Select(v => v[0])]);
     }
 }

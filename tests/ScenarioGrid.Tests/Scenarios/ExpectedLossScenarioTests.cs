@@ -1,0 +1,92 @@
+using ScenarioGrid.Models.Kernel;
+
+namespace ScenarioGrid.Tests.Scenarios;
+
+/// <summary>The expected loss includes what the scenario's attacks and shocks take, and counts nothing twice.</summary>
+public class ExpectedLossScenarioTests
+{
+    private const string KeyAttack = "attack: bridge-key-compromise, effort: 5000 /yr, rational: false";
+    private const string Council = "council: {kind: security-council, upgradeDelay: 0s}";
+    private const string Prover = "prover: {kind: prover-fleet, chain: chain, provers: 1500}";
+    private const string Host = "host: {kind: shared-host}";
+    private const string Takeover = "shock: host-takeover, host: host, for: 4h";
+    private const string Bribery = "attack: validator-bribery, budget: 1000B USD";
+    private const string Reorganisation = "shock: chain-reorganisation, chain: chain, blocks: 40 blocks";
+    private const string Censorship = "attack: challenge-censorship, target: victim, budget: 10B USD, rational: false";
+    private const string WeakStake = "stake: {kind: validator-stake, market: eth, securedValue: 200B USD, "
+        + "attackRate: 0 /yr}";
+
+    /// <summary>The victim's kind and settings, other instances, the stress, and the measure of the loss.</summary>
+    private static readonly (string Victim, string Others, string Stress, string Loss)[] Incidents =
+    [
+        ("multisig-bridge, chain: chain, limit: none", "", $"{KeyAttack}, target: victim", "stolen"),
+        ("multisig-bridge, chain: chain, host: host", Host, Takeover, "stolen"),
+        ("multisig-bridge, chain: chain, confirmations: 2 blocks", "", Reorganisation, "undone"),
+        ("optimistic-bridge, chain: chain, limit: none", "", Censorship, "stolen"),
+        ("optimistic-bridge, chain: chain, host: host", Host, Takeover, "stolen"),
+        ("light-client-bridge, chain: chain, stake: stake", WeakStake, $"{Bribery}, target: stake", "stolen"),
+        ("light-client-bridge, chain: chain, stake: stake, council: council", $"{WeakStake}, {Council}",
+            $"{KeyAttack}, target: council", "stolen"),
+        ("liquidity-network-bridge, chain: chain, confirmations: 2 blocks", "", Reorganisation, "undone"),
+        ("deposit-desk, chain: chain, doubleSpends: 0 /yr", "", Reorganisation, "undone"),
+        ("deposit-desk, chain: mined, doubleSpends: 0 /yr, depositLimit: 1B USD",
+            "mined: {kind: proof-of-work-chain, market: eth, rentableHash: 2}",
+            "attack: double-spend, target: victim, budget: 1B USD", "stolen"),
+        ("optimistic-rollup, chain: chain, window: 1h, moves: 1", "", Censorship, "stolen"),
+        ("optimistic-rollup, chain: chain, council: council", Council, $"{KeyAttack}, target: council", "stolen"),
+        ("validity-rollup, chain: chain, prover: prover, council: council", $"{Prover}, {Council}",
+            $"{KeyAttack}, target: council", "stolen"),
+        ("validator-stake, market: eth, securedValue: 200B USD", "", $"{Bribery}, target: victim", "stolen"),
+        ("restaking-network, stake: stake, restakedShare: 0.1 %, operatorFaults: 100 /yr", WeakStake,
+            "shock: price-jump, market: eth, size: -10 %", "stolen"),
+    ];
+
+    public static TheoryData<int> IncidentNumbers { get; } = [.. Enumerable.Range(0, Incidents.Length)];
+
+    [Theory]
+    [MemberData(nameof(IncidentNumbers))]
+    public void The_expected_loss_includes_a_simulated_incident_once(int number)
+    {
+        var incident = Incidents[number];
+        var means = Run(incident.Victim, incident.Others, incident.Stress, paths: 16);
+        var simulated = means($"victim.{incident.Loss}");
+        Assert.True(simulated > 1e5, $"{incident} lost only {simulated} USD");
+        Assert.InRange(means("victim.expectedLoss") / simulated, 0.99, 1.05);
+    }
+
+    [Fact]
+    public void Every_kind_with_an_expected_loss_is_tested_with_an_incident()
+    {
+        var kinds = ComponentCatalog.Default.Components.Values.Where(kind => kind.Port("expectedLoss") is not null);
+        var tested = Incidents.Select(incident => incident.Victim.Split(',')[0]);
+        Assert.Empty(kinds.Select(kind => kind.Name).Except(tested));
+    }
+
+    /// <summary>These thefts are already in the rate. Adding them as simulated would double the loss.</summary>
+    [Theory]
+    [InlineData("multisig-bridge, chain: chain, commonCause: 100 /yr, launchRate: 100000 /yr, pauseTime: 0s, "
+        + "limit: none", "")]
+    [InlineData("multisig-bridge, chain: chain, host: host, limit: none",
+        "host: {kind: shared-host, takeoverRate: 100 /yr, noticeTime: 4h, outageRate: 0 /yr}")]
+    [InlineData("optimistic-bridge, chain: chain, watchers: 0, fraudRate: 100 /yr, limit: none", "")]
+    public void A_random_theft_is_counted_only_at_its_rate(string victim, string others)
+    {
+        var means = Run(victim, others, "shock: price-jump, market: eth, size: -1 %", paths: 1024);
+        Assert.InRange(means("victim.expectedLoss") / means("victim.stolen"), 0.8, 1.25);
+    }
+
+    private static Func<string, double> Run(string victim, string others, string stress, int paths) =>
+        CampaignRun.Means($$"""
+        version: 1
+        campaign: expected-loss
+        seed: 9
+        paths: {{paths}}
+        scenario:
+          horizon: 3d
+          tick: 30m
+          instances: {eth: {kind: gbm-market, spot: 2500 USD}, chain: {kind: proof-of-stake-chain, market: eth},
+                      victim: {kind: {{victim}}}, {{others}}}
+          stress:
+            - {at: 2h, {{stress}}}
+        """);
+}
