@@ -1,16 +1,157 @@
+using System.Text.RegularExpressions;
+using ScenarioGrid.Models.Kernel;
+using ScenarioGrid.Models.References;
+
 namespace ScenarioGrid.Conventions.Tests;
 
-/// <summary>No number of the reference tables is only written down.</summary>
-public class ReferenceCaseTests
+/// <summary>Every reference case is tested, and is listed only under kinds that reproduce it.</summary>
+/// <remarks>The checks follow names through the source text. They catch a case that is not connected to its kind, but
+/// cannot prove that a comparison is meaningful.</remarks>
+public partial class ReferenceCaseTests
 {
+    private const string Models = "src/ScenarioGrid.Models";
+    private const string Tests = "tests/ScenarioGrid.Models.Tests";
+    private const string Oracles = Tests + "/References/";
+
+    /// <summary>The engine code that prepares every scenario, such as the correlations of its markets.</summary>
+    private const string Engine = "src/ScenarioGrid/Scenarios/ScenarioPlan.cs";
+
+    private static readonly ReferenceCase[] Rows =
+        [.. ReferenceCase.Parse(Repository.Files($"{Models}/References", ".txt").SelectMany(Repository.Lines))];
+
+    private static readonly SourceFile[] Product = [.. Repository.Files(Models, ".cs").Select(SourceFile.Read)];
+
+    private static readonly SourceFile[] TestFiles = [.. Repository.Files(Tests, ".cs").Select(SourceFile.Read)];
+
     [Fact]
     public void Every_reference_case_is_held_by_a_test()
     {
-        var tests = string.Concat(Repository.Files("tests/ScenarioGrid.Models.Tests", ".cs").Select(Repository.Read));
-        var ids = Repository.Files("src/ScenarioGrid.Models/References", ".txt").SelectMany(Repository.Lines)
-            .Where(l => l.Length > 0 && l[0] != '#').Select(l => l.Split('|')[0].Trim()).ToArray();
+        Assert.NotEmpty(Rows);
+        Faults.None(Rows.Where(row => !Checking(row).Any()).Select(row => row.Id));
+    }
 
-        Assert.NotEmpty(ids);
-        Faults.None(ids.Where(id => !tests.Contains($"\"{id}\"", StringComparison.Ordinal)));
+    [Fact]
+    public void Every_listed_case_is_reproduced_by_its_kinds() => Faults.None(
+        from listing in Rows.SelectMany(row => row.Kinds, (row, kind) => (Row: row, Kind: kind)).GroupBy(l => l.Kind)
+        let code = CodeOf(listing.Key)
+        from row in listing.Select(l => l.Row)
+        where !IsReproduced(row, code)
+        select $"{row.Id}: {listing.Key} does not reproduce it by '{row.ComputedBy}'");
+
+    [Theory]
+    [InlineData("A1", "service-pool", "ConstantProduct.Out")]
+    [InlineData("Q6", "service-pool", "oracle Erlang.WaitQuantile")]
+    [InlineData("Q1", "service-pool", "Erlang.MeanWait")]
+    public void A_case_that_its_kind_does_not_reproduce_is_detected(string id, string kind, string computedBy) =>
+        Assert.False(IsReproduced(Rows.Single(row => row.Id == id) with { ComputedBy = computedBy }, CodeOf(kind)));
+
+    [Fact]
+    public void Every_test_oracle_is_compared_with_product_code()
+    {
+        var oracles = TestFiles.Where(file => file.IsInOracleFolder && !file.IsTest).ToArray();
+        var formulas = Product.Where(file => !file.Path.Contains("/Kernel/", StringComparison.Ordinal))
+            .Select(file => file.Name).Except(oracles.Select(oracle => oracle.Name)).ToArray();
+        var comparing = TestFiles.Where(file => !file.IsInOracleFolder || (file.IsTest && formulas.Any(file.Calls)));
+        Faults.None(oracles.Except(Reach(comparing, oracles)).Select(file => $"{file.Path}: connect or delete it"));
+    }
+
+    private static bool IsReproduced(ReferenceCase row, HashSet<SourceFile> code)
+    {
+        var names = row.ComputedBy.Split(' ')[^1].Split('.');
+        if (!Checking(row).Any(test => names.All(test.Words.Contains)))
+        {
+            return false;
+        }
+
+        if (!row.IsThroughOracle)
+        {
+            // A member must be used as well as declared.
+            return code.Any(file => file.Types.Contains(names[0]))
+                && (names.Length == 1 || code.Sum(file => file.Count(names[1])) > 1);
+        }
+
+        var comparisons = TestFiles
+            .Where(test => !test.IsInOracleFolder && names.All(test.WordsOutsideChecks.Contains));
+        return TestFiles.Any(file => file.IsInOracleFolder && file.Types.Contains(names[0]))
+            && comparisons.Any(test => code.Any(file => test.Name.StartsWith(file.Name, StringComparison.Ordinal)));
+    }
+
+    private static IEnumerable<SourceFile> Checking(ReferenceCase row) =>
+        TestFiles.Where(file => file.Text.Contains($"\"{row.Id}\"", StringComparison.Ordinal));
+
+    private static HashSet<SourceFile> CodeOf(string kindName)
+    {
+        var kind = ComponentCatalog.Default.Components[kindName];
+        var own = Product.Single(file => file.Path == $"{Models}/{kind.Family}/{kind.Type.Name}.cs");
+        var engine = SourceFile.Read(Engine);
+        var shared = Product.Where(file => !Families.Names.Any(family =>
+            file.Path.StartsWith($"{Models}/{family}/", StringComparison.Ordinal)));
+        var bases = Product.Where(file => file.Name == kind.Type.BaseType!.Name);
+        return Reach([own, engine, .. bases], [.. shared]);
+    }
+
+    /// <summary>Returns the roots and the candidates whose types they name, directly or through others.</summary>
+    private static HashSet<SourceFile> Reach(IEnumerable<SourceFile> roots, SourceFile[] candidates)
+    {
+        var reached = roots.ToHashSet();
+        var queue = new Queue<SourceFile>(reached);
+        while (queue.TryDequeue(out var file))
+        {
+            foreach (var named in candidates.Where(other => file.Words.Overlaps(other.Types) && reached.Add(other)))
+            {
+                queue.Enqueue(named);
+            }
+        }
+
+        return reached;
+    }
+
+    [GeneratedRegex(@"\w+")]
+    private static partial Regex Word();
+
+    [GeneratedRegex(@"\b(?:class|struct|record(?: struct)?)\s+(\w+)")]
+    private static partial Regex Declaration();
+
+    [GeneratedRegex(@"ReferenceCases\.Check\([^;]*;")]
+    private static partial Regex Check();
+
+    private sealed class SourceFile
+    {
+        private readonly string _code;
+
+        private SourceFile(string path)
+        {
+            Path = path;
+            Name = System.IO.Path.GetFileName(path).Split('.')[0];
+            Text = Repository.Read(path);
+            _code = SourceText.Bare(Text);
+            Words = [.. Word().Matches(_code).Select(match => match.Value)];
+            WordsOutsideChecks = [.. Word().Matches(Check().Replace(_code, "")).Select(match => match.Value)];
+
+            // Every component has a nested type of this name.
+            Types = [.. Declaration().Matches(_code).Select(match => match.Groups[1].Value).Except(["Parameters"])];
+        }
+
+        public string Path { get; }
+
+        public string Name { get; }
+
+        public string Text { get; }
+
+        public HashSet<string> Words { get; }
+
+        public HashSet<string> WordsOutsideChecks { get; }
+
+        public HashSet<string> Types { get; }
+
+        public bool IsInOracleFolder => Path.StartsWith(Oracles, StringComparison.Ordinal);
+
+        public bool IsTest => Name.EndsWith("Tests", StringComparison.Ordinal);
+
+        public static SourceFile Read(string path) => new(path);
+
+        public int Count(string word) => Words.Contains(word) ? Regex.Count(_code, $@"\b{word}\b") : 0;
+
+        public bool Calls(string type) => Words.Contains(type) && Regex.IsMatch(_code, $@"\b{type}[.(]");
     }
 }

@@ -112,6 +112,7 @@ public sealed class CouncilTreasury(CouncilTreasury.Parameters p) : Component
         PauseLeft[i] = Vec.Max(PauseLeft[i] - tick.Seconds, 0);
         var drains = Theft.Launch(tick, i, KeyHolders.CanSign(i), isOpen, Funds[i]);
         Outgoing[i] = Theft.Take(tick, i, drains & isOpen, OutflowLimit, Funds[i]);
+        var stolenByAttack = Vec.Where(KeyHolders.IsAttacked[i] > 0, Outgoing[i]);
         var ends = Theft.Notice(tick, i, drains, Halted[i] >= 0.5);
         PauseLeft[i] = Vec.Select(ends, p.PauseTime, PauseLeft[i]);
         KeyHolders.RenewAll(i, ends);
@@ -126,6 +127,7 @@ public sealed class CouncilTreasury(CouncilTreasury.Parameters p) : Component
         Outgoing[i] += paid;
         Funds[i] = Vec.Max(Funds[i] - Outgoing[i], 0);
         Publish(tick, i);
+        Theft.ExpectedLoss[i] += stolenByAttack;
     }
 
     private void Publish(in Tick tick, int i)

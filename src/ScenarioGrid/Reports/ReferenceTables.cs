@@ -9,7 +9,7 @@ public static class ReferenceTables
 {
     private static readonly Lazy<ImmutableArray<ReferenceCase>> Read = new(ReadAll);
 
-    /// <summary>Cases that a kind rests on, in the order of their tables.</summary>
+    /// <summary>Returns the cases that a kind reproduces, in the order of their tables.</summary>
     public static IEnumerable<ReferenceCase> Of(ComponentKind kind) =>
         Read.Value.Where(c => c.Kinds.Contains(kind.Name));
 

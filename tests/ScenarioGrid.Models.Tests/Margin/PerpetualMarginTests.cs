@@ -180,9 +180,7 @@ public partial class PerpetualMarginTests
     {
         const double Trigger = 54683.544303797, Bankrupt = 54_000, Volatility = 0.8, Seconds = 3600;
         var deviation = Volatility * Math.Sqrt(Seconds / Tick.YearSeconds);
-        var d2 = Math.Log(Trigger / Bankrupt) / deviation - 0.5 * deviation;
-        var chance = Gaussian.Cdf(-d2);
-        var put = Bankrupt * chance - Trigger * Gaussian.Cdf(-d2 - deviation);
+        var (chance, put) = LatencyShortfall.Compute(Trigger, Bankrupt, deviation);
         ReferenceCases.Check("MA13", chance, put);
 
         // One bitcoin of margin 6000 bought at 60000 has less than 1.25 % a hair below the trigger, and 99 % of it are

@@ -1,4 +1,3 @@
-using ScenarioGrid.Models.Kernel;
 using ScenarioGrid.Models.Parts.Credit;
 
 namespace ScenarioGrid.Models.Tests.References;
@@ -36,24 +35,4 @@ internal static class FixedSpreadForms
     /// b.</summary>
     public static double ToxicLoss(double collateralValue, double debt, double bonus) =>
         Math.Max(debt - collateralValue / bonus, 0);
-
-    /// <summary>Debt to repay by liquidation so that the health becomes <paramref name="target"/>.</summary>
-    public static double RepayToHealth(
-        double collateralValue, double debt, double threshold, double bonus, double target) =>
-        (target * debt - threshold * collateralValue) / (target - threshold * bonus);
-
-    /// <summary>Debt to repay when each dollar repaid takes 1 + beta of collateral: (r D - C)/(r - 1 - beta).</summary>
-    public static double SellToTarget(double collateralValue, double debt, double ratio, double beta) =>
-        (ratio * debt - collateralValue) / (ratio - 1 - beta);
-
-    /// <summary>Repayment with the highest profit when the seized collateral is sold into a constant-product
-    /// pool.</summary>
-    public static double OptimalRepay(double price, double bonus, double x, double y, double gamma) =>
-        FixedSpread.SellableAtProfit(price, bonus, x, y, gamma)[0] * price / bonus;
-
-    /// <summary>Highest liquidation threshold that a price fall of z deviations during the delay cannot
-    /// break.</summary>
-    public static double ThresholdBound(
-        double bonus, double slippage, double volatility, double delaySeconds, double deviations) =>
-        LaneMath.Exp(-deviations * volatility * Math.Sqrt(delaySeconds / Tick.YearSeconds)) / (bonus * (1 + slippage));
 }

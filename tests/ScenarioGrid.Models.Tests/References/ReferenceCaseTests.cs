@@ -6,7 +6,8 @@ namespace ScenarioGrid.Models.Tests.References;
 public class ReferenceCaseTests
 {
     private static readonly ReferenceCase Sample = ReferenceCase.Parse(
-        ["# comment", "", " X1 | twap-oracle optimal-router | two and three | 2 3 | 1e-3 | 2e-4 | own "]).Single();
+        ["# comment", "", " X1 | twap-oracle optimal-router | A.B | two and three | 2 3 | 1e-3 | 2e-4 | own "])
+        .Single();
 
     [Fact]
     public void A_line_is_read_cell_by_cell()
@@ -27,7 +28,7 @@ public class ReferenceCaseTests
 
     [Fact]
     public void A_line_without_all_columns_is_refused() =>
-        Assert.Contains("7 columns, not 2",
+        Assert.Contains("8 columns, not 2",
             Assert.Throws<FormatException>(() => ReferenceCase.Parse(["A | b"])).Message, StringComparison.Ordinal);
 
     [Fact]

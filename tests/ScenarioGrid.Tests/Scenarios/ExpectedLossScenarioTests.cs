@@ -36,6 +36,7 @@ public class ExpectedLossScenarioTests
         ("optimistic-rollup, chain: chain, council: council", Council, $"{KeyAttack}, target: council", "stolen"),
         ("validity-rollup, chain: chain, prover: prover, council: council", $"{Prover}, {Council}",
             $"{KeyAttack}, target: council", "stolen"),
+        ("council-treasury, market: eth", "", $"{KeyAttack}, target: victim", "stolen"),
         ("validator-stake, market: eth, securedValue: 200B USD", "", $"{Bribery}, target: victim", "stolen"),
         ("restaking-network, stake: stake, restakedShare: 0.1 %, operatorFaults: 100 /yr", WeakStake,
             "shock: price-jump, market: eth, size: -10 %", "stolen"),

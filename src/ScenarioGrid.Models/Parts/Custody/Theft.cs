@@ -50,8 +50,8 @@ public sealed class Theft(TheftParameters p) : Part
     /// <summary>What a theft that is noticed in the usual time would bring, less what it costs the thieves.</summary>
     [Bounds(0)] public Lane<Usd> Prize { get; } = Lane.Output<Usd>();
 
-    /// <summary>Value lost to thefts and undone deposits. Random ones count at their rates, and the
-    /// scenario's attacks and shocks as simulated. Do not add stolen or undone to it.</summary>
+    /// <summary>Value lost to thefts and, at a bridge, to undone deposits. Random thefts count at their rates, and the
+    /// rest as simulated, including the scenario's attacks. Do not add stolen or undone to it.</summary>
     [Bounds(0)] public Lane<Usd> ExpectedLoss { get; } = Lane.Output<Usd>(0, Over.Total);
 
     /// <summary>Begins where those who hold enough keys dare and anything can be taken; paths on which a theft

@@ -1,6 +1,7 @@
 using System.Globalization;
 using ScenarioGrid.Campaigns;
 using ScenarioGrid.Models.Kernel;
+using ScenarioGrid.Models.References;
 
 namespace ScenarioGrid.Reports.Explanations;
 
@@ -83,10 +84,18 @@ public static class KindPages
         : kind.Needs.FirstOrDefault(n => n.Contains(slot.Name)) is { } one ? string.Join(" or ", one) : "no";
 
     private static FactTable Cases(ComponentKind kind) => new("reference cases",
-        ["id", "case", "expected", "allowed error", "error", "source"],
+        ["id", "case", "expected", "reproduced", "allowed error", "error", "source"],
         [.. ReferenceTables.Of(kind).Select(c => (IReadOnlyList<Shown>)
-            [Words(c.Id), Short(c.Case), Short(string.Join(" ", c.Expected.Select(Number))), Words(Number(c.Tolerance)),
-                Words(c.Error is { } error ? Number(error) : "not checked here"), Words(c.Source)])]);
+            [Words(c.Id), Short(c.Case), Short(string.Join(" ", c.Expected.Select(Number))),
+                Words(c.IsThroughOracle ? "through a test oracle" : "directly"), Words(Number(c.Tolerance)),
+                Words(ErrorText(c)), Words(c.Source)])]);
+
+    private static string ErrorText(ReferenceCase row) => row switch
+    {
+        { Error: null } => "not checked here",
+        { IsThroughOracle: true } => $"{Number(row.Error.Value)} (oracle)",
+        _ => Number(row.Error.Value),
+    };
 
     /// <summary>All of it for programs, and so much for people that the table keeps its width.</summary>
     private static Shown Short(string text) => new(text, text.Length > 60 ? text[..59] + "…" : text);

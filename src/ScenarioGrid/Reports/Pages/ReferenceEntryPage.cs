@@ -16,7 +16,9 @@ public static partial class ReferenceEntryPage
         ["measures"] = ("Measures", "What each simulated future comes to; objectives and thresholds are made of them.",
             true),
         ["dials"] = ("Dials", "What shocks turn.", true),
-        ["reference cases"] = ("Checked against", "Published results that it reproduces.", false),
+        ["reference cases"] = ("Checked against", "Results that it reproduces: directly, or through a test oracle. An "
+            + "oracle is an independent implementation that reaches the numbers, and with which tests compare the "
+            + "model at a tolerance of their own.", false),
         ["ports"] = ("What goes in and out", "Quantities that it reads of others, or shows them.", false),
         ["roles"] = ("Roles", "Who can be struck: name a part of your system for each that it has.", true),
         ["parts"] = ("What happens", "", true),

@@ -62,7 +62,7 @@ public class FixedSpreadTests
     [Fact]
     public void The_optimal_repayment_has_the_highest_profit()
     {
-        var best = FixedSpreadForms.OptimalRepay(1700, 1.05, 5000, 8.5e6, 0.997);
+        var best = FixedSpread.SellableAtProfit(1700, 1.05, 5000, 8.5e6, 0.997)[0] * 1700 / 1.05;
         ReferenceCases.Check("C11", best, Profit(best));
         Assert.True(Profit(best * 1.001) < Profit(best) && Profit(best * 0.999) < Profit(best));
 
