@@ -109,8 +109,8 @@ public partial class ReferenceCaseTests
     [GeneratedRegex(@"\w+")]
     private static partial Regex Word();
 
-    [GeneratedRegex(@"\b(?:class|struct|record(?: struct)?)\s+(\w+)")]
-    private static partial Regex Declaration();
+    [GeneratedRegex(@"^(?:public|internal)[\w ]*? (?:class|struct|record(?: struct)?) (\w+)", RegexOptions.Multiline)]
+    private static partial Regex TopLevelType();
 
     [GeneratedRegex(@"ReferenceCases\.Check\([^;]*;")]
     private static partial Regex Check();
@@ -127,9 +127,7 @@ public partial class ReferenceCaseTests
             _code = SourceText.Bare(Text);
             Words = [.. Word().Matches(_code).Select(match => match.Value)];
             WordsOutsideChecks = [.. Word().Matches(Check().Replace(_code, "")).Select(match => match.Value)];
-
-            // Every component has a nested type of this name.
-            Types = [.. Declaration().Matches(_code).Select(match => match.Groups[1].Value).Except(["Parameters"])];
+            Types = [.. TopLevelType().Matches(_code).Select(match => match.Groups[1].Value)];
         }
 
         public string Path { get; }
