@@ -84,8 +84,7 @@ public partial class ReferenceCaseTests
         var kind = ComponentCatalog.Default.Components[kindName];
         var own = Product.Single(file => file.Path == $"{Models}/{kind.Family}/{kind.Type.Name}.cs");
         var engine = SourceFile.Read(Engine);
-        var shared = Product.Where(file => !Families.Names.Any(family =>
-            file.Path.StartsWith($"{Models}/{family}/", StringComparison.Ordinal)));
+        var shared = Product.Where(file => file.Path.Split('/')[2] is "Parts" or "Formulas");
         var bases = Product.Where(file => file.Name == kind.Type.BaseType!.Name);
         return Reach([own, engine, .. bases], [.. shared]);
     }
@@ -97,7 +96,7 @@ public partial class ReferenceCaseTests
         var queue = new Queue<SourceFile>(reached);
         while (queue.TryDequeue(out var file))
         {
-            foreach (var named in candidates.Where(other => file.Words.Overlaps(other.Types) && reached.Add(other)))
+            foreach (var named in candidates.Where(other => file.UsedTypes.Overlaps(other.Types) && reached.Add(other)))
             {
                 queue.Enqueue(named);
             }
@@ -111,6 +110,11 @@ public partial class ReferenceCaseTests
 
     [GeneratedRegex(@"^(?:public|internal)[\w ]*? (?:class|struct|record(?: struct)?) (\w+)", RegexOptions.Multiline)]
     private static partial Regex TopLevelType();
+
+    /// <summary>A name in the position of a type: not a member access, and followed by a member, arguments or a name.
+    /// </summary>
+    [GeneratedRegex(@"(?<![.\w])[A-Z]\w*(?=[.(<]|\?? [A-Za-z_])")]
+    private static partial Regex TypeUse();
 
     [GeneratedRegex(@"ReferenceCases\.Check\([^;]*;")]
     private static partial Regex Check();
@@ -127,6 +131,7 @@ public partial class ReferenceCaseTests
             _code = SourceText.Bare(Text);
             Words = [.. Word().Matches(_code).Select(match => match.Value)];
             WordsOutsideChecks = [.. Word().Matches(Check().Replace(_code, "")).Select(match => match.Value)];
+            UsedTypes = [.. TypeUse().Matches(_code).Select(match => match.Value)];
             Types = [.. TopLevelType().Matches(_code).Select(match => match.Groups[1].Value)];
         }
 
@@ -139,6 +144,8 @@ public partial class ReferenceCaseTests
         public HashSet<string> Words { get; }
 
         public HashSet<string> WordsOutsideChecks { get; }
+
+        public HashSet<string> UsedTypes { get; }
 
         public HashSet<string> Types { get; }
 
