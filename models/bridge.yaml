@@ -22,6 +22,11 @@ actions:
   censor: claim = fraud and age < W and watchers > 0 and censored < C -> censored = censored + 1, age = age + 1
   object: claim = fraud and age < W and watchers > 0 -> claim = none, age = 0
   finish: claim != none and age = W -> paid = claim, claim = none, age = 0
+never-enabled:
+  sleep: HONEST = 1
+  censor: C = 0
+  leave: HONEST = 1 and n = 1
+  return: HONEST = 1 and n = 1
 invariants:
   sound: paid != fraud
 leads-to:

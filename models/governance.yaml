@@ -34,6 +34,15 @@ actions:
   close-at-once: VP = 0 and phase = voting and passed -> phase = queued, left = TL
   veto: VETO = 1 and phase = queued and notice > 0 -> phase = dead, left = 0
   execute: phase = queued and left = 0 -> phase = executed
+never-enabled:
+  borrow: M = 0
+  repay: M = 0
+  pass-time: VD <= 1 and VP <= 1 and TL <= 1
+  open-vote: VD = 0
+  close-vote: VP = 0
+  release: TL = 0
+  close-at-once: VP > 0
+  veto: VETO = 0
 invariants:
   noticed: phase != executed or notice >= EX
 replay:

@@ -1,3 +1,5 @@
+using System.Globalization;
+using System.Numerics;
 using ScenarioGrid.Checks;
 
 namespace ScenarioGrid.Cli;
@@ -7,8 +9,19 @@ public sealed class CheckPrinter(Terminal terminal, bool isJson)
 {
     private readonly List<Entry> _all = [];
 
-    /// <summary>Takes what one model came to.</summary>
-    public void Add(CheckModel model, CheckOutcome outcome, List<(string Constant, long Value)> point, TimeSpan time) =>
+    /// <summary>The exit code for the verdict over all models.</summary>
+    public int ExitCode => Verdict switch
+    {
+        CheckOutcome.Pass => Exit.Ok,
+        CheckOutcome.Fail => Exit.Threshold,
+        _ => Exit.Undecided,
+    };
+
+    private string Verdict => CheckOutcome.VerdictOf([.. _all.SelectMany(entry => entry.Outcome.Rules)]);
+
+    /// <summary>Adds the result for one combination of constants.</summary>
+    public void Add(
+        CheckModel model, CheckOutcome outcome, List<(string Constant, BigInteger Value)> point, TimeSpan time) =>
         _all.Add(new Entry(model, outcome, point, time));
 
     /// <summary>Prints everything.</summary>
@@ -18,6 +31,7 @@ public sealed class CheckPrinter(Terminal terminal, bool isJson)
         {
             JsonOut.Print(json =>
             {
+                json.WriteString("verdict", Verdict);
                 json.WriteStartArray("models");
                 _all.ForEach(one => Write(json, one.Model, one.Outcome));
                 json.WriteEndArray();
@@ -32,38 +46,40 @@ public sealed class CheckPrinter(Terminal terminal, bool isJson)
             Table();
             Chart();
         }
+
+        if (!isJson)
+        {
+            Terminal.Line();
+            Terminal.Line($"Verdict: {Verdict.Replace('-', ' ')}");
+        }
     }
 
-    private static string Words(bool? holds, bool isGoal) => (holds, isGoal) switch
+    private static string Words(RuleOutcome rule) => rule.Holds switch
     {
-        (true, false) => "\u2713 holds",
-        (false, false) => "\u2717 BROKEN",
-        (true, true) => "reached",
-        (false, true) => "cannot be reached",
-        _ => "? not proven",
+        null => $"? {rule.Label}",
+        _ when rule.Kind == RuleKind.Goal => rule.Label,
+        true => $"\u2713 {rule.Label}",
+        false => $"\u2717 {rule.Label}",
     };
-
-    private static bool IsGoal(CheckModel model, RuleOutcome rule) =>
-        model.Rules.Any(r => r.IsGoal && r.Name == rule.Name);
 
     private void Print(CheckModel model, CheckOutcome outcome, TimeSpan time)
     {
         foreach (var rule in outcome.Rules)
         {
-            Terminal.Line($"{Words(rule.Holds, IsGoal(model, rule))}  {rule.Name}: {rule.Text}");
+            Terminal.Line($"{Words(rule)}  {rule.Name}: {rule.NotTested ?? rule.Text}");
         }
 
-        var (states, now) = (Math.Max(1, outcome.Progress.Distinct), outcome.Progress);
+        var counts = outcome.Progress;
+        var bytesPerState = outcome.Bytes / (double)Math.Max(1, counts.Distinct);
         Terminal.Line(FormattableString.Invariant(
-            $"{(outcome.IsExhaustive ? "Exhaustive" : "Not exhaustive")}: {now.Distinct:N0} states, ")
-            + FormattableString.Invariant($"{now.Generated:N0} steps, depth {now.Depth}; ")
-            + FormattableString.Invariant($"{now.Distinct / time.TotalSeconds:N0} states/s, ")
-            + FormattableString.Invariant($"{outcome.Bytes / (double)states:0} bytes a state") + (model.Layout.IsWide
-                ? FormattableString.Invariant($"; odds of two taken for one {outcome.Collision:0.0E+0}") : ""));
+            $"{(outcome.IsExhaustive ? "Exhaustive" : "Not exhaustive")}: {counts.Distinct:N0} states, ")
+            + FormattableString.Invariant($"{counts.Generated:N0} steps, depth {counts.Depth}; ")
+            + FormattableString.Invariant($"{counts.Distinct / time.TotalSeconds:N0} states/s, ")
+            + FormattableString.Invariant($"{bytesPerState:0} bytes a state"));
         foreach (var rule in outcome.Rules.Where(r => r.Trace.Count > 0))
         {
             Terminal.Line();
-            Terminal.Line(rule.LoopsTo >= 0 ? $"{rule.Name}: from the last state on it never follows"
+            Terminal.Line(rule.Kind == RuleKind.LeadsTo ? $"{rule.Name}: from the last state on it never follows"
                 : FormattableString.Invariant($"{rule.Name}: the shortest way there, {rule.Trace.Count} states"));
             Trace(model, rule);
         }
@@ -81,16 +97,31 @@ public sealed class CheckPrinter(Terminal terminal, bool isJson)
         ])]);
     }
 
-    private void Table() => terminal.Table(
-        [.. _all[0].Point.Select(p => p.Constant), .. _all[0].Outcome.Rules.Select(r => r.Name), "states", "depth"],
-        [.. _all.Select(one => (IReadOnlyList<string>)
+    /// <summary>Prints one row for each combination. All have the same properties, but their findings differ.</summary>
+    private void Table()
+    {
+        var constants = _all[0].Point.Select(p => p.Constant);
+        var properties = _all[0].Outcome.Rules.Where(rule => rule.IsProperty).Select(rule => rule.Name);
+        terminal.Table([.. constants, .. properties, "states", "depth", "findings"], [.. _all.Select(Row)]);
+    }
+
+    private static IReadOnlyList<string> Row(Entry entry)
+    {
+        var rules = entry.Outcome.Rules;
+        var findings = rules.Where(rule => !rule.IsProperty && rule.Holds != true);
+        return
         [
-            .. one.Point.Select(p => FormattableString.Invariant($"{p.Value}")),
-            .. one.Outcome.Rules.Select(r => Words(r.Holds, IsGoal(one.Model, r)) + (r.Trace.Count > 0
-                ? FormattableString.Invariant($" in {r.Trace.Count} states") : "")),
-            FormattableString.Invariant($"{one.Outcome.Progress.Distinct}"),
-            FormattableString.Invariant($"{one.Outcome.Progress.Depth}"),
-        ])]);
+            .. entry.Point.Select(p => p.Value.ToString(CultureInfo.InvariantCulture)),
+            .. rules.Where(rule => rule.IsProperty).Select(Cell),
+            FormattableString.Invariant($"{entry.Outcome.Progress.Distinct}"),
+            FormattableString.Invariant($"{entry.Outcome.Progress.Depth}"),
+            string.Join("; ", findings.Select(rule => $"{rule.KindName} {rule.Name}: {Cell(rule)}")),
+        ];
+    }
+
+    private static string Cell(RuleOutcome rule) => rule.Trace.Count == 0
+        ? Words(rule)
+        : FormattableString.Invariant($"{Words(rule)} in {rule.Trace.Count} states");
 
     /// <summary>Where two constants are swept: which of their values are safe together.</summary>
     private void Chart()
@@ -107,9 +138,13 @@ public sealed class CheckPrinter(Terminal terminal, bool isJson)
             [$"{_all[0].Point[0].Constant} \\ {_all[0].Point[1].Constant}", .. columns.Select(c => $"{c}")],
             [.. rows.Select(r => (IReadOnlyList<string>)[$"{r}", .. columns.Select(c => Sign(r, c))])]);
 
-        string Sign(long row, long column) =>
-            _all.First(a => a.Point[0].Value == row && a.Point[1].Value == column).Outcome.Rules is var rules
-            && rules.Any(r => r.Holds == false) ? "\u2717" : rules.Any(r => r.Holds is null) ? "?" : "\u2713";
+        string Sign(BigInteger row, BigInteger column) =>
+            _all.First(a => a.Point[0].Value == row && a.Point[1].Value == column).Outcome.Verdict switch
+            {
+                CheckOutcome.Pass => "\u2713",
+                CheckOutcome.Fail => "\u2717",
+                _ => "?",
+            };
     }
 
     private static void Write(System.Text.Json.Utf8JsonWriter json, CheckModel model, CheckOutcome outcome)
@@ -119,10 +154,12 @@ public sealed class CheckPrinter(Terminal terminal, bool isJson)
         json.WriteStartObject("constants");
         foreach (var (name, value) in model.Constants)
         {
-            json.WriteNumber(name, value);
+            json.WritePropertyName(name);
+            json.WriteRawValue(value.ToString(CultureInfo.InvariantCulture));
         }
 
         json.WriteEndObject();
+        json.WriteString("verdict", outcome.Verdict);
         json.WriteBoolean("exhaustive", outcome.IsExhaustive);
         json.WriteNumber("distinct", outcome.Progress.Distinct);
         json.WriteNumber("generated", outcome.Progress.Generated);
@@ -132,7 +169,14 @@ public sealed class CheckPrinter(Terminal terminal, bool isJson)
         {
             json.WriteStartObject();
             json.WriteString("name", rule.Name);
-            json.WriteString("outcome", Words(rule.Holds, IsGoal(model, rule)).TrimStart('\u2713', '\u2717', '?', ' '));
+            json.WriteString("kind", rule.KindName);
+            json.WriteString("text", rule.Text);
+            json.WriteString("outcome", rule.Label);
+            if (rule.NotTested is { } reason)
+            {
+                json.WriteString("notTested", reason);
+            }
+
             json.Strings("trace", rule.Trace.Select(s => s.Action ?? "begin"));
             json.WriteEndObject();
         }
@@ -142,5 +186,5 @@ public sealed class CheckPrinter(Terminal terminal, bool isJson)
     }
 
     private sealed record Entry(
-        CheckModel Model, CheckOutcome Outcome, List<(string Constant, long Value)> Point, TimeSpan Time);
+        CheckModel Model, CheckOutcome Outcome, List<(string Constant, BigInteger Value)> Point, TimeSpan Time);
 }

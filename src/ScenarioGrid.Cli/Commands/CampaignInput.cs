@@ -98,7 +98,7 @@ public sealed class CampaignInput
     }
 
     /// <summary>The bytes of a file, or more than are allowed, but not much more.</summary>
-    private static byte[] ReadBounded(string path)
+    internal static byte[] ReadBounded(string path)
     {
         var isInput = path == "-";
         if (!isInput && !System.IO.File.Exists(path))
@@ -110,7 +110,7 @@ public sealed class CampaignInput
         {
             // Pipes and devices have no length either, and whoever writes into them would be waited for.
             return !path.StartsWith("/dev/", StringComparison.Ordinal) ? [] : throw new CommandException(
-                Exit.Usage, $"{path} is no regular file; write - to read a campaign from standard input");
+                Exit.Usage, $"{path} is no regular file; write - to read from standard input");
         }
 
         using var file = isInput ? Console.OpenStandardInput() : System.IO.File.OpenRead(path);

@@ -1,5 +1,6 @@
 using System.CommandLine;
 using System.Diagnostics;
+using System.Numerics;
 using System.Text;
 using ScenarioGrid.Campaigns;
 using ScenarioGrid.Checks;
@@ -12,7 +13,10 @@ public static class CheckCommand
 {
     public static Command Create()
     {
-        var file = new Argument<string>("file") { Description = "model file (YAML)", HelpName = "file" };
+        var file = new Argument<string>("file")
+        {
+            Description = "model file (YAML), or - for standard input", HelpName = "file",
+        };
         var set = new Option<string[]>("--set")
         {
             Description = "another value of a constant: --set W=7 (repeatable)", HelpName = "constant=n",
@@ -35,8 +39,8 @@ public static class CheckCommand
         var output = CommonOptions.Output("table", "json");
         var noColor = CommonOptions.NoColor();
         var command = new Command("check", "Visit every reachable state of a model, and find the shortest way to one "
-            + "that breaks a rule. Ends with 99 where a rule is broken, with 98 where that is not proven.\n\n"
-            + "Example: scenariogrid check models/lending.yaml --set G=1")
+            + "that breaks a rule. Ends with 99 where a rule is broken, with 98 where that is not proven or "
+            + "not tested.\n\nExample: scenariogrid check models/lending.yaml --set G=1")
         {
             file,
         };
@@ -44,16 +48,15 @@ public static class CheckCommand
         command.SetAction(async (parsed, stop) =>
         {
             var path = parsed.GetValue(file)!;
-            CommonOptions.Check(File.Exists(path), $"there is no file {path}");
-            var bytes = await File.ReadAllBytesAsync(path, stop);
+            var bytes = CampaignInput.ReadBounded(path);
             var terminal = new Terminal(parsed.GetValue(noColor));
             var (constants, problems) = (Constants(parsed.GetValue(set) ?? []), new Problems());
-            var (printer, exit) = (new CheckPrinter(terminal, parsed.GetValue(output) == "json"), Exit.Ok);
+            var printer = new CheckPrinter(terminal, parsed.GetValue(output) == "json");
             await using var link = parsed.GetValue(cluster) is { } address
                 ? await ClusterLink.Open(ClusterOption.Need(address), terminal, stop) : null;
             foreach (var point in Points(path, bytes, constants))
             {
-                var values = new Dictionary<string, long>(constants, StringComparer.Ordinal);
+                var values = new Dictionary<string, BigInteger>(constants, StringComparer.Ordinal);
                 point.ForEach(p => values[p.Constant] = p.Value);
                 var model = CheckFile.Read(path, bytes, values, problems) ?? throw new CommandException(problems);
                 var clock = Stopwatch.StartNew();
@@ -71,18 +74,15 @@ public static class CheckCommand
                 {
                     Write(model, broken, to, terminal);
                 }
-
-                exit = outcome.Rules.Any(r => r.Holds == false) ? Exit.Threshold
-                    : exit == Exit.Ok && outcome.Rules.Any(r => r.Holds is null) ? Exit.Undecided : exit;
             }
 
             printer.End();
-            return exit;
+            return printer.ExitCode;
         });
         return command;
     }
 
-    private static CheckQuestion Question(byte[] text, Dictionary<string, long> constants, long states) => new(
+    private static CheckQuestion Question(byte[] text, Dictionary<string, BigInteger> constants, long states) => new(
         Encoding.UTF8.GetString(text),
         [.. constants.Select(c => FormattableString.Invariant($"{c.Key}={c.Value}"))], states);
 
@@ -105,19 +105,28 @@ public static class CheckCommand
         }
     }
 
-    private static Dictionary<string, long> Constants(string[] set) => set.Select(s => CheckConstants.Of(s)
-        ?? throw new CommandException(Exit.Usage, $"'{s}' is no constant; write name=number"))
-        .ToDictionary(c => c.Name, c => c.Value, StringComparer.Ordinal);
+    private static Dictionary<string, BigInteger> Constants(string[] set)
+    {
+        var constants = new Dictionary<string, BigInteger>(StringComparer.Ordinal);
+        foreach (var text in set)
+        {
+            var (name, value) = CheckConstants.Of(text)
+                ?? throw new CommandException(Exit.Usage, $"'{text}' is no constant; write name=number");
+            CommonOptions.Check(constants.TryAdd(name, value), $"--set gives {name} twice; remove one");
+        }
+
+        return constants;
+    }
 
     /// <summary>Every combination of the swept constants that are not set.</summary>
-    private static IEnumerable<List<(string Constant, long Value)>> Points(
-        string path, byte[] bytes, Dictionary<string, long> set)
+    private static IEnumerable<List<(string Constant, BigInteger Value)>> Points(
+        string path, byte[] bytes, Dictionary<string, BigInteger> set)
     {
         var problems = new Problems();
         var sweep = CheckConstants.Sweep(path, bytes, problems);
         return problems.Any ? throw new CommandException(problems)
             : sweep.Where(s => !set.ContainsKey(s.Constant)).Aggregate(
-                (IEnumerable<List<(string, long)>>)[[]], (points, axis) => points.SelectMany(
-                    p => axis.Values.Select(v => new List<(string, long)>(p) { (axis.Constant, v) })));
+                (IEnumerable<List<(string, BigInteger)>>)[[]], (points, axis) => points.SelectMany(
+                    p => axis.Values.Select(v => new List<(string, BigInteger)>(p) { (axis.Constant, v) })));
     }
 }

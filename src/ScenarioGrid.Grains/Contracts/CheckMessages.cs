@@ -1,4 +1,5 @@
 using System.Globalization;
+using System.Numerics;
 using System.Security.Cryptography;
 using System.Text;
 using ScenarioGrid.Campaigns;
@@ -16,9 +17,6 @@ namespace ScenarioGrid.Grains;
 public sealed record CheckQuestion(
     [property: Id(0)] string Text, [property: Id(1)] string[] Constants, [property: Id(2)] long StatesMost)
 {
-    /// <summary>Terms of all formulas: a silo compiles them beside the work of others.</summary>
-    private const int TermsMost = 1 << 17;
-
     /// <summary>The same for the same question.</summary>
     public string Key => Convert.ToHexStringLower(SHA256.HashData(Encoding.UTF8.GetBytes(
         string.Join('\n', [.. Constants, StatesMost.ToString(CultureInfo.InvariantCulture), Text]))));
@@ -27,7 +25,7 @@ public sealed record CheckQuestion(
     /// <exception cref="GridException">INVALID: it is none.</exception>
     public CheckModel Read()
     {
-        var constants = new Dictionary<string, long>(StringComparer.Ordinal);
+        var constants = new Dictionary<string, BigInteger>(StringComparer.Ordinal);
         foreach (var text in Constants)
         {
             var (name, value) = CheckConstants.Of(text)
@@ -38,7 +36,17 @@ public sealed record CheckQuestion(
         try
         {
             var problems = new Problems();
-            return CheckFile.Read("model", Encoding.UTF8.GetBytes(Text), constants, problems, TermsMost)
+            var bytes = Encoding.UTF8.GetBytes(Text);
+
+            // A question covers one model. Ignoring the sweep would report a pass for values that were not checked.
+            var sweep = CheckConstants.Sweep("model", bytes, problems);
+            if (sweep.Select(axis => axis.Constant).Except(constants.Keys).FirstOrDefault() is { } swept)
+            {
+                throw new GridException(
+                    "INVALID", $"the model sweeps {swept}; send one request for each value, with set={swept}=number");
+            }
+
+            return CheckFile.Read("model", bytes, constants, problems)
                 ?? throw new GridException("INVALID", string.Join('\n', problems.Sorted()));
         }
         catch (Exception e) when (e is not (GridException or OutOfMemoryException))
@@ -57,13 +65,15 @@ public sealed record CheckQuestion(
 /// <param name="Bytes">Memory that the states took.</param>
 /// <param name="Rules">What came of each rule.</param>
 /// <param name="Seconds">How long it took.</param>
+/// <param name="Verdict">pass, fail, not-tested or undecided; null while it runs.</param>
 [GenerateSerializer]
 [Alias("ScenarioGrid.CheckStatus")]
 [Immutable]
 public sealed record CheckStatus(
     [property: Id(0)] long Distinct, [property: Id(1)] long Generated, [property: Id(2)] int Depth,
     [property: Id(3)] long Frontier, [property: Id(4)] bool? IsExhaustive, [property: Id(5)] long Bytes,
-    [property: Id(6)] CheckedRule[] Rules, [property: Id(7)] double Seconds = 0)
+    [property: Id(6)] CheckedRule[] Rules, [property: Id(7)] double Seconds = 0,
+    [property: Id(8)] string? Verdict = null)
 {
     /// <summary>How far it is.</summary>
     public ExplorationProgress ToProgress() => new(Distinct, Generated, Depth, Frontier);
@@ -75,31 +85,56 @@ public sealed record CheckStatus(
     {
         Seconds = time.TotalSeconds,
         IsExhaustive = outcome.IsExhaustive, Bytes = outcome.Bytes,
-        Rules = [.. outcome.Rules.Select(r => new CheckedRule(r.Name, r.Text, r.Holds,
-            [.. r.Trace.Select(s => s.Action ?? "")],
-            [.. r.Trace.Select(s => s.State.ToString(CultureInfo.InvariantCulture))]))],
+        Verdict = outcome.Verdict,
+        Rules = [.. outcome.Rules.Select(CheckedRule.From)],
     };
 
     /// <summary>What it came to, or null while it runs.</summary>
     public CheckOutcome? ToOutcome() => IsExhaustive is not { } isWhole ? null : new CheckOutcome(
-        isWhole, ToProgress(), Bytes, [.. Rules.Select(r => new RuleOutcome(r.Name, r.Text, r.Holds,
-            [.. r.Actions.Zip(r.States, (action, state) => new TraceStep(
-                action.Length == 0 ? null : action, UInt128.Parse(state, CultureInfo.InvariantCulture)))]))]);
+        isWhole, ToProgress(), Bytes, [.. Rules.Select(rule => rule.ToOutcome())]);
 }
 
-/// <summary>What came of a rule.</summary>
-/// <param name="Name">Its name.</param>
-/// <param name="Text">Its formula.</param>
-/// <param name="Holds">False where it is broken, or a goal cannot be reached; null where that is open. What must follow
-/// is always: that needs all states in one place, and whoever asked has the model.</param>
-/// <param name="Actions">The shortest way to the state that decides; the first action is empty.</param>
-/// <param name="States">The states on this way, each as one number.</param>
+/// <summary>The result for one property, or another finding of a check.</summary>
+/// <param name="Name">The name of the property or action, or the kind of error.</param>
+/// <param name="Text">The formula, or a description of the finding.</param>
+/// <param name="Holds">True if the property is proved or the goal is reached, false for a failure, and null if it is
+/// not proven or not tested.</param>
+/// <param name="Actions">The actions of the trace to the deciding state. The first one is empty.</param>
+/// <param name="States">The states of the trace, each packed into one decimal number.</param>
+/// <param name="Kind">invariant, goal, deadlock, leadsTo, action, error or model.</param>
+/// <param name="NotTested">The reason why the rule was not tested, or null.</param>
 [GenerateSerializer]
 [Alias("ScenarioGrid.CheckedRule")]
 [Immutable]
 public sealed record CheckedRule(
     [property: Id(0)] string Name, [property: Id(1)] string Text, [property: Id(2)] bool? Holds,
-    [property: Id(3)] string[] Actions, [property: Id(4)] string[] States);
+    [property: Id(3)] string[] Actions, [property: Id(4)] string[] States,
+    [property: Id(5)] string? Kind = null, [property: Id(6)] string? NotTested = null)
+{
+    /// <summary>Converts a result to its message form.</summary>
+    public static CheckedRule From(RuleOutcome rule) => new(
+        rule.Name,
+        rule.Text,
+        rule.Holds,
+        [.. rule.Trace.Select(step => step.Action ?? "")],
+        [.. rule.Trace.Select(step => step.State.ToString(CultureInfo.InvariantCulture))],
+        rule.KindName,
+        rule.NotTested);
+
+    /// <summary>Converts the message back to a result.</summary>
+    /// <exception cref="GridException">CONFLICT: the sender is a version that does not report the kind.</exception>
+    public RuleOutcome ToOutcome()
+    {
+        if (!Enum.TryParse<RuleKind>(Kind, ignoreCase: true, out var kind))
+        {
+            throw new GridException("CONFLICT", "the cluster has another version of the model checker; upgrade it");
+        }
+
+        var trace = Actions.Zip(States, (action, state) =>
+            new TraceStep(action.Length == 0 ? null : action, UInt128.Parse(state, CultureInfo.InvariantCulture)));
+        return new RuleOutcome(kind, Name, Text, Holds, [.. trace]) { NotTested = NotTested };
+    }
+}
 
 /// <summary><see cref="Found"/> in a message.</summary>
 [GenerateSerializer]

@@ -46,8 +46,7 @@ internal sealed class CheckPart(ComputePool compute, CheckRoom room) : IDisposab
     });
 
     /// <summary>Does something with the part, one thing at a time.</summary>
-    /// <exception cref="GridException">LOST_PART: it was not started here. INVALID: the model breaks. BUSY: it has no
-    /// more room.</exception>
+    /// <exception cref="GridException">LOST_PART: it was not started here. BUSY: it has no more room.</exception>
     public async Task<T> Do<T>(Func<StatePart, T> act)
     {
         var part = _part ?? throw new GridException(SpreadRunner.LostPart, "a part of the check was activated anew");
@@ -57,15 +56,7 @@ internal sealed class CheckPart(ComputePool compute, CheckRoom room) : IDisposab
             // Other parts hand over states while this one works.
             lock (part)
             {
-                try
-                {
-                    result = act(part);
-                }
-                catch (ArithmeticException e)
-                {
-                    throw new GridException("INVALID", $"a formula of the model cannot be computed: {e.Message}");
-                }
-
+                result = act(part);
                 var more = OwnBytes + part.Bytes - _bytes;
                 _bytes += more;
                 room.Take(_owner, more);

@@ -1,36 +1,81 @@
 using System.Globalization;
+using System.Numerics;
 using ScenarioGrid.Campaigns;
 
 namespace ScenarioGrid.Checks;
 
-/// <summary>Constants of a model that are otherwise than in its file, or swept.</summary>
+/// <summary>Parsing of a model's constants, their overrides and their sweeps.</summary>
 public static class CheckConstants
 {
-    /// <summary>Constants that are swept, each with its values; empty for one model.</summary>
-    /// <param name="file">Name of the file.</param>
-    /// <param name="bytes">Its bytes.</param>
-    /// <param name="problems">Takes what is wrong.</param>
-    public static IReadOnlyList<(string Constant, long[] Values)> Sweep(string file, byte[] bytes, Problems problems)
+    private static readonly BigInteger ValueLimit = BigInteger.One << ModelLimits.MaxValueBits;
+
+    /// <summary>Returns the swept constants with their values, or an empty list without a sweep.</summary>
+    /// <param name="file">Name of the file, for messages.</param>
+    /// <param name="bytes">Content of the file.</param>
+    /// <param name="problems">Receives the errors.</param>
+    public static IReadOnlyList<(string Constant, BigInteger[] Values)> Sweep(
+        string file, byte[] bytes, Problems problems)
     {
+        ArgumentNullException.ThrowIfNull(problems);
         var keys = new KeyReader(problems);
-        long[] Values(SpecEntry axis)
+        if (SpecReader.Read(file, bytes, problems) is not SpecMap root || keys.OptionalMap(root, "sweep") is not { } map)
         {
-            long[] values = [.. (keys.As<SpecList>(axis.Value, axis.Key, "a list of whole numbers")?.Items ?? [])
-                .Select(item => CheckFile.Number(item, axis.Key, keys))];
-            if (values.Length == 0)
+            return [];
+        }
+
+        var axes = new List<(string Constant, BigInteger[] Values)>();
+        var points = BigInteger.One;
+        foreach (var axis in map.Entries)
+        {
+            var items = keys.As<SpecList>(axis.Value, axis.Key, "a list of integers")?.Items ?? [];
+            if (items.Count == 0)
             {
                 problems.Add(axis.Value, "RANGE", $"{axis.Key} needs at least one value");
             }
 
-            return values;
+            axes.Add((axis.Key, [.. items.Select(item => ReadInteger(item, axis.Key, keys))]));
+            points *= items.Count;
         }
 
-        return SpecReader.Read(file, bytes, problems) is SpecMap root
-            ? [.. (keys.OptionalMap(root, "sweep")?.Entries ?? []).Select(e => (e.Key, Values(e)))] : [];
+        if (points > ModelLimits.MaxSweepPoints)
+        {
+            problems.Add(map, "RANGE",
+                $"the sweep is too large: it has more than {ModelLimits.MaxSweepPoints} combinations; list fewer values");
+        }
+
+        return axes;
     }
 
-    /// <summary>The constant and the number of "n=7", or null.</summary>
-    public static (string Name, long Value)? Of(string text) =>
-        text?.Split('=', 2) is [var name, var number]
-            && long.TryParse(number, CultureInfo.InvariantCulture, out var value) ? (name, value) : null;
+    /// <summary>Parses an override such as <c>n=7</c>. Returns null for any other text.</summary>
+    public static (string Name, BigInteger Value)? Of(string text) =>
+        text?.Split('=', 2) is [var name, var number] && ParseInteger(number) is { } value ? (name, value) : null;
+
+    /// <summary>Returns whether a value has at most <see cref="ModelLimits.MaxValueBits"/> bits.</summary>
+    internal static bool IsInRange(BigInteger value) => BigInteger.Abs(value) < ValueLimit;
+
+    /// <summary>Parses a decimal integer. Returns null for any other text and for a value that is too large.</summary>
+    internal static BigInteger? ParseInteger(string text) =>
+        text.Length <= ModelLimits.MaxValueBits
+        && BigInteger.TryParse(text, NumberStyles.Integer, CultureInfo.InvariantCulture, out var value)
+        && IsInRange(value)
+            ? value
+            : null;
+
+    /// <summary>Reads an integer of a model file. Reports an error and returns 0 if it is invalid.</summary>
+    internal static BigInteger ReadInteger(SpecNode node, string key, KeyReader keys)
+    {
+        if (keys.As<SpecScalar>(node, key, "an integer") is not { } scalar)
+        {
+            return 0;
+        }
+
+        var value = ParseInteger(scalar.Text);
+        if (value is null)
+        {
+            keys.Problems.Add(scalar, "NUMBER_FORMAT",
+                $"{Problem.Quote(scalar.Text)} is not a decimal integer of at most {ModelLimits.MaxValueBits} bits");
+        }
+
+        return value ?? 0;
+    }
 }

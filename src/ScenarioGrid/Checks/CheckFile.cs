@@ -1,399 +1,359 @@
-using System.Globalization;
-using System.Linq.Expressions;
-using System.Text;
-using System.Text.RegularExpressions;
+using System.Numerics;
 using ScenarioGrid.Campaigns;
+using Scope = System.Collections.Immutable.ImmutableDictionary<string, ScenarioGrid.Checks.Term>;
 
 namespace ScenarioGrid.Checks;
 
-/// <summary>Reads model files: variables, actions, and what must hold. All problems in one pass, each with its
-/// place.</summary>
-public sealed partial class CheckFile : IScope
+/// <summary>Reads, verifies and compiles a model file. Errors are reported together, each with its location.</summary>
+public sealed class CheckFile
 {
-    private const int InstancesMost = 10_000, ElementsMost = 64, RulesMost = 64;
-
     private static readonly string[] Keys =
     [
         "version", "model", "about", "constants", "sweep", "variables", "define", "actions", "invariants", "goals",
-        "leads-to", "fair", "symmetry", "deadlock", "replay",
+        "leads-to", "fair", "symmetry", "never-enabled", "deadlock", "replay",
     ];
 
-    private static readonly Dictionary<string, Expression> Nothing = [];
-
+    private readonly SpecMap _root;
     private readonly KeyReader _keys;
-    private readonly Dictionary<string, long> _constants = new(StringComparer.Ordinal);
-    private readonly Dictionary<string, long> _words = new(StringComparer.Ordinal);
-    private readonly Dictionary<string, (IReadOnlyList<string>, string)> _definitions = new(StringComparer.Ordinal);
-    private readonly ParameterExpression[] _state =
-        [Expression.Parameter(typeof(ulong), "low"), Expression.Parameter(typeof(ulong), "high")];
+    private readonly FormulaBinder _binder = new();
+    private readonly DeclarationReader _declarations;
+    private readonly List<string> _actionNames = [];
+    private readonly List<ActionInstance> _instances = [];
+    private readonly List<BoundRule> _rules = [];
+    private readonly List<BoundLeadsTo> _leadsTo = [];
+    private SymmetryVerifier _symmetry = new([]);
+    private int _parameterCombinations;
 
-    private StateLayout? _layout;
-
-    private CheckFile(Problems problems, int terms) => (_keys, Terms) = (new KeyReader(problems), terms);
-
-    /// <inheritdoc cref="IScope.Terms"/>
-    public int Terms { get; set; }
-
-    /// <summary>The model, or null with at least one problem.</summary>
-    /// <param name="file">Name of the file.</param>
-    /// <param name="bytes">Its bytes.</param>
-    /// <param name="constants">Constants that are otherwise than in the file.</param>
-    /// <param name="problems">Takes what is wrong.</param>
-    /// <param name="terms">Terms that all formulas may have together, ranges written out.</param>
-    public static CheckModel? Read(
-        string file, byte[] bytes, IReadOnlyDictionary<string, long> constants, Problems problems, int terms = 1 << 20)
+    private CheckFile(SpecMap root, Problems problems)
     {
-        ArgumentNullException.ThrowIfNull(problems);
-        return SpecReader.Read(file, bytes, problems) is SpecMap root && !problems.Any
-            ? new CheckFile(problems, terms).Bind(root, constants) : null;
+        _root = root;
+        _keys = new KeyReader(problems);
+        _declarations = new DeclarationReader(_keys, _binder);
     }
 
-    Expression? IScope.Value(string name, Expression? index) =>
-        index is null && _constants.TryGetValue(name, out var constant) ? Expression.Constant(constant)
-        : index is null && _words.TryGetValue(name, out var word) ? Expression.Constant(word)
-        : _layout?.Read(name, index, _state);
+    private Problems Problems => _keys.Problems;
 
-    (IReadOnlyList<string> Parameters, string Body)? IScope.Definition(string name) =>
-        _definitions.TryGetValue(name, out var defined) ? defined : null;
-
-    private CheckModel? Bind(SpecMap root, IReadOnlyDictionary<string, long> constants)
+    /// <summary>Returns the compiled model, or null after reporting at least one error.</summary>
+    /// <param name="file">Name of the file, for messages.</param>
+    /// <param name="bytes">Content of the file.</param>
+    /// <param name="constants">Values that override constants of the file.</param>
+    /// <param name="problems">Receives the errors.</param>
+    public static CheckModel? Read(
+        string file, byte[] bytes, IReadOnlyDictionary<string, BigInteger> constants, Problems problems)
     {
-        _keys.CheckKnown(root, Keys);
-        foreach (var entry in _keys.OptionalMap(root, "constants")?.Entries ?? [])
-        {
-            _constants[entry.Key] = constants.TryGetValue(entry.Key, out var other) ? other
-                : Number(entry.Value, entry.Key, _keys);
-        }
+        ArgumentNullException.ThrowIfNull(constants);
+        ArgumentNullException.ThrowIfNull(problems);
+        return SpecReader.Read(file, bytes, problems) is { } node
+            && new KeyReader(problems).As<SpecMap>(node, "a model file", "a map") is { } root
+            && !problems.Any
+                ? new CheckFile(root, problems).ReadModel(constants)
+                : null;
+    }
 
-        CheckNames(root, constants.Keys, _constants.Keys, "constant");
-        foreach (var entry in _keys.OptionalMap(root, "define")?.Entries ?? [])
-        {
-            var (name, parameters) = Signature(entry.Key);
-            _definitions[name] = ([.. parameters.Select(p => p.Trim())], Formula(entry)?.Text ?? "");
-        }
-
-        var variables = (_keys.Map(root, "variables")?.Entries ?? []).Select(Variable).OfType<ModelVariable>().ToList();
-        if (_keys.Problems.Any)
+    private CheckModel? ReadModel(IReadOnlyDictionary<string, BigInteger> overrides)
+    {
+        _keys.CheckKnown(_root, Keys);
+        _keys.Integer(_root, "version", 1, 1, 1);
+        _declarations.Read(_root, overrides);
+        CheckNames(_root, overrides.Keys, _declarations.Constants.Keys, "constant");
+        if (Problems.Any || CreateLayout() is not { } layout)
         {
             return null;
         }
 
-        try
+        var symmetry = ReadSymmetry();
+        ReadActions();
+        ReadRules("invariants", isGoal: false);
+        ReadRules("goals", isGoal: true);
+        ReadLeadsTo();
+        var neverEnabled = ReadNeverEnabled();
+        var fair = ReadGroups("fair", _actionNames, "action");
+        var replay = ReadReplay();
+        var name = _keys.OptionalText(_root, "model") ?? "";
+        var about = _keys.OptionalText(_root, "about") ?? "";
+        var deadlock = _keys.OptionalText(_root, "deadlock");
+        if (deadlock is not (null or "fault"))
         {
-            _layout = new StateLayout(variables);
-        }
-        catch (ArgumentException e)
-        {
-            _keys.Problems.Add(root, "STATE_SIZE", e.Message);
-            return null;
-        }
-
-        var (names, next, groups) = Actions(_keys.Map(root, "actions"));
-        var rules = Rules(root, "invariants", false).Concat(Rules(root, "goals", true)).ToList();
-        if (rules.Count > RulesMost)
-        {
-            _keys.Problems.Add(root, "RANGE", $"there are {rules.Count} invariants and goals; at most {RulesMost}");
-        }
-
-        var (follows, fair, symmetry) = (Follows(root), Lists(root, "fair"), Lists(root, "symmetry"));
-        CheckNames(root, fair.SelectMany(g => g), groups.Keys, "action");
-        CheckNames(root, symmetry.SelectMany(g => g), variables.Where(v => v.Count > 0).Select(v => v.Name), "array");
-        if (symmetry.Any(g => variables.Where(v => g.Contains(v.Name)).DistinctBy(v => v.Count).Count() > 1))
-        {
-            _keys.Problems.Add(root, "RANGE", "arrays that change places together must be equally long");
+            Problems.Add(_root, "CHOICE", "deadlock must be 'fault', or be left out");
         }
 
-        if (_keys.OptionalText(root, "deadlock") is not (null or "fault"))
+        if (_rules.Count + _leadsTo.Count > ModelLimits.MaxRules)
         {
-            _keys.Problems.Add(root, "CHOICE", "deadlock must be 'fault', or be left out");
+            Problems.Add(_root, "RANGE", $"a model has at most {ModelLimits.MaxRules} properties; split the file");
         }
 
-        if (_keys.Problems.Any)
+        if (Problems.Any)
         {
             return null;
         }
 
+        var compiler = new TermCompiler(layout);
         return new CheckModel
         {
-            Name = _keys.Text(root, "model")?.Text ?? "", About = _keys.OptionalText(root, "about") ?? "",
-            Constants = _constants, Layout = _layout, Actions = names, Next = next!,
-            Rules = [.. rules.Select(r => r.Rule)], Hits = Hits([.. rules.Select(r => r.Hit)]), Follows = follows,
-            Fair = [.. fair.Select(g => g.SelectMany(n => groups[n]).ToHashSet())],
-            Symmetry = symmetry, IsDeadlockAFault = _keys.OptionalText(root, "deadlock") == "fault",
-            Replay = _keys.OptionalMap(root, "replay"),
+            Name = name,
+            About = about,
+            Constants = _declarations.Constants,
+            Layout = layout,
+            DeclaredActions = [.. _actionNames.Select(n => new DeclaredAction(n, neverEnabled.Contains(n)))],
+            Actions = [.. _instances.Select(instance => instance.Name)],
+            DeclarationOfAction = [.. _instances.Select(instance => instance.Action)],
+            Next = compiler.CompileActions(_instances),
+            Rules = [.. _rules.Select(rule => rule.Compile(compiler))],
+            Follows = [.. _leadsTo.Select(rule => rule.Compile(compiler))],
+            Fair = [.. fair.Select(group => group.Select(n => _actionNames.IndexOf(n)).ToHashSet())],
+            Symmetry = [.. symmetry.Select(group => group.Select(layout.FieldOf).ToArray())],
+            IsDeadlockAFault = deadlock is not null,
+            Replay = replay,
         };
     }
 
-    /// <summary>"1..P = P", "none | honest | fraud", "false"; "online[n]" is an array.</summary>
-    private ModelVariable? Variable(SpecEntry entry)
-    {
-        if (_keys.As<SpecScalar>(entry.Value, entry.Key, "a range, names or a truth value") is not { } scalar)
-        {
-            return null;
-        }
-
-        var array = ArrayName().Match(entry.Key);
-        var count = array.Success
-            ? (int)(Formula(scalar, array.Groups[2].Value, 0) is { } size ? Checks.Formula.Fixed(size, 0) : 1) : 0;
-        var name = array.Success ? array.Groups[1].Value : entry.Key;
-        if (count is < 0 or > ElementsMost)
-        {
-            _keys.Problems.Add(scalar, "RANGE", $"{name} has {count} elements; an array has at most {ElementsMost}");
-            return null;
-        }
-
-        if (scalar.Text is "true" or "false")
-        {
-            return new ModelVariable(name, count, 0, 1, scalar.Text == "true" ? 1 : 0) { IsSwitch = true };
-        }
-
-        if (!scalar.Text.Contains("..", StringComparison.Ordinal))
-        {
-            string[] words = [.. scalar.Text.Split('|').Select(w => w.Trim())];
-            foreach (var (i, word) in words.Index())
-            {
-                if (_words.TryGetValue(word, out var other) && other != i)
-                {
-                    _keys.Problems.Add(scalar, "DUPLICATE_NAME",
-                        $"'{word}' stands at another place of another variable; give it another name");
-                }
-
-                _words[word] = i;
-            }
-
-            return new ModelVariable(name, count, 0, words.Length - 1, 0, words);
-        }
-
-        var parts = Range().Match(scalar.Text);
-        long? Of(int group) => parts.Groups[group].Success
-            && Formula(scalar, parts.Groups[group].Value, parts.Groups[group].Index) is { } value
-            ? Checks.Formula.Fixed(value, parts.Groups[group].Index) : null;
-        var (low, high) = (Of(1) ?? 0, Of(2) ?? 0);
-        var start = Of(3) ?? low;
-        if (high < low || start < low || start > high)
-        {
-            _keys.Problems.Add(scalar, "RANGE", $"{name} begins with {start} and runs from {low} to {high}");
-            return null;
-        }
-
-        return new ModelVariable(name, count, low, high, start);
-    }
-
-    private (List<string> Names, Action<ulong, ulong, Successors>? Next, Dictionary<string, List<int>> Groups) Actions(
-        SpecMap? map)
-    {
-        var (names, steps) = (new List<string>(), new List<Expression>());
-        var groups = new Dictionary<string, List<int>>(StringComparer.Ordinal);
-        var into = Expression.Parameter(typeof(Successors), "into");
-        foreach (var entry in map?.Entries ?? [])
-        {
-            if (_keys.As<SpecScalar>(entry.Value, entry.Key, "'guard -> variable = value, ...'") is not { } text)
-            {
-                continue;
-            }
-
-            var (name, parameters) = Signature(entry.Key);
-            groups[name] = [];
-            foreach (var bound in Bindings(text, parameters))
-            {
-                if (names.Count == InstancesMost || _keys.Problems.Count > 20)
-                {
-                    break;
-                }
-
-                groups[name].Add(names.Count);
-                steps.Add(Step(text, bound, into, names.Count));
-                names.Add(bound.Count == 0 ? name : $"{name}({string.Join(", ", bound.Values)})");
-            }
-        }
-
-        return (names, _keys.Problems.Any ? null : Expression.Lambda<Action<ulong, ulong, Successors>>(
-            Expression.Block(steps), [.. _state, into]).Compile(), groups);
-    }
-
-    /// <summary>Every choice of values for "w in 1..n, a in 1..m".</summary>
-    private IEnumerable<Dictionary<string, Expression>> Bindings(SpecScalar at, string[] parameters)
-    {
-        IEnumerable<Dictionary<string, Expression>> all = [new(StringComparer.Ordinal)];
-        foreach (var parameter in parameters)
-        {
-            var parts = ParameterRange().Match(parameter);
-            if (!parts.Success)
-            {
-                _keys.Problems.Add(at, "EXPRESSION", $"write a parameter as 'w in 1..n', not '{parameter.Trim()}'");
-                return [];
-            }
-
-            all = all.SelectMany(bound =>
-            {
-                long Of(int group) => Formula(at, parts.Groups[group].Value, 0, null, bound) is { } value
-                    ? Checks.Formula.Fixed(value, 0) : 0;
-                var (first, last) = (Of(2), Of(3));
-                return Enumerable.Range(0, (int)Math.Max(0, last - first + 1)).Select(i =>
-                    new Dictionary<string, Expression>(bound, StringComparer.Ordinal)
-                    {
-                        [parts.Groups[1].Value] = Expression.Constant(first + i),
-                    });
-            });
-        }
-
-        return all;
-    }
-
-    /// <summary>One action: where its guard holds, the state with all assignments made at once.</summary>
-    private Expression Step(SpecScalar text, Dictionary<string, Expression> bound, Expression into, int number)
-    {
-        var arrow = text.Text.IndexOf("->", StringComparison.Ordinal);
-        if (arrow < 0)
-        {
-            _keys.Problems.Add(text, "EXPRESSION", "write an action as 'guard -> variable = value, ...'");
-            return Expression.Empty();
-        }
-
-        var guard = Formula(text, text.Text[..arrow], 0, typeof(bool), bound) ?? Expression.Constant(false);
-        ParameterExpression[] next = [Expression.Variable(typeof(ulong)), Expression.Variable(typeof(ulong))];
-        var (fault, end) = (Expression.Label(), Expression.Label());
-        List<Expression> steps = [Expression.Assign(next[0], _state[0]), Expression.Assign(next[1], _state[1])];
-        foreach (var (assignment, at) in Parts(text.Text[(arrow + 2)..], arrow + 2))
-        {
-            var parts = Assignment().Match(assignment);
-            var index = parts.Groups[2].Success
-                ? Formula(text, parts.Groups[2].Value, at + parts.Groups[2].Index, typeof(long), bound) : null;
-            var value = parts.Success
-                ? Formula(text, parts.Groups[3].Value, at + parts.Groups[3].Index, null, bound) : null;
-            if (value is not null
-                && _layout!.Write(parts.Groups[1].Value, index, value, next, fault) is { } write)
-            {
-                steps.Add(write);
-            }
-            else if (value is not null || !parts.Success)
-            {
-                _keys.Problems.Add(text.File, text.Line, text.ColumnOf(at), "EXPRESSION",
-                    $"'{assignment.Trim()}' sets no variable; write variable = value");
-            }
-        }
-
-        steps.AddRange([
-            Expression.Call(into, nameof(Successors.Add), null, next[0], next[1], Expression.Constant(number)),
-            Expression.Goto(end), Expression.Label(fault),
-            Expression.Call(into, nameof(Successors.Fail), null, Expression.Constant(number)), Expression.Label(end)]);
-        return Expression.IfThen(guard, Expression.Block(next, steps));
-    }
-
-    private IEnumerable<(StateRule Rule, Expression Hit)> Rules(SpecMap root, string key, bool isGoal)
-    {
-        foreach (var entry in _keys.OptionalMap(root, key)?.Entries ?? [])
-        {
-            if (Formula(entry) is { } text && Formula(text, text.Text, 0, typeof(bool)) is { } holds)
-            {
-                yield return (new StateRule(entry.Key, text.Text, isGoal), isGoal ? holds : Expression.Not(holds));
-            }
-        }
-    }
-
-    private Func<ulong, ulong, ulong> Hits(Expression[] hits) => Expression.Lambda<Func<ulong, ulong, ulong>>(
-        hits.Index().Aggregate((Expression)Expression.Constant(0UL), (all, h) => Expression.Or(all,
-            Expression.Condition(h.Item, Expression.Constant(1UL << h.Index), Expression.Constant(0UL)))),
-        _state).Compile();
-
-    private List<LeadsTo> Follows(SpecMap root)
-    {
-        var follows = new List<LeadsTo>();
-        foreach (var entry in _keys.OptionalMap(root, "leads-to")?.Entries ?? [])
-        {
-            if (entry.Value is not SpecScalar text || text.Text.Split("~>") is not [var from, var to])
-            {
-                _keys.Problems.Add(entry.Value, "EXPRESSION", "write 'condition ~> what must follow'");
-                continue;
-            }
-
-            Func<ulong, ulong, bool>? Of(string part, int at) => Formula(text, part, at, typeof(bool)) is { } formula
-                ? Expression.Lambda<Func<ulong, ulong, bool>>(formula, _state).Compile() : null;
-            if (Of(from, 0) is { } begins && Of(to, from.Length + 2) is { } ends)
-            {
-                follows.Add(new LeadsTo(entry.Key, text.Text, begins, ends));
-            }
-        }
-
-        return follows;
-    }
-
-    /// <summary>A list of names, or of lists of names: each is a group.</summary>
-    private List<IReadOnlyList<string>> Lists(SpecMap root, string key) =>
-        [.. (_keys.OptionalList(root, key)?.Items ?? []).Select(i => (IReadOnlyList<string>)[.. (i is SpecList list
-            ? list.Items : [i]).Select(n => _keys.As<SpecScalar>(n, key, "names")?.Text).OfType<string>()])];
-
-    /// <summary>What is named must be there: a rule that nobody has would hold.</summary>
-    private void CheckNames(SpecNode at, IEnumerable<string> named, IEnumerable<string> known, string what)
-    {
-        foreach (var name in named.Where(n => !known.Contains(n)))
-        {
-            _keys.Problems.Add(at, "UNKNOWN_NAME", $"there is no {what} '{name}'{Suggestion.Text(name, known)}");
-        }
-    }
-
-    private SpecScalar? Formula(SpecEntry entry) => _keys.As<SpecScalar>(entry.Value, entry.Key, "a formula");
-
-    private Expression? Formula(
-        SpecScalar at, string text, int offset, Type? type = null,
-        IReadOnlyDictionary<string, Expression>? bound = null)
+    private StateLayout? CreateLayout()
     {
         try
         {
-            return Checks.Formula.Read(text, this, bound ?? Nothing, type);
+            return new StateLayout(_declarations.Variables);
         }
-        catch (FormulaException e)
+        catch (ArgumentException e)
         {
-            _keys.Problems.Add(at.File, at.Line, at.ColumnOf(offset + e.Offset), "EXPRESSION", e.Message);
+            Problems.Add(_root, "STATE_SIZE", e.Message);
             return null;
         }
     }
 
-    /// <summary>A whole number of a model file; 0 with a problem.</summary>
-    internal static long Number(SpecNode node, string key, KeyReader keys)
+    private List<string[]> ReadSymmetry()
     {
-        var number = 0L;
-        if (keys.As<SpecScalar>(node, key, "a whole number") is { } scalar
-            && !long.TryParse(scalar.Text, NumberStyles.AllowLeadingSign, CultureInfo.InvariantCulture, out number))
+        string[] arrays = [.. _declarations.Variables.Where(v => v.Count > 0).Select(v => v.Name)];
+        var groups = ReadGroups("symmetry", arrays, "array");
+        if (Problems.Any || !_root.TryGet("symmetry", out var node))
         {
-            keys.Problems.Add(scalar, "NUMBER_FORMAT", $"'{scalar.Text}' is no whole number");
+            return [];
         }
 
-        return number;
+        var names = groups.SelectMany(group => group).ToList();
+        var variables = groups.Select(group => group.Select(name => _binder.Variables[name]).ToList()).ToList();
+        if (groups.Count > ModelLimits.MaxSymmetryGroups)
+        {
+            Problems.Add(node, "SYMMETRY", $"list at most {ModelLimits.MaxSymmetryGroups} groups");
+        }
+        else if (names.Distinct().Count() < names.Count)
+        {
+            Problems.Add(node, "SYMMETRY", "an array is listed twice; list it in one group only");
+        }
+        else if (variables.Exists(group => group.Exists(array => array.Count != group[0].Count)))
+        {
+            Problems.Add(node, "SYMMETRY", "the arrays of a group must have the same length");
+        }
+        else
+        {
+            _symmetry = new SymmetryVerifier(variables);
+        }
+
+        return groups;
     }
 
-    /// <summary>"off" and its parameters of "off(w in 1..n)".</summary>
-    private static (string Name, string[] Parameters) Signature(string key) =>
-        key.IndexOf('(', StringComparison.Ordinal) is > 0 and var open && key.EndsWith(')')
-            ? (key[..open].Trim(), key[(open + 1)..^1].Split(',')) : (key, []);
-
-    /// <summary>Parts between the commas that stand in no brackets.</summary>
-    private static IEnumerable<(string Text, int At)> Parts(string text, int offset)
+    private void ReadActions()
     {
-        var (begin, depth) = (0, 0);
-        for (var i = 0; i <= text.Length; i++)
+        foreach (var entry in _keys.Map(_root, "actions")?.Entries ?? [])
         {
-            if (i == text.Length || (text[i] == ',' && depth == 0))
+            if (_declarations.ReadKey(entry, FormulaParser.ParseActionHead) is not { } head)
             {
-                yield return (text[begin..i], offset + begin);
-                begin = i + 1;
+                continue;
             }
-            else
+
+            if (_actionNames.Contains(head.Text))
             {
-                depth += text[i] is '(' or '[' ? 1 : text[i] is ')' or ']' ? -1 : 0;
+                Problems.Add(entry.Value, "DUPLICATE_NAME", $"'{head.Text}' is already an action; choose another name");
+            }
+
+            _actionNames.Add(head.Text);
+            if (_declarations.ReadKey(entry, _ => ExpandParameters(head)) is { } scopes)
+            {
+                _instances.AddRange(_declarations.ReadValue(entry, text => BindAction(head, text, scopes)) ?? []);
             }
         }
     }
 
-    [GeneratedRegex(@"^([A-Za-z][A-Za-z0-9_-]*)\[(.+)\]$")]
-    private static partial Regex ArrayName();
+    /// <summary>Returns one scope for each combination of an action's parameter values.</summary>
+    private List<Scope> ExpandParameters(Syntax head)
+    {
+        var remaining = ModelLimits.MaxActionInstances - _parameterCombinations;
+        List<Scope> scopes = [FormulaBinder.GlobalScope];
+        foreach (var range in head.Operands)
+        {
+            scopes = [.. scopes.SelectMany(scope => _binder.Expand(range, scope)).Take(remaining + 1)];
+            CheckCount();
+        }
 
-    [GeneratedRegex(@"^(.+?)\.\.([^=]+)(?:=(.+))?$")]
-    private static partial Regex Range();
+        CheckCount();
+        _parameterCombinations += scopes.Count;
+        return scopes;
 
-    [GeneratedRegex(@"^\s*([A-Za-z][A-Za-z0-9_-]*)\s+in\s+(.+?)\.\.(.+)$")]
-    private static partial Regex ParameterRange();
+        void CheckCount()
+        {
+            if (scopes.Count > remaining)
+            {
+                throw new FormulaException(
+                    $"the model is too large: its actions have more than {ModelLimits.MaxActionInstances} "
+                    + "combinations of parameter values; use smaller ranges", 0);
+            }
+        }
+    }
 
-    [GeneratedRegex(@"^\s*([A-Za-z][A-Za-z0-9_-]*)(?:\[(.+?)\])?\s*=(?!=)(.+)$")]
-    private static partial Regex Assignment();
+    private List<ActionInstance> BindAction(Syntax head, string text, List<Scope> scopes)
+    {
+        var syntax = FormulaParser.ParseAction(text);
+        var instances = new List<ActionInstance>();
+        foreach (var scope in scopes)
+        {
+            var guard = _binder.BindCondition(syntax.Guard, scope);
+            var assignments = syntax.Assignments.Select(a => _binder.BindAssignment(a.Target, a.Value, scope)).ToList();
+            var isNeverEnabled = guard.Max.IsZero;
+            if (isNeverEnabled && !guard.MayFail)
+            {
+                continue;
+            }
+
+            var arguments = string.Join(", ", head.Operands.Select(range => scope[range.Text].Min));
+            var name = head.Operands.Count == 0 ? head.Text : $"{head.Text}({arguments})";
+            var instance = new ActionInstance(name, _actionNames.Count - 1, guard, isNeverEnabled ? [] : assignments);
+            _binder.Admit(instance.Terms, 0);
+            instances.Add(instance);
+        }
+
+        _symmetry.VerifyAction(instances);
+        return instances;
+    }
+
+    private void ReadRules(string key, bool isGoal)
+    {
+        foreach (var entry in _keys.OptionalMap(_root, key)?.Entries ?? [])
+        {
+            if (_declarations.ReadValue(entry, text => BindRule(entry.Key, text, isGoal)) is { } rule)
+            {
+                _rules.Add(rule);
+            }
+        }
+    }
+
+    private BoundRule BindRule(string name, string text, bool isGoal)
+    {
+        var syntax = FormulaParser.ParseFormula(text);
+        var condition = BindStateCondition(syntax);
+        _symmetry.VerifyCondition(condition);
+        var premises = new List<(string Text, Term Condition)>();
+        foreach (var premise in isGoal ? [] : Premises.Find(syntax, text))
+        {
+            // The search visits one state of each symmetry class, so a premise counts in any of its permutations.
+            var permutations = new List<Term>();
+            foreach (var term in _symmetry.Orbit(_binder.BindCondition(premise.Condition, FormulaBinder.GlobalScope)))
+            {
+                _binder.Admit([term], premise.Condition.Start);
+                permutations.Add(term);
+            }
+
+            premises.Add((premise.Text, Term.Join(TermKind.Any, [.. permutations])));
+        }
+
+        return new BoundRule(name, text, isGoal, condition, premises);
+    }
+
+    private void ReadLeadsTo()
+    {
+        foreach (var entry in _keys.OptionalMap(_root, "leads-to")?.Entries ?? [])
+        {
+            var rule = _declarations.ReadValue(entry, text =>
+            {
+                var (premise, consequence) = FormulaParser.ParseLeadsTo(text);
+                return new BoundLeadsTo(entry.Key, text, BindStateCondition(premise), BindStateCondition(consequence));
+            });
+            if (rule is not null)
+            {
+                _leadsTo.Add(rule);
+            }
+        }
+    }
+
+    private Term BindStateCondition(Syntax syntax)
+    {
+        var condition = _binder.BindCondition(syntax, FormulaBinder.GlobalScope);
+        _binder.Admit([condition], syntax.Start);
+        return condition;
+    }
+
+    /// <summary>Returns the actions that the file declares to be never enabled with these constants.</summary>
+    private HashSet<string> ReadNeverEnabled()
+    {
+        var names = new HashSet<string>(StringComparer.Ordinal);
+        foreach (var entry in _keys.OptionalMap(_root, "never-enabled")?.Entries ?? [])
+        {
+            CheckNames(entry.Value, [entry.Key], _actionNames, "action");
+            var condition = _declarations.ReadValue(entry, text =>
+                BindStateCondition(FormulaParser.ParseFormula(text)) is { IsConstant: true } constant
+                    ? constant
+                    : throw new FormulaException("write 'true' or a condition on constants", 0));
+            if (condition is { Min.IsOne: true })
+            {
+                names.Add(entry.Key);
+            }
+        }
+
+        return names;
+    }
+
+    private SpecMap? ReadReplay()
+    {
+        var replay = _keys.OptionalMap(_root, "replay");
+        if (replay is not null && _keys.OptionalMap(replay, "actions") is { } actions)
+        {
+            CheckNames(actions, actions.Entries.Select(entry => entry.Key), _actionNames, "action");
+        }
+
+        return replay;
+    }
+
+    /// <summary>Reads a list of groups. A group is a list of names or a single name.</summary>
+    private List<string[]> ReadGroups(string key, IReadOnlyCollection<string> known, string kind)
+    {
+        var groups = new List<string[]>();
+        foreach (var item in _keys.OptionalList(_root, key)?.Items ?? [])
+        {
+            var members = item is SpecList list ? list.Items : [item];
+            string[] names = [.. members.Select(m => _keys.As<SpecScalar>(m, key, "names")?.Text).OfType<string>()];
+            CheckNames(item, names, known, kind);
+            if (names.Length > 0)
+            {
+                groups.Add(names);
+            }
+        }
+
+        return groups;
+    }
+
+    private void CheckNames(SpecNode at, IEnumerable<string> names, IReadOnlyCollection<string> known, string kind)
+    {
+        // After an exceeded limit, declarations are skipped and their names would be reported as unknown.
+        if (_binder.IsExhausted || Problems.Count > Problems.ShownMax)
+        {
+            return;
+        }
+
+        foreach (var name in names.Except(known).Take(Problems.ShownMax))
+        {
+            Problems.Add(at, "UNKNOWN_NAME", $"there is no {kind} '{name}'{Suggestion.Text(name, known)}");
+        }
+    }
+
+    private sealed record BoundRule(
+        string Name, string Text, bool IsGoal, Term Condition, List<(string Text, Term Condition)> Premises)
+    {
+        public StateRule Compile(TermCompiler compiler) => new(
+            Name, Text, IsGoal, compiler.CompileCondition(Condition),
+            [.. Premises.Select(premise => new Premise(premise.Text, compiler.CompileCondition(premise.Condition)))]);
+    }
+
+    private sealed record BoundLeadsTo(string Name, string Text, Term Premise, Term Consequence)
+    {
+        public LeadsTo Compile(TermCompiler compiler) =>
+            new(Name, Text, compiler.CompileCondition(Premise), compiler.CompileCondition(Consequence));
+    }
 }

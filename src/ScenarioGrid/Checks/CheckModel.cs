@@ -1,4 +1,4 @@
-using System.Linq.Expressions;
+using System.Numerics;
 using ScenarioGrid.Campaigns;
 
 namespace ScenarioGrid.Checks;
@@ -12,14 +12,14 @@ public sealed class Successors
     /// <summary>How many there are.</summary>
     public int Count { get; private set; }
 
-    /// <summary>The action, with its parameters, whose values do not fit; -1 for none.</summary>
-    public int Fault { get; private set; } = -1;
+    /// <summary>The action instance that was being evaluated when an evaluation error occurred.</summary>
+    public int CurrentAction { get; set; }
 
     /// <summary>A successor, and the action that leads to it.</summary>
     public (ulong Low, ulong High, int Action) this[int i] => (_states[2 * i], _states[2 * i + 1], _actions[i]);
 
     /// <summary>Forgets them.</summary>
-    public void Clear() => (Count, Fault) = (0, -1);
+    public void Clear() => Count = 0;
 
     /// <summary>Takes a successor.</summary>
     public void Add(ulong low, ulong high, int action)
@@ -33,16 +33,26 @@ public sealed class Successors
         (_states[2 * Count], _states[2 * Count + 1], _actions[Count]) = (low, high, action);
         Count++;
     }
-
-    /// <summary>Says that an action makes a value that its variable cannot have.</summary>
-    public void Fail(int action) => Fault = Fault < 0 ? action : Fault;
 }
 
-/// <summary>Something that must or may hold in a state.</summary>
+/// <summary>An invariant or a goal.</summary>
 /// <param name="Name">Its name in the model.</param>
 /// <param name="Text">The formula.</param>
-/// <param name="IsGoal">True for what is looked for; false for what must hold always.</param>
-public sealed record StateRule(string Name, string Text, bool IsGoal);
+/// <param name="IsGoal">True for a goal, false for an invariant.</param>
+/// <param name="IsTrue">Evaluates the formula on the two words of a state.</param>
+/// <param name="Premises">Conditions that must each be true in some state for the invariant to be tested.</param>
+public sealed record StateRule(
+    string Name, string Text, bool IsGoal, Func<ulong, ulong, bool> IsTrue, IReadOnlyList<Premise> Premises);
+
+/// <summary>The left side of an implication in an invariant.</summary>
+/// <param name="Text">The formula.</param>
+/// <param name="IsTrue">Evaluates the formula on a state in which the invariant is true.</param>
+public sealed record Premise(string Text, Func<ulong, ulong, bool> IsTrue);
+
+/// <summary>An action as the file declares it, before its parameters are expanded.</summary>
+/// <param name="Name">Its name in the model.</param>
+/// <param name="IsDeclaredNeverEnabled">True if <c>never-enabled</c> applies to it with these constants.</param>
+public sealed record DeclaredAction(string Name, bool IsDeclaredNeverEnabled);
 
 /// <summary>Where one thing is true, another must follow.</summary>
 /// <param name="Name">Its name in the model.</param>
@@ -61,7 +71,7 @@ public sealed class CheckModel
     public string About { get; init; } = "";
 
     /// <summary>Its constants with their values.</summary>
-    public required IReadOnlyDictionary<string, long> Constants { get; init; }
+    public required IReadOnlyDictionary<string, BigInteger> Constants { get; init; }
 
     /// <summary>Where the variables stand in a state.</summary>
     public required StateLayout Layout { get; init; }
@@ -69,23 +79,23 @@ public sealed class CheckModel
     /// <summary>Actions with their parameters: "off(2)".</summary>
     public required IReadOnlyList<string> Actions { get; init; }
 
-    /// <summary>Fills in the successors of a state.</summary>
+    /// <summary>The actions as the file declares them.</summary>
+    public required IReadOnlyList<DeclaredAction> DeclaredActions { get; init; }
+
+    /// <summary>For each of <see cref="Actions"/>, its position in <see cref="DeclaredActions"/>.</summary>
+    public required IReadOnlyList<int> DeclarationOfAction { get; init; }
+
+    /// <summary>Adds the successors of a state. Throws if an evaluation is undefined.</summary>
     public required Action<ulong, ulong, Successors> Next { get; init; }
 
     /// <summary>What must hold, then what is looked for.</summary>
     public required IReadOnlyList<StateRule> Rules { get; init; }
 
-    /// <summary>A bit for each of <see cref="Rules"/>: an invariant that breaks, or a goal that is there.</summary>
-    public required Func<ulong, ulong, ulong> Hits { get; init; }
-
     /// <summary>What must follow.</summary>
     public IReadOnlyList<LeadsTo> Follows { get; init; } = [];
 
-    /// <summary>Groups of actions that do not wait for ever while one of them can be taken.</summary>
+    /// <summary>Weakly fair groups of actions, as positions in <see cref="DeclaredActions"/>.</summary>
     public IReadOnlyList<IReadOnlySet<int>> Fair { get; init; } = [];
-
-    /// <summary>Arrays whose elements may change places together without changing anything.</summary>
-    public IReadOnlyList<IReadOnlyList<string>> Symmetry { get; init; } = [];
 
     /// <summary>True where a state without a successor is a fault.</summary>
     public bool IsDeadlockAFault { get; init; }
@@ -93,10 +103,16 @@ public sealed class CheckModel
     /// <summary>What each action is in a campaign, for replays; null without one.</summary>
     public SpecMap? Replay { get; init; }
 
-    /// <summary>The same state for all that differ in the order of symmetrical elements only.</summary>
+    /// <summary>Verified groups of arrays whose elements can be permuted together.</summary>
+    internal StateField[][] Symmetry { get; init; } = [];
+
+    /// <summary>The numbering of the events that a search of this model records.</summary>
+    internal SearchEvents Events => field ??= new SearchEvents(Rules, DeclaredActions.Count);
+
+    /// <summary>Returns the representative of all states that differ only by a symmetry.</summary>
     public (ulong Low, ulong High) Canonical(ulong low, ulong high)
     {
-        if (Symmetry.Count == 0)
+        if (Symmetry.Length == 0)
         {
             return (low, high);
         }
@@ -104,35 +120,50 @@ public sealed class CheckModel
         Span<ulong> words = [low, high];
         foreach (var group in Symmetry)
         {
-            Sort(words, Layout.Columns(group));
+            Sort(words, group);
         }
 
         return (words[0], words[1]);
     }
 
-    /// <summary>Sorts the elements by what the arrays have in them, the first array first.</summary>
-    private static void Sort(Span<ulong> words, (int Word, int Shift, int Bits, int Count)[] columns)
+    /// <summary>Replaces the content of a list with the successors of a state.</summary>
+    /// <returns>Null, or the error if an action is undefined in the state. The list is then empty.</returns>
+    internal EvaluationException? FindSuccessors(ulong low, ulong high, Successors successors)
     {
-        var count = columns[0].Count;
-        Span<UInt128> keys = stackalloc UInt128[count];
-        for (var i = 0; i < count; i++)
+        successors.Clear();
+        try
         {
-            foreach (var (word, shift, bits, _) in columns)
+            Next(low, high, successors);
+            return null;
+        }
+        catch (EvaluationException e)
+        {
+            successors.Clear();
+            return e;
+        }
+    }
+
+    /// <summary>Sorts the elements of a group of arrays lexicographically, by the first array first.</summary>
+    private static void Sort(Span<ulong> words, StateField[] arrays)
+    {
+        Span<UInt128> keys = stackalloc UInt128[arrays[0].Variable.Count];
+        for (var i = 0; i < keys.Length; i++)
+        {
+            foreach (var array in arrays)
             {
-                keys[i] = (keys[i] << bits) | ((words[word] >> (shift + i * bits)) & ((1UL << bits) - 1));
+                keys[i] = (keys[i] << array.Bits) | ((words[array.Word] >> array.ShiftOf(i + 1)) & array.Mask);
             }
         }
 
         keys.Sort();
-        for (var i = 0; i < count; i++)
+        for (var i = 0; i < keys.Length; i++)
         {
-            for (var c = columns.Length - 1; c >= 0; c--)
+            for (var column = arrays.Length - 1; column >= 0; column--)
             {
-                var (word, shift, bits, _) = columns[c];
-                var mask = (1UL << bits) - 1;
-                words[word] = (words[word] & ~(mask << (shift + i * bits)))
-                    | (((ulong)keys[i] & mask) << (shift + i * bits));
-                keys[i] >>= bits;
+                var array = arrays[column];
+                var bits = (ulong)keys[i] & array.Mask;
+                words[array.Word] = CheckedOperations.Store(words[array.Word], array.ShiftOf(i + 1), array.Mask, bits);
+                keys[i] >>= array.Bits;
             }
         }
     }

@@ -7,31 +7,6 @@ namespace ScenarioGrid.Checks;
 /// <param name="Frontier">States of the last level.</param>
 public readonly record struct ExplorationProgress(long Distinct, long Generated, int Depth, long Frontier);
 
-/// <summary>A step of a counterexample: the state, and the action that led to it.</summary>
-public sealed record TraceStep(string? Action, UInt128 State);
-
-/// <summary>What came of a rule.</summary>
-/// <param name="Name">Its name: an invariant, a goal, "deadlock", "range", or what must follow.</param>
-/// <param name="Text">Its formula.</param>
-/// <param name="Holds">True where no state breaks an invariant, or one reaches a goal; null where the search ended
-/// before it could tell.</param>
-/// <param name="Trace">The shortest way to the state that decides, or empty.</param>
-/// <param name="LoopsTo">Where the last state of the trace goes on for ever: number of the step; -1 for none.</param>
-public sealed record RuleOutcome(
-    string Name, string Text, bool? Holds, IReadOnlyList<TraceStep> Trace, int LoopsTo = -1);
-
-/// <summary>What a model came to.</summary>
-/// <param name="IsExhaustive">True when every reachable state was looked at.</param>
-/// <param name="Progress">Counts.</param>
-/// <param name="Bytes">Memory that the states took.</param>
-/// <param name="Rules">What came of each rule.</param>
-public sealed record CheckOutcome(
-    bool IsExhaustive, ExplorationProgress Progress, long Bytes, IReadOnlyList<RuleOutcome> Rules)
-{
-    /// <summary>Chance that two states were taken for one, by TLC's optimistic estimate.</summary>
-    public double Collision => Progress.Distinct * (double)(Progress.Generated - Progress.Distinct) / Math.Pow(2, 64);
-}
-
 /// <summary>What parts say when a level ends.</summary>
 /// <param name="Frontier">States that are looked at next.</param>
 /// <param name="Distinct">States found.</param>
@@ -75,7 +50,8 @@ public static class Exploration
         CancellationToken stop)
     {
         using var parts = new ThreadParts(model, threads, memory);
-        return Liveness.Decide(model, Run(model, parts, statesMost, progress, stop).GetAwaiter().GetResult());
+        var outcome = Run(model, parts, statesMost, progress, stop).GetAwaiter().GetResult();
+        return Liveness.Decide(model, outcome, stop: stop);
     }
 
     /// <summary>Explores a model in parts. What must follow is left open: <see cref="Liveness.Decide"/>.</summary>
@@ -96,7 +72,7 @@ public static class Exploration
         for (; (now = await parts.NextLevel()).Frontier > 0; depth++)
         {
             progress(new ExplorationProgress(now.Distinct, now.Generated, depth + 1, now.Frontier));
-            if (now.Distinct > statesMost || now.Firsts[^1] is not null)
+            if (now.Distinct > statesMost || now.Firsts[model.Events.Error] is not null)
             {
                 (isWhole, depth) = (false, depth + 1);
                 break;
@@ -108,55 +84,11 @@ public static class Exploration
             }
         }
 
-        return new CheckOutcome(isWhole, new ExplorationProgress(now.Distinct, now.Generated, depth, 0), now.Bytes,
-            await Rules(model, isWhole, now.Firsts, parts));
-    }
-
-    /// <summary>What the first states that were found say of each rule.</summary>
-    private static async Task<List<RuleOutcome>> Rules(
-        CheckModel model, bool isWhole, Found?[] firsts, IStateParts parts)
-    {
-        var rules = new List<RuleOutcome>();
-        foreach (var (r, rule) in model.Rules.Index())
-        {
-            rules.Add(new RuleOutcome(rule.Name, rule.Text,
-                firsts[r] is not null ? rule.IsGoal : isWhole ? !rule.IsGoal : null,
-                await Trace(model, firsts[r], parts)));
-        }
-
-        if (model.IsDeadlockAFault)
-        {
-            rules.Add(new RuleOutcome("deadlock", "some action can always be taken",
-                firsts[^2] is not null ? false : isWhole ? true : null, await Trace(model, firsts[^2], parts)));
-        }
-
-        if (firsts[^1] is { } fault)
-        {
-            rules.Add(new RuleOutcome("range", $"{model.Actions[fault.Action]} leads to a value that its variable "
-                + "cannot have", false, await Trace(model, fault, parts)));
-        }
-
-        return [.. rules, .. model.Follows.Select(f => new RuleOutcome(f.Name, f.Text, null, []))];
-    }
-
-    private static async Task<TraceStep[]> Trace(CheckModel model, Found? last, IStateParts parts)
-    {
-        if (last is not { } state)
-        {
-            return [];
-        }
-
-        var steps = new List<TraceStep>();
-        for (var level = state.Level; level > 0; level--)
-        {
-            var from = await parts.Before(level - 1, state.Low, state.High);
-            steps.Add(new TraceStep(model.Actions[from.Action], new UInt128(state.High, state.Low)));
-            state = from;
-        }
-
-        steps.Add(new TraceStep(null, new UInt128(state.High, state.Low)));
-        steps.Reverse();
-        return [.. steps];
+        // An error in the last level leaves no frontier, but the successors of its state are unknown.
+        var isExhaustive = isWhole && now.Firsts[model.Events.Error] is null;
+        var rules = await new OutcomeBuilder(model, parts, now.Firsts, isExhaustive).BuildAsync();
+        var counts = new ExplorationProgress(now.Distinct, now.Generated, depth, 0);
+        return new CheckOutcome(isExhaustive, counts, now.Bytes, rules);
     }
 }
 

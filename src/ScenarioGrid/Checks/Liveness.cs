@@ -9,71 +9,134 @@ namespace ScenarioGrid.Checks;
 /// </remarks>
 public static class Liveness
 {
-    /// <summary>The outcome with what comes of everything that must follow, where every state was looked at.</summary>
-    public static CheckOutcome Decide(CheckModel model, CheckOutcome outcome)
+    /// <summary>Default memory limit for the state graph: about four million states with seven steps each.</summary>
+    public const long DefaultMaxBytes = 1L << 30;
+
+    /// <summary>Returns an estimate of the memory that a state graph takes, in bytes.</summary>
+    public static long EstimateBytes(long states, long steps) => (150 * states) + (16 * steps);
+
+    /// <summary>Returns whether an exhaustive search has leads-to properties that are not yet decided.</summary>
+    public static bool IsPending(CheckOutcome outcome)
+    {
+        ArgumentNullException.ThrowIfNull(outcome);
+        return outcome.IsExhaustive
+            && outcome.Rules.Any(rule => rule is { Kind: RuleKind.LeadsTo, Holds: null, NotTested: null })
+            && outcome.Rules.All(rule => rule.Kind != RuleKind.Error);
+    }
+
+    /// <summary>Decides the pending leads-to properties. They stay unproven if the graph is too large.</summary>
+    /// <param name="model">The model.</param>
+    /// <param name="outcome">The result of its search.</param>
+    /// <param name="maxBytes">Memory limit for the state graph, as <see cref="EstimateBytes"/> counts it.</param>
+    /// <param name="stop">Cancels the work.</param>
+    public static CheckOutcome Decide(
+        CheckModel model, CheckOutcome outcome, long maxBytes = DefaultMaxBytes, CancellationToken stop = default)
     {
         ArgumentNullException.ThrowIfNull(model);
-        ArgumentNullException.ThrowIfNull(outcome);
-        if (!outcome.IsExhaustive || model.Follows.Count == 0)
+        if (!IsPending(outcome) || EstimateBytes(outcome.Progress.Distinct, outcome.Progress.Generated - 1) > maxBytes)
         {
             return outcome;
         }
 
-        var graph = new StateGraph(model);
-        return !graph.IsWhole ? outcome : outcome with
+        var graph = new StateGraph(model, maxBytes, stop);
+        if (!graph.IsWhole)
         {
-            Rules = [.. outcome.Rules.SkipLast(model.Follows.Count),
-                .. model.Follows.Select(rule => Of(model, graph, rule))],
-        };
+            return outcome;
+        }
+
+        var results = outcome.Rules.ToList();
+        var first = results.FindIndex(result => result.Kind == RuleKind.LeadsTo);
+        foreach (var (index, rule) in model.Follows.Index())
+        {
+            stop.ThrowIfCancellationRequested();
+            var result = DecideRule(model, graph, rule);
+            if (result.Kind == RuleKind.Error)
+            {
+                results.Add(result);
+            }
+            else
+            {
+                results[first + index] = result;
+            }
+        }
+
+        return outcome with { Rules = results };
     }
 
-    private static RuleOutcome Of(CheckModel model, StateGraph graph, LeadsTo rule)
+    /// <summary>Returns the result of a property, or an error if one of its sides is undefined in a state.</summary>
+    private static RuleOutcome DecideRule(CheckModel model, StateGraph graph, LeadsTo rule)
     {
-        var without = new bool[graph.Count];
-        var begins = new List<int>();
-        for (var s = 0; s < graph.Count; s++)
+        var isWaiting = new bool[graph.Count];
+        var starts = new List<int>();
+        var isPremiseEverTrue = false;
+        for (var state = 0; state < graph.Count; state++)
         {
-            var (low, high) = graph.States[s];
-            without[s] = !rule.To(low, high);
-            if (without[s] && rule.From(low, high))
+            var (low, high) = graph.States[state];
+            try
             {
-                begins.Add(s);
+                var isPremiseTrue = rule.From(low, high);
+                isPremiseEverTrue |= isPremiseTrue;
+                isWaiting[state] = !rule.To(low, high);
+                if (isPremiseTrue && isWaiting[state])
+                {
+                    starts.Add(state);
+                }
+            }
+            catch (EvaluationException e)
+            {
+                return e.ToOutcome(rule.Name, ToTrace(model, graph, graph.Way([0], state, null)));
             }
         }
 
-        var reached = graph.Reached(begins, without);
-        foreach (var component in graph.Components(reached))
+        var holds = new RuleOutcome(RuleKind.LeadsTo, rule.Name, rule.Text, true, []);
+        if (!isPremiseEverTrue)
         {
-            var inside = component.ToHashSet();
-            bool Waits(int s, IReadOnlySet<int> group) => graph.Steps(s)
-                .Where(e => group.Contains(e.Action) && e.To != s).Select(e => inside.Contains(e.To))
-                .DefaultIfEmpty(true).Any(stays => stays);
-            if (model.Fair.All(group => component.Any(s => Waits(s, group))))
-            {
-                var stays = graph.Way(begins, component.Min(), reached);
-                List<(int Action, int State)> trace =
-                    [.. graph.Way([0], stays[0].State, null), .. stays.Skip(1)];
-                return new RuleOutcome(rule.Name, rule.Text, false,
-                    [.. trace.Select(t => new TraceStep(t.Action < 0 ? null : model.Actions[t.Action],
-                        new UInt128(graph.States[t.State].High, graph.States[t.State].Low)))], trace.Count - 1);
-            }
+            var premise = rule.Text.Split("~>")[0].Trim();
+            return holds with { Holds = null, NotTested = $"the premise '{premise}' is never true" };
         }
 
-        return new RuleOutcome(rule.Name, rule.Text, true, []);
+        var reached = graph.Reached(starts, isWaiting);
+        if (graph.Components(reached).FirstOrDefault(states => IsFair(model, graph, states)) is not { } component)
+        {
+            return holds;
+        }
+
+        var suffix = graph.Way(starts, component.Min(), reached);
+        var prefix = graph.Way([0], suffix[0].State, null);
+        return holds with { Holds = false, Trace = ToTrace(model, graph, prefix.Concat(suffix.Skip(1))) };
     }
+
+    /// <summary>Returns whether an execution can stay in a strongly connected component and be weakly fair.</summary>
+    private static bool IsFair(CheckModel model, StateGraph graph, List<int> component)
+    {
+        var inside = component.ToHashSet();
+        return model.Fair.All(group => component.Exists(state => IsDisabledOrStaysInside(state, group)));
+
+        bool IsDisabledOrStaysInside(int state, IReadOnlySet<int> group) => graph.Steps(state)
+            .Where(step => step.To != state && group.Contains(model.DeclarationOfAction[step.Action]))
+            .Select(step => inside.Contains(step.To))
+            .DefaultIfEmpty(true)
+            .Contains(true);
+    }
+
+    private static TraceStep[] ToTrace(CheckModel model, StateGraph graph, IEnumerable<(int Action, int State)> path) =>
+    [
+        .. path.Select(step => new TraceStep(
+            step.Action < 0 ? null : model.Actions[step.Action],
+            new UInt128(graph.States[step.State].High, graph.States[step.State].Low))),
+    ];
 }
 
 /// <summary>All states of a small model with the steps between them.</summary>
 internal sealed class StateGraph
 {
-    /// <summary>Some 150 bytes each, with their steps.</summary>
-    private const int StatesMost = 4_000_000;
-
+    private readonly long _maxBytes;
     private readonly List<int> _first = [0];
     private readonly List<(int Action, int To)> _steps = [];
 
-    public StateGraph(CheckModel model)
+    public StateGraph(CheckModel model, long maxBytes, CancellationToken stop)
     {
+        _maxBytes = maxBytes;
         var numbers = new Dictionary<(ulong, ulong), int>();
         int NumberOf((ulong Low, ulong High) state)
         {
@@ -93,6 +156,7 @@ internal sealed class StateGraph
         var next = new Successors();
         for (var s = 0; s < States.Count && IsWhole; s++)
         {
+            stop.ThrowIfCancellationRequested();
             next.Clear();
             model.Next(States[s].Low, States[s].High, next);
             for (var i = 0; i < next.Count; i++)
@@ -110,7 +174,7 @@ internal sealed class StateGraph
     public int Count => States.Count;
 
     /// <summary>False where there are too many states; then some are missing.</summary>
-    public bool IsWhole => States.Count <= StatesMost;
+    public bool IsWhole => Liveness.EstimateBytes(States.Count, _steps.Count) <= _maxBytes;
 
     public IEnumerable<(int Action, int To)> Steps(int state)
     {

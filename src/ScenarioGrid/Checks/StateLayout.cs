@@ -1,5 +1,4 @@
 using System.Globalization;
-using System.Linq.Expressions;
 using System.Numerics;
 
 namespace ScenarioGrid.Checks;
@@ -22,13 +21,26 @@ public sealed record ModelVariable(
         : Words is not null ? Words[(int)value] : value.ToString(CultureInfo.InvariantCulture);
 }
 
+/// <summary>The bits that a variable occupies in a state.</summary>
+/// <param name="Variable">The variable.</param>
+/// <param name="Word">0 for the low word, 1 for the high word.</param>
+/// <param name="Shift">Position of the first element in the word.</param>
+/// <param name="Bits">Width of one element, from 0 to 64.</param>
+internal sealed record StateField(ModelVariable Variable, int Word, int Shift, int Bits)
+{
+    /// <summary>The lowest <see cref="Bits"/> bits.</summary>
+    public ulong Mask { get; } = (ulong)((UInt128.One << Bits) - 1);
+
+    /// <summary>Returns the position in the word of the element with an index from 1.</summary>
+    public int ShiftOf(int index) => Variable.Count == 0 ? Shift : Shift + (Bits * (index - 1));
+}
+
 /// <summary>Where each variable stands in the bits of a state: at most 128 of them, in two words.</summary>
 public sealed class StateLayout
 {
     private const int WordBits = 64;
 
-    private readonly Dictionary<string, (ModelVariable Variable, int Word, int Shift, int Bits)> _places =
-        new(StringComparer.Ordinal);
+    private readonly Dictionary<string, StateField> _fields = new(StringComparer.Ordinal);
 
     /// <summary>Places the variables, the widest arrays first where they fit.</summary>
     /// <exception cref="ArgumentException">They need more than 128 bits, or an array more than 64.</exception>
@@ -48,7 +60,7 @@ public sealed class StateLayout
                     + $"{variable.Name} does not fit; take smaller ranges");
             }
 
-            _places.Add(variable.Name, (variable, word, used[word], bits));
+            _fields.Add(variable.Name, new StateField(variable, word, used[word], bits));
             used[word] += all;
         }
 
@@ -71,74 +83,20 @@ public sealed class StateLayout
     /// <param name="index">Element from 1; any for a single value.</param>
     public long Value(UInt128 state, string name, int index = 1)
     {
-        var (variable, word, shift, bits) = _places[name];
-        return (long)((ulong)(state >> (WordBits * word + shift + bits * Place(variable, index))) & Mask(bits))
-            + variable.Low;
+        var field = _fields[name];
+        var bits = (ulong)(state >> ((WordBits * field.Word) + field.ShiftOf(index))) & field.Mask;
+        return (long)bits + field.Variable.Low;
     }
 
-    /// <summary>The state with one value set anew.</summary>
+    /// <summary>Returns the state with one value replaced.</summary>
     public UInt128 With(UInt128 state, string name, int index, long value)
     {
-        var (variable, word, shift, bits) = _places[name];
-        var at = WordBits * word + shift + bits * Place(variable, index);
-        return (state & ~((UInt128)Mask(bits) << at)) | ((UInt128)(ulong)(value - variable.Low) << at);
+        var field = _fields[name];
+        var shift = (WordBits * field.Word) + field.ShiftOf(index);
+        var bits = (ulong)(value - field.Variable.Low);
+        return (state & ~((UInt128)field.Mask << shift)) | ((UInt128)bits << shift);
     }
 
-    /// <summary>Reads a variable in a compiled formula.</summary>
-    /// <param name="name">Its name.</param>
-    /// <param name="index">Element from 1, or null.</param>
-    /// <param name="words">The two words of the state.</param>
-    /// <returns>Null where there is no such variable, or it needs an index, or has none.</returns>
-    internal Expression? Read(string name, Expression? index, ParameterExpression[] words)
-    {
-        if (!_places.TryGetValue(name, out var place) || place.Variable.Count > 0 != index is not null)
-        {
-            return null;
-        }
-
-        var bits = Expression.And(Expression.RightShift(words[place.Word], Shift(place.Shift, place.Bits, index)),
-            Expression.Constant(Mask(place.Bits)));
-        return place.Variable.IsSwitch ? Expression.NotEqual(bits, Expression.Constant(0UL))
-            : Expression.Add(Expression.Convert(bits, typeof(long)), Expression.Constant(place.Variable.Low));
-    }
-
-    /// <summary>Writes a variable in a compiled action; what does not fit leads to a fault instead.</summary>
-    internal Expression? Write(
-        string name, Expression? index, Expression value, ParameterExpression[] words, LabelTarget fault)
-    {
-        if (!_places.TryGetValue(name, out var place) || place.Variable.Count > 0 != index is not null)
-        {
-            return null;
-        }
-
-        var offset = Expression.Variable(typeof(ulong));
-        var number = value.Type == typeof(bool)
-            ? Expression.Condition(value, Expression.Constant(1L), Expression.Constant(0L)) : value;
-        var shift = Shift(place.Shift, place.Bits, index);
-        return Expression.Block([offset],
-            Expression.Assign(offset, Expression.Convert(
-                Expression.Subtract(number, Expression.Constant(place.Variable.Low)), typeof(ulong))),
-            Expression.IfThen(Expression.GreaterThan(offset,
-                Expression.Constant((ulong)(place.Variable.High - place.Variable.Low))), Expression.Goto(fault)),
-            Expression.Assign(words[place.Word], Expression.Or(
-                Expression.And(words[place.Word],
-                    Expression.Not(Expression.LeftShift(Expression.Constant(Mask(place.Bits)), shift))),
-                Expression.LeftShift(offset, shift))));
-    }
-
-    /// <summary>Columns of arrays that are permuted together: width and place of each of their elements.</summary>
-    internal (int Word, int Shift, int Bits, int Count)[] Columns(IEnumerable<string> arrays) =>
-        [.. arrays.Select(a => (_places[a].Word, _places[a].Shift, _places[a].Bits, _places[a].Variable.Count))];
-
-    private static int Place(ModelVariable variable, int index) => variable.Count == 0 ? 0 : index - 1;
-
-    private static ulong Mask(int bits) => bits == WordBits ? ulong.MaxValue : (1UL << bits) - 1;
-
-    private static Expression Shift(int shift, int bits, Expression? index) => index switch
-    {
-        null => Expression.Constant(shift),
-        ConstantExpression { Value: long at } => Expression.Constant(shift + bits * (int)(at - 1)),
-        _ => Expression.Add(Expression.Constant(shift), Expression.Multiply(Expression.Constant(bits),
-            Expression.Subtract(Expression.Convert(index, typeof(int)), Expression.Constant(1)))),
-    };
+    /// <summary>Returns the bits that a variable occupies.</summary>
+    internal StateField FieldOf(string name) => _fields[name];
 }

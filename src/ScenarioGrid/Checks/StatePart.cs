@@ -1,3 +1,4 @@
+using System.Runtime.CompilerServices;
 using System.Runtime.InteropServices;
 
 namespace ScenarioGrid.Checks;
@@ -6,7 +7,7 @@ namespace ScenarioGrid.Checks;
 /// <param name="Level">Level of the state; the first one is 0.</param>
 /// <param name="Low">First word of the state.</param>
 /// <param name="High">Second word.</param>
-/// <param name="Action">Action that cannot be taken from it, or -1.</param>
+/// <param name="Action">The action that leads from it to the next state of a trace, or -1.</param>
 public readonly record struct Found(int Level, ulong Low, ulong High, int Action = -1)
 {
     /// <summary>The one found earlier, or the lesser state; the same whoever found which first.</summary>
@@ -26,14 +27,21 @@ public sealed class StatePart : IDisposable
     private readonly CheckModel _model;
     private readonly int _part;
     private readonly int _parts;
-    private readonly StateSet _seen = new();
+    private readonly StateSet _seen;
     private readonly StateLog _log;
     private readonly List<long> _levels = [0];
     private readonly Successors _next = new();
     private readonly List<ulong>[] _outboxes;
 
-    // Keys handed over lately: most successors are found again and again. No key of the first place is all ones.
-    private readonly ulong[] _sent = new ulong[1 << SentBits];
+    // A cache of the states sent recently, because most successors are found many times. Slot 0 starts with a key
+    // that belongs to another slot, so that no slot matches a state before that state was sent.
+    private readonly (ulong Key, ulong High)[] _sent = new (ulong, ulong)[1 << SentBits];
+    private readonly SearchEvents _events;
+    private readonly StateRule[] _rules;
+    private readonly int[] _enabledEvents;
+
+    // The level of each entry of Firsts, for a quick test in the inner loops.
+    private readonly int[] _firstLevels;
     private readonly ulong[] _keys = new ulong[Pending], _lows = new ulong[Pending], _highs = new ulong[Pending];
     private int _pending;
     private long _cursor;
@@ -46,11 +54,16 @@ public sealed class StatePart : IDisposable
     {
         ArgumentNullException.ThrowIfNull(model);
         (_model, _part, _parts) = (model, part, parts);
-        _sent[0] = ulong.MaxValue;
+        _sent[0] = (ulong.MaxValue, 0);
+        _seen = new StateSet(model.Layout.IsWide);
+        _events = model.Events;
+        _rules = [.. model.Rules];
+        _enabledEvents = [.. model.DeclarationOfAction.Select(_events.Enabled)];
+        _firstLevels = [.. Enumerable.Repeat(int.MaxValue, _events.Count)];
         _outboxes = [.. Enumerable.Range(0, parts).Select(_ => new List<ulong>())];
         var chunk = (model.Layout.IsWide ? 16L : 8) * StateLog.ChunkStates;
         _log = new StateLog(model.Layout.IsWide, (int)Math.Clamp(memory / chunk, 2, int.MaxValue));
-        Firsts = new Found?[model.Rules.Count + 2];
+        Firsts = new Found?[_events.Count];
         var start = model.Layout.Start;
         var (low, high) = model.Canonical((ulong)start, (ulong)(start >> 64));
         if (OwnerOf(StateSet.KeyOf(low, high)) == part)
@@ -69,8 +82,8 @@ public sealed class StatePart : IDisposable
     /// <summary>Bytes of memory.</summary>
     public long Bytes => _seen.Bytes + _log.Bytes;
 
-    /// <summary>For each rule the first state that it hits; then the first without a successor, and the first from
-    /// which an action leads to a value that its variable cannot have.</summary>
+    /// <summary>The first state for each event: a rule is decided, a premise is true, an action is enabled, no action
+    /// is enabled, or an evaluation is undefined.</summary>
     public Found?[] Firsts { get; }
 
     /// <summary>Ends a level: what was found becomes what is looked at next.</summary>
@@ -96,18 +109,18 @@ public sealed class StatePart : IDisposable
         for (var end = Math.Min(_levels[^1], _cursor + states); _cursor < end; _cursor++)
         {
             var (low, high) = _log[_cursor];
-            _next.Clear();
-            _model.Next(low, high, _next);
+            var level = _levels.Count - 2;
+            var error = _model.FindSuccessors(low, high, _next);
             Generated += _next.Count;
-            if (_next.Count == 0 || _next.Fault >= 0)
+            if (_next.Count == 0)
             {
-                var first = _model.Rules.Count + (_next.Fault >= 0 ? 1 : 0);
-                See(first, new Found(_levels.Count - 2, low, high, _next.Fault));
+                Record(error is null ? _events.Deadlock : _events.Error, level, low, high);
             }
 
             for (var i = 0; i < _next.Count; i++)
             {
-                var (l, h, _) = _next[i];
+                var (l, h, action) = _next[i];
+                Record(_enabledEvents[action], level, low, high);
                 (l, h) = _model.Canonical(l, h);
                 Send(StateSet.KeyOf(l, h), l, h);
             }
@@ -145,8 +158,7 @@ public sealed class StatePart : IDisposable
         for (var s = first; s < _levels[level + 1] && s - first < most; s++)
         {
             var (l, h) = _log[s];
-            _next.Clear();
-            _model.Next(l, h, _next);
+            _model.FindSuccessors(l, h, _next);
             for (var i = 0; i < _next.Count; i++)
             {
                 var (a, b, action) = _next[i];
@@ -171,9 +183,9 @@ public sealed class StatePart : IDisposable
         {
             Wait(key, low, high);
         }
-        else if (_sent[key >> (64 - SentBits)] != key)
+        else if (_sent[key >> (64 - SentBits)] != (key, high))
         {
-            _sent[key >> (64 - SentBits)] = key;
+            _sent[key >> (64 - SentBits)] = (key, high);
             _outboxes[owner].Add(low);
             _outboxes[owner].Add(high);
         }
@@ -202,20 +214,52 @@ public sealed class StatePart : IDisposable
 
     private void Put(ulong key, ulong low, ulong high)
     {
-        if (!_seen.Add(key))
+        if (!_seen.Add(key, high))
         {
             return;
         }
 
         _log.Add(low, high);
-        for (var (hits, rule) = (_model.Hits(low, high), 0); hits != 0; hits >>= 1, rule++)
+        var level = _levels.Count - 1;
+        for (var rule = 0; rule < _rules.Length; rule++)
         {
-            if ((hits & 1) != 0)
+            try
             {
-                See(rule, new Found(_levels.Count - 1, low, high));
+                Evaluate(rule, level, low, high);
+            }
+            catch (EvaluationException)
+            {
+                Record(_events.Error, level, low, high);
             }
         }
     }
 
-    private void See(int what, Found found) => Firsts[what] = Found.First(Firsts[what], found);
+    private void Evaluate(int index, int level, ulong low, ulong high)
+    {
+        var rule = _rules[index];
+        if (rule.IsTrue(low, high) == rule.IsGoal)
+        {
+            Record(index, level, low, high);
+            return;
+        }
+
+        for (var premise = 0; premise < rule.Premises.Count; premise++)
+        {
+            var premiseEvent = _events.Premise(index, premise);
+            if (level <= _firstLevels[premiseEvent] && rule.Premises[premise].IsTrue(low, high))
+            {
+                Record(premiseEvent, level, low, high);
+            }
+        }
+    }
+
+    [MethodImpl(MethodImplOptions.AggressiveInlining)]
+    private void Record(int searchEvent, int level, ulong low, ulong high)
+    {
+        if (level <= _firstLevels[searchEvent])
+        {
+            _firstLevels[searchEvent] = level;
+            Firsts[searchEvent] = Found.First(Firsts[searchEvent], new Found(level, low, high));
+        }
+    }
 }

@@ -3,23 +3,26 @@ using System.Runtime.Intrinsics.X86;
 
 namespace ScenarioGrid.Checks;
 
-/// <summary>The states that were seen, by 64 bits of each: open addressing in one array.</summary>
-/// <remarks>A state of one word is known by all its bits, mixed; of two words by a fingerprint, and then two states may
-/// be taken for one.</remarks>
-public sealed class StateSet
+/// <summary>The exact set of visited states: a hash table with open addressing.</summary>
+/// <remarks>For a given high word, the key is a bijection of the low word. The key and the high word therefore identify
+/// a state, and two states are never confused.</remarks>
+/// <param name="isWide">True for states of two words. Otherwise the high word is 0 and is not stored.</param>
+public sealed class StateSet(bool isWide)
 {
     private const double LoadMost = 0.6;
 
+    // The high words of the states whose key is 0, which marks an empty slot.
+    private readonly HashSet<ulong> _zeroKeys = [];
     private ulong[] _slots = new ulong[1024];
+    private ulong[]? _highs = isWide ? new ulong[1024] : null;
     private int _shift = 64 - 10;
     private long _count;
-    private bool _hasZero;
 
     /// <summary>States in the set.</summary>
-    public long Count => _count + (_hasZero ? 1 : 0);
+    public long Count => _count + _zeroKeys.Count;
 
     /// <summary>Bytes of memory.</summary>
-    public long Bytes => 8L * _slots.Length;
+    public long Bytes => (isWide ? 16L : 8L) * _slots.Length;
 
     /// <summary>The key of a state: its bits mixed, so that neighbours are far apart.</summary>
     [MethodImpl(MethodImplOptions.AggressiveInlining)]
@@ -39,31 +42,34 @@ public sealed class StateSet
         if (Sse.IsSupported)
         {
             Sse.Prefetch0(Unsafe.AsPointer(ref _slots[key >> _shift]));
+            if (_highs is not null)
+            {
+                Sse.Prefetch0(Unsafe.AsPointer(ref _highs[key >> _shift]));
+            }
         }
     }
 
-    /// <summary>Puts a key in.</summary>
-    /// <returns>False where it was there.</returns>
-    public bool Add(ulong key)
+    /// <summary>Adds a state, given by its key and its high word.</summary>
+    /// <returns>False if the state was already in the set.</returns>
+    public bool Add(ulong key, ulong high)
     {
         if (key == 0)
         {
-            var isNew = !_hasZero;
-            _hasZero = true;
-            return isNew;
+            return _zeroKeys.Add(high);
         }
 
         var slots = _slots;
         var place = (int)(key >> _shift);
         for (; slots[place] != 0; place = (place + 1) & (slots.Length - 1))
         {
-            if (slots[place] == key)
+            if (slots[place] == key && (_highs is null || _highs[place] == high))
             {
                 return false;
             }
         }
 
         slots[place] = key;
+        _highs?[place] = high;
         if (++_count > LoadMost * slots.Length)
         {
             Grow();
@@ -74,10 +80,14 @@ public sealed class StateSet
 
     private void Grow()
     {
-        var old = _slots;
-        (_slots, _shift) = (new ulong[2 * old.Length], _shift - 1);
-        foreach (var key in old)
+        var oldSlots = _slots;
+        var oldHighs = _highs;
+        _slots = new ulong[2 * oldSlots.Length];
+        _highs = isWide ? new ulong[_slots.Length] : null;
+        _shift--;
+        for (var i = 0; i < oldSlots.Length; i++)
         {
+            var key = oldSlots[i];
             if (key != 0)
             {
                 var place = (int)(key >> _shift);
@@ -87,6 +97,7 @@ public sealed class StateSet
                 }
 
                 _slots[place] = key;
+                _highs?[place] = oldHighs![i];
             }
         }
     }
