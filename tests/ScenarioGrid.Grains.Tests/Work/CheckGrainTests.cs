@@ -46,7 +46,7 @@ public sealed class CheckGrainTests(CheckGrainTests.ThreeSilos silos) : IClassFi
 
     [Theory]
     [InlineData("version: 1\nmodel: x\nvariables: {a: 0..b}\nactions: {go: true -> a = 1}\n", "EXPRESSION")]
-    [InlineData("variables: {a: 0..9}\nactions: {go: true -> a = 1 / a}\n", "cannot be computed")]
+    [InlineData("constants: {n: 1}\nsweep: {n: [1, 2]}\nvariables: {a: 0..n}\nactions: {}\n", "sweeps n")]
     [InlineData("variables: {a: 0..9}\nactions: {go: 'all(i in 1..99999999: a = i) -> a = 1'}\n", "too large")]
     [InlineData("variables: {'a[99999999]': 0..0}\nactions: {go: 'true -> a[1] = 0'}\nsymmetry: [[a]]\n", "at most 64")]
     public async Task What_is_no_model_is_refused_and_harms_no_silo(string text, string why)

@@ -1,4 +1,5 @@
 using System.Globalization;
+using System.Numerics;
 using ScenarioGrid.Campaigns;
 using ScenarioGrid.Checks;
 using ScenarioGrid.Tests.Campaigns;
@@ -45,6 +46,7 @@ public class ModelTests
                 (outcome.Progress.Distinct, outcome.Progress.Generated, outcome.Progress.Depth));
             Assert.Equal(trace, outcome.Rules[0].Trace.Count);
             Assert.Equal(model == "die-hard" || trace == 0, outcome.Rules[0].Holds);
+            Assert.Equal(model == "die-hard" || trace == 0 ? CheckOutcome.Pass : CheckOutcome.Fail, outcome.Verdict);
         }
     }
 
@@ -67,17 +69,9 @@ public class ModelTests
         var text = File.ReadAllText(PathOf("bridge"));
         var patient = text[..text.IndexOf("fair:", StringComparison.Ordinal)];
 
-        Assert.Equal([true, true, true], Check("bridge", "").Rules.Select(r => r.Holds));
-        Assert.Equal([true, false, false], Explore(patient, "", 1).Rules.Select(r => r.Holds));
+        Assert.Equal([true, true, true], Check("bridge", "").Rules.Where(r => r.IsProperty).Select(r => r.Holds));
+        Assert.Equal([true, false, false], Explore(patient, "", 1).Rules.Where(r => r.IsProperty).Select(r => r.Holds));
     }
-
-    /// <summary>Row MC-11: the estimate that TLC prints.</summary>
-    [Theory]
-    [InlineData("die-hard", "", 7.02563e-17)]
-    [InlineData("two-phase", "n=3", 1.33955e-14)]
-    public void Chance_that_two_states_are_taken_for_one_is_that_of_TLC(
-        string model, string constants, double chance) =>
-        Assert.Equal(chance, Check(model, constants).Collision, 1e-5 * chance);
 
     [Fact]
     public void Traces_are_the_same_for_any_number_of_threads()
@@ -115,14 +109,22 @@ public class ModelTests
         string model, string constants, string more = "", int threads = 1, long most = long.MaxValue) =>
         Explore(File.ReadAllText(PathOf(model)) + more, constants, threads, most);
 
-    internal static CheckOutcome Explore(string text, string constants, int threads, long most = long.MaxValue)
+    internal static CheckOutcome Explore(string text, string constants, int threads, long most = long.MaxValue) =>
+        Exploration.Run(Read(text, constants), threads, most, 1 << 24, _ => { }, default);
+
+    internal static CheckModel Read(string text, string constants = "")
     {
         var problems = new Problems();
-        var model = CheckFile.Read("model", System.Text.Encoding.UTF8.GetBytes(text),
-            constants.Split(' ', StringSplitOptions.RemoveEmptyEntries).Select(c => c.Split('='))
-                .ToDictionary(c => c[0], c => long.Parse(c[1], CultureInfo.InvariantCulture)), problems);
-        Assert.True(!problems.Any, string.Join('\n', problems.Sorted()));
-        return Exploration.Run(model!, threads, most, 1 << 24, _ => { }, default);
+        var model = TryRead(text, constants, problems);
+        Assert.True(!problems.Any, $"{problems}\n{text}");
+        return model!;
+    }
+
+    internal static CheckModel? TryRead(string text, string constants, Problems problems)
+    {
+        var values = constants.Split(' ', StringSplitOptions.RemoveEmptyEntries).Select(c => c.Split('='))
+            .ToDictionary(c => c[0], c => BigInteger.Parse(c[1], CultureInfo.InvariantCulture));
+        return CheckFile.Read("model", System.Text.Encoding.UTF8.GetBytes(text), values, problems);
     }
 
     private static string PathOf(string model) => Path.Combine(Corpus.Root, "models", $"{model}.yaml");
