@@ -1,5 +1,6 @@
 using System.Globalization;
 using System.Numerics;
+using ScenarioGrid.Assessment;
 using ScenarioGrid.Checks;
 
 namespace ScenarioGrid.Cli;
@@ -10,14 +11,9 @@ public sealed class CheckPrinter(Terminal terminal, bool isJson)
     private readonly List<Entry> _all = [];
 
     /// <summary>The exit code for the verdict over all models.</summary>
-    public int ExitCode => Verdict switch
-    {
-        CheckOutcome.Pass => Exit.Ok,
-        CheckOutcome.Fail => Exit.Threshold,
-        _ => Exit.Undecided,
-    };
+    public int ExitCode => Exit.FromStatus(Verdict);
 
-    private string Verdict => CheckOutcome.VerdictOf([.. _all.SelectMany(entry => entry.Outcome.Rules)]);
+    private RunStatus Verdict => CheckOutcome.VerdictOf([.. _all.SelectMany(entry => entry.Outcome.Rules)]);
 
     /// <summary>Adds the result for one combination of constants.</summary>
     public void Add(
@@ -31,7 +27,7 @@ public sealed class CheckPrinter(Terminal terminal, bool isJson)
         {
             JsonOut.Print(json =>
             {
-                json.WriteString("verdict", Verdict);
+                json.WriteString("verdict", Verdict.ToCode());
                 json.WriteStartArray("models");
                 _all.ForEach(one => Write(json, one.Model, one.Outcome));
                 json.WriteEndArray();
@@ -50,7 +46,7 @@ public sealed class CheckPrinter(Terminal terminal, bool isJson)
         if (!isJson)
         {
             Terminal.Line();
-            Terminal.Line($"Verdict: {Verdict.Replace('-', ' ')}");
+            Terminal.Line($"Verdict: {Verdict.ToCode().Replace('-', ' ')}");
         }
     }
 
@@ -141,8 +137,8 @@ public sealed class CheckPrinter(Terminal terminal, bool isJson)
         string Sign(BigInteger row, BigInteger column) =>
             _all.First(a => a.Point[0].Value == row && a.Point[1].Value == column).Outcome.Verdict switch
             {
-                CheckOutcome.Pass => "\u2713",
-                CheckOutcome.Fail => "\u2717",
+                RunStatus.Pass => "\u2713",
+                RunStatus.Fail => "\u2717",
                 _ => "?",
             };
     }
@@ -159,7 +155,7 @@ public sealed class CheckPrinter(Terminal terminal, bool isJson)
         }
 
         json.WriteEndObject();
-        json.WriteString("verdict", outcome.Verdict);
+        json.WriteString("verdict", outcome.Verdict.ToCode());
         json.WriteBoolean("exhaustive", outcome.IsExhaustive);
         json.WriteNumber("distinct", outcome.Progress.Distinct);
         json.WriteNumber("generated", outcome.Progress.Generated);

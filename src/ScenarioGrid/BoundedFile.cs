@@ -31,6 +31,21 @@ public static class BoundedFile
         return content.ToArray();
     }
 
+    /// <summary>Returns the bytes of a result file, which can be large, up to the length that it reports.</summary>
+    /// <exception cref="IOException">The file is a pipe, is larger than an array, or cannot be read.</exception>
+    public static byte[] ReadToLength(string path)
+    {
+        using var file = File.OpenRead(path);
+        if (!file.CanSeek || file.Length > Array.MaxLength)
+        {
+            throw new IOException($"{path} is not a regular file of less than 2 GiB");
+        }
+
+        var bytes = new byte[file.Length];
+        file.ReadExactly(bytes);
+        return bytes;
+    }
+
     /// <summary>Returns the text of a file of at most <see cref="DefaultMaxBytes"/> bytes.</summary>
     /// <exception cref="IOException">The file is larger, or cannot be read.</exception>
     public static string ReadAllText(string path)

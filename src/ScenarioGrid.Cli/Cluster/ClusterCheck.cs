@@ -9,7 +9,8 @@ namespace ScenarioGrid.Cli;
 /// <param name="terminal">Receives the check's id and warnings.</param>
 public sealed class ClusterCheck(ClusterLink link, Terminal terminal)
 {
-    /// <summary>Explores the states on the cluster, then decides the liveness properties in this process.</summary>
+    /// <summary>Runs the check on the cluster, then decides here any leads-to property that was too large for a
+    /// silo.</summary>
     /// <param name="model">The model, compiled from the question.</param>
     /// <param name="question">The model's text and constants.</param>
     /// <param name="progress">Receives the counts after each poll.</param>
@@ -38,7 +39,7 @@ public sealed class ClusterCheck(ClusterLink link, Terminal terminal)
         }
 
         var result = job.Status!;
-        var outcome = await RunEnding.Promptly(() => Liveness.Decide(model, result.ToOutcome()!), stop);
+        var outcome = await RunEnding.Promptly(() => Liveness.Decide(model, result.ToOutcome()!, stop: stop), stop);
         return (outcome, TimeSpan.FromSeconds(result.Seconds));
     }
 

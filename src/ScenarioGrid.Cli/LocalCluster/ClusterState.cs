@@ -43,7 +43,7 @@ public sealed record ClusterState
         var path = Path.Combine(folder, FileName);
         try
         {
-            var state = JsonSerializer.Deserialize(File.ReadAllBytes(path), StateJson.Default.ClusterState)!;
+            var state = JsonSerializer.Deserialize(BoundedFile.ReadAllBytes(path), StateJson.Default.ClusterState)!;
             return state.Schema <= CurrentSchema
                 ? state
                 : throw new CommandException(Exit.Usage,

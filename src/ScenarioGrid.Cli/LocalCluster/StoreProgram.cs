@@ -89,7 +89,7 @@ public static class StoreProgram
             bind 127.0.0.1
             port {Programs.Text(port)}
             dir "{Path.GetFullPath(data)}"
-            requirepass {File.ReadAllText(password).Trim()}
+            requirepass {BoundedFile.ReadAllText(password).Trim()}
             appendonly yes
             appendfsync always
             save ""

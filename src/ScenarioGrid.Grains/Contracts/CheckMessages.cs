@@ -2,6 +2,7 @@ using System.Globalization;
 using System.Numerics;
 using System.Security.Cryptography;
 using System.Text;
+using ScenarioGrid.Assessment;
 using ScenarioGrid.Campaigns;
 using ScenarioGrid.Checks;
 
@@ -73,7 +74,7 @@ public sealed record CheckStatus(
     [property: Id(0)] long Distinct, [property: Id(1)] long Generated, [property: Id(2)] int Depth,
     [property: Id(3)] long Frontier, [property: Id(4)] bool? IsExhaustive, [property: Id(5)] long Bytes,
     [property: Id(6)] CheckedRule[] Rules, [property: Id(7)] double Seconds = 0,
-    [property: Id(8)] string? Verdict = null)
+    [property: Id(8)] RunStatus? Verdict = null)
 {
     /// <summary>How far it is.</summary>
     public ExplorationProgress ToProgress() => new(Distinct, Generated, Depth, Frontier);

@@ -9,11 +9,12 @@ namespace ScenarioGrid.Grains;
 /// <param name="grains">The grain factory.</param>
 /// <param name="places">The silos that may hold states.</param>
 /// <param name="compute">This silo's compute threads.</param>
+/// <param name="room">The memory budget of this silo's checks.</param>
 /// <param name="time">The clock.</param>
 /// <param name="log">The silo's log.</param>
 public sealed class CheckRunner(
-    CheckLedger ledger, IGrainFactory grains, PartPlaces places, ComputePool compute, TimeProvider time,
-    ILogger<CheckRunner> log)
+    CheckLedger ledger, IGrainFactory grains, PartPlaces places, ComputePool compute, CheckRoom room,
+    TimeProvider time, ILogger<CheckRunner> log)
 {
     private const int MaxRestarts = 5;
 
@@ -71,6 +72,7 @@ public sealed class CheckRunner(
             {
                 await parts.Start(question, owner);
                 var outcome = await Exploration.Run(model!, parts, question.StatesMost, progress, stop);
+                outcome = await SiloLiveness.DecideAsync(model!, outcome, room, owner, stop);
                 return CheckStatus.Of(outcome, time.GetElapsedTime(start));
             }
             catch (Exception lost) when (restarts < MaxRestarts

@@ -76,7 +76,7 @@ public sealed class TokenFile
             return problem;
         }
 
-        _ = Parse(File.ReadAllText(file), file, out var problems);
+        _ = Parse(BoundedFile.ReadAllText(file), file, out var problems);
         return problems.FirstOrDefault();
     }
 
@@ -132,7 +132,7 @@ public sealed class TokenFile
         string text;
         try
         {
-            text = File.ReadAllText(_file);
+            text = BoundedFile.ReadAllText(_file);
         }
         catch (Exception e) when (e is IOException or UnauthorizedAccessException)
         {

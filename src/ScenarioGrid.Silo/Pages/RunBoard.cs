@@ -102,7 +102,7 @@ public sealed class RunBoard(IRunSource source, TimeProvider time) : IDisposable
             var isCompleted = run.Line.State == "completed";
             if (isCompleted && folder.FindFile(writer.FileName) is { } file)
             {
-                return File.ReadAllBytes(file);
+                return BoundedFile.ReadToLength(file);
             }
 
             using var page = new MemoryStream();

@@ -22,7 +22,7 @@ public static class SecretFile
     {
         try
         {
-            return File.ReadAllText(file).TrimEnd('\r', '\n') is { Length: > 0 } secret ? secret : null;
+            return BoundedFile.ReadAllText(file).TrimEnd('\r', '\n') is { Length: > 0 } secret ? secret : null;
         }
         catch (Exception e) when (e is IOException or UnauthorizedAccessException)
         {
@@ -40,7 +40,7 @@ public static class SecretFile
 
         try
         {
-            using var _ = File.OpenRead(path);
+            BoundedFile.ReadAllBytes(path);
         }
         catch (Exception e) when (e is IOException or UnauthorizedAccessException)
         {

@@ -110,7 +110,7 @@ public sealed class SettingSource
     {
         try
         {
-            return File.ReadAllBytes(file);
+            return BoundedFile.ReadAllBytes(file);
         }
         catch (Exception e) when (e is IOException or UnauthorizedAccessException)
         {

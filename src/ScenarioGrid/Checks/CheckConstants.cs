@@ -18,7 +18,8 @@ public static class CheckConstants
     {
         ArgumentNullException.ThrowIfNull(problems);
         var keys = new KeyReader(problems);
-        if (SpecReader.Read(file, bytes, problems) is not SpecMap root || keys.OptionalMap(root, "sweep") is not { } map)
+        if (SpecReader.Read(file, bytes, problems) is not SpecMap root
+            || keys.OptionalMap(root, "sweep") is not { } map)
         {
             return [];
         }
@@ -40,7 +41,7 @@ public static class CheckConstants
         if (points > ModelLimits.MaxSweepPoints)
         {
             problems.Add(map, "RANGE",
-                $"the sweep is too large: it has more than {ModelLimits.MaxSweepPoints} combinations; list fewer values");
+                $"the sweep has more than {ModelLimits.MaxSweepPoints} combinations; list fewer values");
         }
 
         return axes;

@@ -103,6 +103,9 @@ public sealed class CheckModel
     /// <summary>What each action is in a campaign, for replays; null without one.</summary>
     public SpecMap? Replay { get; init; }
 
+    /// <summary>True if a search visits only one of the states that differ by a symmetry.</summary>
+    public bool HasSymmetry => Symmetry.Length > 0;
+
     /// <summary>Verified groups of arrays whose elements can be permuted together.</summary>
     internal StateField[][] Symmetry { get; init; } = [];
 
@@ -112,7 +115,7 @@ public sealed class CheckModel
     /// <summary>Returns the representative of all states that differ only by a symmetry.</summary>
     public (ulong Low, ulong High) Canonical(ulong low, ulong high)
     {
-        if (Symmetry.Length == 0)
+        if (!HasSymmetry)
         {
             return (low, high);
         }

@@ -1,4 +1,5 @@
 using System.Text.Json;
+using ScenarioGrid.Assessment;
 
 namespace ScenarioGrid.Checks;
 
@@ -69,27 +70,22 @@ public sealed record RuleOutcome(RuleKind Kind, string Name, string Text, bool? 
 public sealed record CheckOutcome(
     bool IsExhaustive, ExplorationProgress Progress, long Bytes, IReadOnlyList<RuleOutcome> Rules)
 {
-    public const string Pass = "pass";
-    public const string Fail = "fail";
-    public const string NotTested = "not-tested";
-    public const string Undecided = "undecided";
-
     /// <summary>The verdict: <c>fail</c>, <c>not-tested</c>, <c>undecided</c> or <c>pass</c>.</summary>
-    public string Verdict => VerdictOf(Rules);
+    public RunStatus Verdict => VerdictOf(Rules);
 
     /// <summary>Returns the verdict for the results of one model or of a whole sweep.</summary>
-    public static string VerdictOf(IReadOnlyCollection<RuleOutcome> rules)
+    public static RunStatus VerdictOf(IReadOnlyCollection<RuleOutcome> rules)
     {
         if (rules.Any(rule => rule.Holds == false))
         {
-            return Fail;
+            return RunStatus.Fail;
         }
 
         if (rules.Any(rule => rule.NotTested is not null))
         {
-            return NotTested;
+            return RunStatus.NotTested;
         }
 
-        return rules.Any(rule => rule.Holds is null) ? Undecided : Pass;
+        return rules.Any(rule => rule.Holds is null) ? RunStatus.Undecided : RunStatus.Pass;
     }
 }

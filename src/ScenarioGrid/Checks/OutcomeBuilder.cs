@@ -26,7 +26,8 @@ internal sealed class OutcomeBuilder(CheckModel model, IStateParts parts, Found?
                 model.Events.Deadlock, RuleKind.Deadlock, "deadlock", "some action can always be taken"));
         }
 
-        results.AddRange(model.Follows.Select(rule => new RuleOutcome(RuleKind.LeadsTo, rule.Name, rule.Text, null, [])));
+        results.AddRange(
+            model.Follows.Select(rule => new RuleOutcome(RuleKind.LeadsTo, rule.Name, rule.Text, null, [])));
         foreach (var (index, action) in model.DeclaredActions.Index())
         {
             var enabled = model.Events.Enabled(index);

@@ -1,6 +1,6 @@
 namespace ScenarioGrid.Checks;
 
-/// <summary>Proves that formulas and actions do not change when the elements of symmetric arrays are permuted.</summary>
+/// <summary>Proves that formulas and actions are invariant under permutations of symmetric arrays.</summary>
 /// <remarks>
 /// One transposition and one rotation generate all permutations of a group, so it suffices to test these two. Two terms
 /// count as equal if they have the same normal form, in which the operands of commutative operations are sorted. The

@@ -1,3 +1,4 @@
+using System.Text.Json;
 using ScenarioGrid.Cli.Tests.Cluster;
 
 namespace ScenarioGrid.Cli.Tests.Commands;
@@ -18,4 +19,71 @@ public class CheckCommandTests
         Assert.Equal(["SubmitCheck", "PollCheck", "PollCheck"], cluster.Front.Calls);
         Assert.Equal((await ConsoleRun.Of(command)).Expect(exit).Out, there.Out);
     }
+
+    [Theory]
+    [InlineData("overflow", "", Exit.Threshold, "fail", "capped: BROKEN in 11")]
+    [InlineData("rounding-18-decimals", "", Exit.Threshold, "fail", "worth: BROKEN in 2")]
+    [InlineData("rounding-18-decimals", "UP=1", Exit.Ok, "pass", "worth: holds in 0")]
+    [InlineData("index-write", "", Exit.Threshold, "fail", "untouched: not proven in 0, index: BROKEN in 3")]
+    [InlineData(
+        "vacuous", "", Exit.Undecided, "not-tested",
+        "served: not tested in 0, ask: not tested in 0, pay: not tested in 0")]
+    public async Task A_case_has_the_same_result_locally_and_over_HTTP_in_both_formats(
+        string name, string constant, int exit, string verdict, string rules)
+    {
+        string[] command = ["check", CasePath(name), .. constant.Length == 0 ? [] : new[] { "--set", constant }];
+        await using var cluster = await FakeCluster.Start();
+        string[] remote = [.. command, "--cluster", cluster.Address];
+
+        var json = (await ConsoleRun.Of([.. command, "-o", "json"])).Expect(exit).Out;
+        var table = (await ConsoleRun.Of(command)).Expect(exit);
+
+        using var document = JsonDocument.Parse(json);
+        var results = document.RootElement.GetProperty("models")[0].GetProperty("rules").EnumerateArray()
+            .Select(rule => $"{rule.GetProperty("name")}: {rule.GetProperty("outcome")} "
+                + $"in {rule.GetProperty("trace").GetArrayLength()}");
+        Assert.Equal(rules, string.Join(", ", results));
+        Assert.Equal(verdict, document.RootElement.GetProperty("verdict").GetString());
+        Assert.Equal($"Verdict: {verdict.Replace('-', ' ')}", table.OutLines[^1]);
+        Assert.Equal(json, (await ConsoleRun.Of([.. remote, "-o", "json"])).Expect(exit).Out);
+        Assert.Equal(WithoutSpeed(table), WithoutSpeed((await ConsoleRun.Of(remote)).Expect(exit)));
+    }
+
+    [Theory]
+    [InlineData("expansion", "too large")]
+    [InlineData("false-symmetry", "cannot be verified")]
+    [InlineData("index-read", "debt[3] does not exist")]
+    public async Task An_invalid_case_is_rejected_with_one_message(string name, string reason)
+    {
+        var ended = (await ConsoleRun.Of("check", CasePath(name))).Expect(Exit.Usage);
+
+        Assert.Contains(reason, Assert.Single(ended.ErrorLines), StringComparison.Ordinal);
+    }
+
+    [Fact]
+    public async Task An_endless_device_is_rejected() => (await ConsoleRun.Of("check", "/dev/zero")).Expect(Exit.Usage);
+
+    [Fact]
+    public async Task A_sweep_shows_the_findings_of_each_combination_and_exits_with_the_worst_verdict()
+    {
+        using var folder = new TempFolder();
+        await File.WriteAllTextAsync(folder["sweep.yaml"], """
+            constants: {N: 1}
+            sweep: {N: [2, 1, 0]}
+            variables: {x: 0..1}
+            actions: {up: x < N -> x = x + 1}
+            invariants: {small: x <= 1}
+            """);
+
+        var rows = (await ConsoleRun.Of("check", folder["sweep.yaml"])).Expect(Exit.Threshold).OutLines[^4..^1];
+
+        Assert.Contains("error range", rows[0], StringComparison.Ordinal);
+        Assert.Contains("holds", rows[1], StringComparison.Ordinal);
+        Assert.Contains("action up", rows[2], StringComparison.Ordinal);
+    }
+
+    private static string CasePath(string name) => Repository.Path("tests", "cases", "models", $"{name}.yaml");
+
+    private static IEnumerable<string> WithoutSpeed(Ended ended) =>
+        ended.OutLines.Select(line => line.Contains("states/s", StringComparison.Ordinal) ? line.Split(';')[0] : line);
 }

@@ -23,15 +23,49 @@ public sealed class CheckGrainTests(CheckGrainTests.ThreeSilos silos) : IClassFi
     [InlineData("die-hard", 7)]
     [InlineData("vault", 4)]
     [InlineData("bridge", 0)]
+    [InlineData("overflow", 11)]
+    [InlineData("rounding-18-decimals", 2)]
+    [InlineData("index-write", 0)]
+    [InlineData("vacuous", 0)]
     public async Task Verdicts_and_traces_are_those_of_one_thread(string name, int trace)
     {
         var question = Question(name);
         var model = question.Read();
         var alone = Exploration.Run(model, 1, question.StatesMost, 1 << 24, _ => { }, default);
-        var outcome = Liveness.Decide(model, await Ended(silos.Cluster, question));
+        var outcome = await Ended(silos.Cluster, question);
 
         Assert.Equal(trace, outcome.Rules[0].Trace.Count);
         Assert.Equal(Text(alone), Text(outcome));
+    }
+
+    [Theory]
+    [InlineData("expansion", "too large")]
+    [InlineData("false-symmetry", "cannot be verified")]
+    [InlineData("index-read", "debt[3] does not exist")]
+    public async Task An_unsound_or_oversized_model_is_rejected(string name, string reason)
+    {
+        var rejection = await Assert.ThrowsAsync<GridException>(() => Ended(silos.Cluster, Question(name)));
+
+        Assert.Equal("INVALID", rejection.Code);
+        Assert.Contains(reason, rejection.Message, StringComparison.Ordinal);
+    }
+
+    [Fact]
+    public async Task A_silo_decides_leads_to_only_within_its_memory_budget()
+    {
+        var model = Question("bridge").Read();
+        var decided = Exploration.Run(model, 1, long.MaxValue, 1 << 24, _ => { }, default);
+        var rules = decided.Rules.Select(rule => rule.Kind == RuleKind.LeadsTo ? rule with { Holds = null } : rule);
+        var pending = decided with { Rules = [.. rules] };
+        foreach (var (bytes, expected) in new[] { (1 << 10, pending), (1 << 20, decided) })
+        {
+            var room = new CheckRoom(bytes);
+
+            var outcome = await SiloLiveness.DecideAsync(model, pending, room, "ann", default);
+
+            Assert.Equal(Text(expected), Text(outcome));
+            Assert.Equal(0, room.Taken);
+        }
     }
 
     [Fact]

@@ -91,7 +91,8 @@ public class CheckFileTests
             "m", Encoding.UTF8.GetBytes(Text), new Dictionary<string, BigInteger> { ["M"] = 4 }, problems));
         Assert.Contains(
             "there is no constant 'M'", Assert.Single(problems.Sorted()).ToString(), StringComparison.Ordinal);
-        Assert.Equal([BigInteger.Zero], CheckConstants.Sweep("m", "sweep: {N: [many]}"u8.ToArray(), problems).Single().Values);
+        var sweep = CheckConstants.Sweep("m", "sweep: {N: [many]}"u8.ToArray(), problems);
+        Assert.Equal([BigInteger.Zero], sweep.Single().Values);
     }
 
     [Fact]

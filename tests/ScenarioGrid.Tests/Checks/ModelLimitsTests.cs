@@ -50,7 +50,8 @@ public class ModelLimitsTests
     [Fact]
     public void The_last_of_the_permitted_action_instances_is_checked()
     {
-        var text = "variables: {v: 0..1}\nactions: {'a(i in 1..10000)': 'v + i > 9999 -> v = 1'}\ninvariants: {i: v = 0}";
+        var text = "variables: {v: 0..1}\nactions: {'a(i in 1..10000)': 'v + i > 9999 -> v = 1'}\n"
+            + "invariants: {i: v = 0}";
 
         Assert.Equal("a(10000)", ModelTests.Explore(text, "", 1).Rules[0].Trace[^1].Action);
     }

@@ -1,5 +1,6 @@
 using System.Globalization;
 using System.Numerics;
+using ScenarioGrid.Assessment;
 using ScenarioGrid.Campaigns;
 using ScenarioGrid.Checks;
 using ScenarioGrid.Tests.Campaigns;
@@ -26,7 +27,6 @@ public class ModelTests
     [InlineData("bridge", "C=5", 490, 1849, 19, 8)]
     [InlineData("bridge", "C=0 HONEST=0", 120, 473, 14, 11)]
     [InlineData("governance", "", 22, 43, 9, 7)]
-    [InlineData("governance", "VD=1 VP=2 TL=3 EX=2 SNAP=1", 28, 47, 8, 0)]
     [InlineData("governance", "VD=1 VP=2 TL=1 EX=2 M=0 BM=5 SNAP=1", 71, 103, 13, 12)]
     [InlineData("pool", "", 68, 301, 14, 0)]
     [InlineData("pool", "UP=1", 79, 377, 9, 2)]
@@ -46,8 +46,24 @@ public class ModelTests
                 (outcome.Progress.Distinct, outcome.Progress.Generated, outcome.Progress.Depth));
             Assert.Equal(trace, outcome.Rules[0].Trace.Count);
             Assert.Equal(model == "die-hard" || trace == 0, outcome.Rules[0].Holds);
-            Assert.Equal(model == "die-hard" || trace == 0 ? CheckOutcome.Pass : CheckOutcome.Fail, outcome.Verdict);
+            Assert.Equal(model == "die-hard" || trace == 0 ? RunStatus.Pass : RunStatus.Fail, outcome.Verdict);
         }
+    }
+
+    /// <summary>Row MC-8. With a snapshot, two bought votes never reach the quorum.</summary>
+    [Fact]
+    public void A_timelock_is_tested_only_if_a_proposal_can_pass()
+    {
+        const string Constants = "VD=1 VP=2 TL=3 EX=2 SNAP=1";
+
+        var outcome = Check("governance", Constants);
+
+        Assert.Equal(new ExplorationProgress(28, 47, 8, 0), outcome.Progress);
+        Assert.Equal(RunStatus.NotTested, outcome.Verdict);
+        Assert.Equal(
+            ["noticed", "vote", "release", "execute"],
+            outcome.Rules.Where(rule => rule.NotTested is not null).Select(rule => rule.Name));
+        Assert.Equal(RunStatus.Pass, Check("governance", $"{Constants} BM=5").Verdict);
     }
 
     /// <summary>Rows MC-3 and MC-6.</summary>

@@ -16,7 +16,8 @@ public enum SymmetryUse
     Doubtful,
 }
 
-internal sealed record RandomVariable(string Name, int Length, long Low, long High, long Initial, bool IsBoolean = false)
+internal sealed record RandomVariable(
+    string Name, int Length, long Low, long High, long Initial, bool IsBoolean = false)
 {
     public IEnumerable<string> Keys => Length == 0 ? [Name] : Enumerable.Range(1, Length).Select(i => $"{Name}[{i}]");
 }

@@ -12,7 +12,7 @@ public class RandomModelTests(ITestOutputHelper output)
 {
     private const int MaxStates = 300;
 
-    /// <summary>Number of seeds for each test. Setting CsCheck_Iter above its default of 100 searches further.</summary>
+    /// <summary>Number of seeds for each test. Set CsCheck_Iter above 100 to search further.</summary>
     private static readonly int Seeds = 3 * (int)Check.Iter;
 
     [Theory]
@@ -124,15 +124,16 @@ public class RandomModelTests(ITestOutputHelper output)
         return results;
     }
 
-    private sealed class Comparison(RandomModel source, ReferenceChecker reference, CheckModel model, CheckOutcome outcome)
+    private sealed class Comparison(
+        RandomModel source, ReferenceChecker reference, CheckModel model, CheckOutcome outcome)
     {
         private readonly ReferenceFormula _implication =
             Chain("or", Not(source.Implication.Premise), source.Implication.Conclusion);
 
         public void AssertAgreement()
         {
-            bool HasError(ReferenceState state) =>
-                state.HasActionError || ReferenceChecker.IsUndefined(state, source.Invariant, _implication, source.Goal);
+            bool HasError(ReferenceState state) => state.HasActionError
+                || ReferenceChecker.IsUndefined(state, source.Invariant, _implication, source.Goal);
 
             if (reference.States.Exists(HasError))
             {
@@ -143,7 +144,9 @@ public class RandomModelTests(ITestOutputHelper output)
             }
 
             Assert.True(outcome.IsExhaustive);
-            var states = source.Symmetry == SymmetryUse.None ? reference.States.Count : reference.CountSymmetryClasses();
+            var states = source.Symmetry == SymmetryUse.None
+                ? reference.States.Count
+                : reference.CountSymmetryClasses();
             Assert.Equal(states, outcome.Progress.Distinct);
             Assert.Equal(reference.States[^1].Distance, outcome.Progress.Depth);
 

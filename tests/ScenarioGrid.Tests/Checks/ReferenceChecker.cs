@@ -28,7 +28,8 @@ internal sealed class ReferenceChecker
     public ReferenceChecker(RandomModel model, int maxStates)
     {
         _model = model;
-        var initial = model.Variables.SelectMany(v => v.Keys.Select(key => KeyValuePair.Create(key, (BigInteger)v.Initial)));
+        var initial = model.Variables
+            .SelectMany(v => v.Keys.Select(key => KeyValuePair.Create(key, (BigInteger)v.Initial)));
         Visit(Values.Empty.WithComparers(StringComparer.Ordinal).AddRange(initial), 1);
         for (var i = 0; i < States.Count && States.Count <= maxStates; i++)
         {
@@ -57,7 +58,8 @@ internal sealed class ReferenceChecker
     public int CountSymmetryClasses() => States.Select(state =>
     {
         var scalars = _model.Variables.Where(v => v.Length == 0).Select(v => $"{state.Values[v.Name]}");
-        var pairs = Enumerable.Range(1, _model.Length).Select(i => $"{state.Values[$"a[{i}]"]}/{state.Values[$"b[{i}]"]}");
+        var pairs = Enumerable.Range(1, _model.Length)
+            .Select(i => $"{state.Values[$"a[{i}]"]}/{state.Values[$"b[{i}]"]}");
         return string.Join(' ', scalars.Concat(pairs.Order(StringComparer.Ordinal)));
     }).Distinct().Count();
 
@@ -110,7 +112,8 @@ internal sealed class ReferenceChecker
             IEnumerable<Values> scopes = [state.Values];
             foreach (var parameter in action.Parameters)
             {
-                scopes = scopes.SelectMany(s => Enumerable.Range(1, _model.Length).Select(i => s.SetItem(parameter, i)));
+                scopes = scopes.SelectMany(
+                    s => Enumerable.Range(1, _model.Length).Select(i => s.SetItem(parameter, i)));
             }
 
             foreach (var scope in scopes)

@@ -32,9 +32,9 @@ internal sealed record ReferenceFormula(string Text, Func<Values, BigInteger> Ev
     public static ReferenceFormula Negate(ReferenceFormula operand) =>
         new($"(- {operand.Text})", values => -operand.Evaluate(values));
 
-    public static ReferenceFormula If(ReferenceFormula condition, ReferenceFormula first, ReferenceFormula second) => new(
-        $"if({condition.Text}, {first.Text}, {second.Text})",
-        values => condition.IsTrue(values) ? first.Evaluate(values) : second.Evaluate(values));
+    public static ReferenceFormula If(ReferenceFormula test, ReferenceFormula first, ReferenceFormula second) => new(
+        $"if({test.Text}, {first.Text}, {second.Text})",
+        values => test.IsTrue(values) ? first.Evaluate(values) : second.Evaluate(values));
 
     public static ReferenceFormula Chain(string symbol, params ReferenceFormula[] operands) => new(
         $"({string.Join($" {symbol} ", operands.Select(operand => operand.Text))})",

@@ -1,4 +1,5 @@
 using System.Text.RegularExpressions;
+using ScenarioGrid.Assessment;
 using ScenarioGrid.Checks;
 using ScenarioGrid.Tests.Campaigns;
 
@@ -24,14 +25,14 @@ public class SoundnessTests
     [InlineData("x = 0 or 6 / x >= 2")]
     [InlineData("all(i in 1..2: i = 2 or a[i + 1] = 0)")]
     [InlineData("count(i in 9223372036854775806..9223372036854775807: x >= 0) = 2")]
-    [InlineData("count(i in 1..1500: x * WORD + i > WORD) = if(x = 0, 0, 1500)")]
+    [InlineData("count(i in 1..1000: x * WORD + i > WORD) = if(x = 0, 0, 1000)")]
     public void Formulas_follow_exact_integer_arithmetic(string formula)
     {
         var text = Counter + $"constants: {{WORD: 1}}\ninvariants: {{exact: '{formula}'}}";
 
         var outcome = ModelTests.Explore(text, $"WORD={(System.Numerics.BigInteger.One << 256) - 1}", 1);
 
-        Assert.Equal(CheckOutcome.Pass, outcome.Verdict);
+        Assert.Equal(RunStatus.Pass, outcome.Verdict);
     }
 
     [Theory]
@@ -48,7 +49,7 @@ public class SoundnessTests
         var outcome = ModelTests.Explore(Counter + more, "", 1);
 
         var error = Assert.Single(outcome.Rules, rule => rule.Kind == RuleKind.Error);
-        Assert.Equal((code, length, CheckOutcome.Fail), (error.Name, error.Trace.Count, outcome.Verdict));
+        Assert.Equal((code, length, RunStatus.Fail), (error.Name, error.Trace.Count, outcome.Verdict));
         Assert.Contains("bad", error.Text, StringComparison.Ordinal);
     }
 
@@ -78,7 +79,7 @@ public class SoundnessTests
 
         var outcome = ModelTests.Explore(text, "", threads);
 
-        Assert.Equal((2, CheckOutcome.Fail), (outcome.Progress.Distinct, outcome.Verdict));
+        Assert.Equal((2, RunStatus.Fail), (outcome.Progress.Distinct, outcome.Verdict));
     }
 
     [Theory]
@@ -96,7 +97,7 @@ public class SoundnessTests
     [InlineData("  idle: x > 3 -> x = 0\ninvariants: {p: x <= 3}\nnever-enabled: {idle: 1 = 2}", "not-tested")]
     [InlineData("  idle: x > 2 -> x = 0\ninvariants: {p: x <= 3}\nnever-enabled: {idle: true}", "fail")]
     public void A_model_passes_only_if_its_actions_and_premises_were_exercised(string more, string verdict) =>
-        Assert.Equal(verdict, ModelTests.Explore(Counter + more, "", 1).Verdict);
+        Assert.Equal(verdict, ModelTests.Explore(Counter + more, "", 1).Verdict.ToCode());
 
     [Fact]
     public void A_premise_counts_in_every_permutation_of_a_symmetric_state()
@@ -110,7 +111,7 @@ public class SoundnessTests
 
         var outcome = ModelTests.Explore(Text, "", 1);
 
-        Assert.Equal((2, CheckOutcome.Pass), (outcome.Progress.Distinct, outcome.Verdict));
+        Assert.Equal((2, RunStatus.Pass), (outcome.Progress.Distinct, outcome.Verdict));
     }
 
     [Fact]
@@ -120,8 +121,8 @@ public class SoundnessTests
         var decided = Exploration.Run(model, 1, long.MaxValue, 1 << 24, _ => { }, default);
         var pending = decided with { Rules = [decided.Rules[0] with { Holds = null }] };
 
-        Assert.Equal(CheckOutcome.Pass, Liveness.Decide(model, pending, Liveness.EstimateBytes(4, 3)).Verdict);
-        Assert.Equal(CheckOutcome.Undecided, Liveness.Decide(model, pending, Liveness.EstimateBytes(4, 2)).Verdict);
+        Assert.Equal(RunStatus.Pass, Liveness.Decide(model, pending, Liveness.EstimateBytes(4, 3)).Verdict);
+        Assert.Equal(RunStatus.Undecided, Liveness.Decide(model, pending, Liveness.EstimateBytes(4, 2)).Verdict);
     }
 
     [Fact]
@@ -130,7 +131,7 @@ public class SoundnessTests
         var page = File.ReadAllText(Path.Combine(Corpus.Root, "docs", "checking.md"));
         var text = Assert.Single(Regex.Matches(page, "```yaml\n(.*?)```", RegexOptions.Singleline)).Groups[1].Value;
 
-        Assert.Equal(CheckOutcome.Pass, ModelTests.Explore(text, "", 1).Verdict);
-        Assert.Equal(CheckOutcome.Fail, ModelTests.Explore(text, "C=3", 1).Verdict);
+        Assert.Equal(RunStatus.Pass, ModelTests.Explore(text, "", 1).Verdict);
+        Assert.Equal(RunStatus.Fail, ModelTests.Explore(text, "C=3", 1).Verdict);
     }
 }

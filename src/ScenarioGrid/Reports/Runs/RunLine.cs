@@ -119,7 +119,7 @@ public sealed record RunLine(
 
         try
         {
-            using var report = JsonDocument.Parse(File.ReadAllBytes(Path.Combine(path, "report.json")));
+            using var report = JsonDocument.Parse(BoundedFile.ReadToLength(Path.Combine(path, "report.json")));
             var recommendation = report.RootElement.GetProperty("recommendation");
             if (recommendation.ValueKind != JsonValueKind.Object)
             {

@@ -67,7 +67,7 @@ public sealed record RunManifest
     {
         try
         {
-            using var text = JsonDocument.Parse(File.ReadAllBytes(path));
+            using var text = JsonDocument.Parse(BoundedFile.ReadAllBytes(path));
             var schema = text.RootElement.GetProperty("schema").GetInt32();
             return schema <= CurrentSchema
                 ? text.Deserialize(ManifestJson.Default.RunManifest)!

@@ -9,7 +9,9 @@ public static class RunNotes
 
     /// <summary>The sentences; none where nothing was left.</summary>
     public static IReadOnlyList<string> Read(RunFolder folder) =>
-        folder.FindFile(FileName) is { } file ? File.ReadAllLines(file) : [];
+        folder.FindFile(FileName) is { } file
+            ? BoundedFile.ReadAllText(file).Split(['\r', '\n'], StringSplitOptions.RemoveEmptyEntries)
+            : [];
 
     /// <summary>Leaves sentences.</summary>
     public static void Write(RunFolder folder, IReadOnlyList<string> sentences) =>

@@ -53,7 +53,7 @@ public static class SealedParquet
     /// <exception cref="InvalidDataException">They are not.</exception>
     public static byte[] Read(string path)
     {
-        var bytes = File.ReadAllBytes(path);
+        var bytes = BoundedFile.ReadToLength(path);
         var seal = FooterOf(bytes) - SealBytes;
         if (seal < 0 || !bytes.AsSpan(seal, Mark.Length).SequenceEqual(Mark))
         {

@@ -1,0 +1,48 @@
+using ScenarioGrid.Checks;
+
+namespace ScenarioGrid.Grains;
+
+/// <summary>Decides leads-to properties on the silo that coordinates a check, within its memory budget.</summary>
+public static class SiloLiveness
+{
+    /// <summary>Memory for the graph of a model with symmetry, whose full size the search has not measured.</summary>
+    private const long SymmetricGraphBytes = 64 << 20;
+
+    /// <summary>Returns the outcome with its leads-to properties decided, or unchanged if there is no room.</summary>
+    /// <param name="model">The model.</param>
+    /// <param name="outcome">The result of its search.</param>
+    /// <param name="room">The memory budget of the silo's checks.</param>
+    /// <param name="owner">The user to whom the memory is charged.</param>
+    /// <param name="stop">Cancels the work.</param>
+    public static async Task<CheckOutcome> DecideAsync(
+        CheckModel model, CheckOutcome outcome, CheckRoom room, string owner, CancellationToken stop)
+    {
+        var bytes = model.HasSymmetry
+            ? SymmetricGraphBytes
+            : Liveness.EstimateBytes(outcome.Progress.Distinct, outcome.Progress.Generated);
+        if (!Liveness.IsPending(outcome) || bytes > Liveness.DefaultMaxBytes)
+        {
+            return outcome;
+        }
+
+        try
+        {
+            room.Take(owner, bytes);
+
+            // This work is not divided into time slices, so it must not occupy a thread of the compute pool.
+            return await Task.Factory.StartNew(
+                () => Liveness.Decide(model, outcome, bytes, stop),
+                stop,
+                TaskCreationOptions.LongRunning,
+                TaskScheduler.Default);
+        }
+        catch (GridException e) when (e.Code == "BUSY")
+        {
+            return outcome;
+        }
+        finally
+        {
+            room.Take(owner, -bytes);
+        }
+    }
+}

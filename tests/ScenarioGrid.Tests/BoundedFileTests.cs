@@ -1,0 +1,24 @@
+namespace ScenarioGrid.Tests;
+
+public class BoundedFileTests
+{
+    [Fact]
+    public void A_file_is_read_up_to_the_limit_and_rejected_above_it()
+    {
+        var path = typeof(BoundedFile).Assembly.Location;
+        var content = File.ReadAllBytes(path);
+
+        Assert.Equal(content, BoundedFile.ReadAllBytes(path, content.Length));
+        Assert.Equal(content, BoundedFile.ReadToLength(path));
+        Assert.Throws<IOException>(() => BoundedFile.ReadAllBytes(path, content.Length - 1));
+    }
+
+    [SkippableFact]
+    public void An_endless_device_is_not_read_for_ever()
+    {
+        Skip.IfNot(File.Exists("/dev/zero"));
+
+        Assert.Throws<IOException>(() => BoundedFile.ReadAllText("/dev/zero"));
+        Assert.Empty(BoundedFile.ReadToLength("/dev/zero"));
+    }
+}
