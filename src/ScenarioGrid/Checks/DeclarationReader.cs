@@ -56,13 +56,13 @@ internal sealed class DeclarationReader(KeyReader keys, FormulaBinder binder)
         }
         catch (FormulaException e)
         {
-            keys.Problems.Add(entry.Value.File, entry.Line, entry.Column + e.Offset, "EXPRESSION", e.Message);
+            keys.Problems.Add(entry.Value.File, entry.Line, entry.Column + e.Offset, e.Code, e.Message);
             return null;
         }
     }
 
     /// <summary>Applies a function to the value of an entry. Returns null after reporting a formula error.</summary>
-    public T? ReadValue<T>(SpecEntry entry, Func<string, T> read, string code = "EXPRESSION")
+    public T? ReadValue<T>(SpecEntry entry, Func<string, T> read)
         where T : class
     {
         if (binder.IsExhausted || keys.As<SpecScalar>(entry.Value, entry.Key, "a formula") is not { } scalar)
@@ -76,7 +76,7 @@ internal sealed class DeclarationReader(KeyReader keys, FormulaBinder binder)
         }
         catch (FormulaException e)
         {
-            keys.Problems.Add(scalar.File, scalar.Line, scalar.ColumnOf(e.Offset), code, e.Message);
+            keys.Problems.Add(scalar.File, scalar.Line, scalar.ColumnOf(e.Offset), e.Code, e.Message);
             return null;
         }
     }
@@ -116,7 +116,7 @@ internal sealed class DeclarationReader(KeyReader keys, FormulaBinder binder)
 
         if (text.Contains("..", StringComparison.Ordinal))
         {
-            return ReadValue(entry, bounds => ReadBounds(shape, bounds), "RANGE");
+            return ReadValue(entry, bounds => ReadBounds(shape, bounds));
         }
 
         var names = text.Split('|', StringSplitOptions.TrimEntries);
@@ -142,7 +142,7 @@ internal sealed class DeclarationReader(KeyReader keys, FormulaBinder binder)
         {
             throw new FormulaException(
                 $"{head.Text} has {length} elements; an array has at least 1 and at most {ModelLimits.MaxElements}",
-                lengthSyntax.Start);
+                lengthSyntax.Start, "RANGE");
         }
 
         return new ModelVariable(head.Text, (int)length, 0, 0, 0);
@@ -156,13 +156,15 @@ internal sealed class DeclarationReader(KeyReader keys, FormulaBinder binder)
         var initial = binder.BindConstant(syntax.Initial, FormulaBinder.GlobalScope);
         if (initial < low || initial > high)
         {
-            throw new FormulaException($"{shape.Name} starts at {initial}, outside its range {low}..{high}", 0);
+            throw new FormulaException(
+                $"{shape.Name} starts at {initial}, outside its range {low}..{high}", 0, "RANGE");
         }
 
         if (low < -long.MaxValue || high > long.MaxValue)
         {
             throw new FormulaException(
-                $"the bounds of {shape.Name} do not fit 64 bits; store a small number and scale it in a definition", 0);
+                $"the bounds of {shape.Name} do not fit 64 bits; store a small number and scale it in a definition",
+                0, "RANGE");
         }
 
         return shape with { Low = (long)low, High = (long)high, Start = (long)initial };

@@ -3,10 +3,13 @@ using System.Numerics;
 namespace ScenarioGrid.Checks;
 
 /// <summary>An error in a formula, found while the model is read.</summary>
-internal sealed class FormulaException(string message, int offset) : Exception(message)
+internal sealed class FormulaException(string message, int offset, string code = "EXPRESSION") : Exception(message)
 {
     /// <summary>Index of the first wrong character.</summary>
     public int Offset { get; } = offset;
+
+    /// <summary>The code under which the error is reported.</summary>
+    public string Code { get; } = code;
 }
 
 /// <summary>The form of a <see cref="Syntax"/> node.</summary>
