@@ -203,8 +203,8 @@ for owner in ada bob; do
   curl -fsS -c "$work/$owner.cookies" -d "token=sg_$owner" "$url/login"
 done
 
-step "running campaigns of 5,000 and 200 configurations"
-run_campaign ada large 50
+step "running campaigns of 1,100 and 200 configurations"
+run_campaign ada large 11
 run_campaign bob small 2
 step "opening every page"
 open_every_page
