@@ -41,7 +41,7 @@ public class ExampleTests
         ["principal-tokens"] = "263fac7c6ead886d039d720f7142d425493becad73d1318fb02b41f73b3f102f",
         ["prover-fleet"] = "83f651bc34bd62ad84daaad18adb64914eb4eb34ffa19b6e574dcdb0489d37f6",
         ["rebalancing-tools"] = "37dad44ddb43c1ea6462be9ce66ed704f41e926a2fd5a3cb5c5f0423af195948",
-        ["resilience"] = "f6f55210e36f793351bd278e452618226a35b69287f88f0a4ea2a95026f207e4",
+        ["resilience"] = "06da0024f91594671b45c4885a13993d5fe44740b534e3157c6ca54aa30e727b",
         ["rare-theft"] = "5aba7645233a7c59bc6dda0ac6a1ae144c0333ad10f2f531b82dcd441992b067",
         ["risk-budget"] = "e481b52926013598ecc26133ead33a12da36e0cccf25eba60253e247a29dc30f",
         ["risk-parity"] = "af90d94d2b126c9db15fe0e03377c084eb6fa7022a2169d6fe6d2c3f37b792b8",

@@ -48,7 +48,7 @@ public sealed class ServiceLevel(ServiceLevel.Parameters p) : Component
     /// <summary>1 while the price of an oracle is up to date.</summary>
     public LaneList<Fraction> IsFresh { get; } = Lane.Inputs<Fraction>("parts.isFresh?", absent: 1);
 
-    /// <summary>1 while the price of an oracle is within its falseLimit of the market.</summary>
+    /// <summary>0 while the price of an oracle stays further than its falseLimit from the market, else 1.</summary>
     public LaneList<Fraction> IsAccurate { get; } = Lane.Inputs<Fraction>("parts.isAccurate?", absent: 1);
 
     /// <summary>Share of requests that are answered.</summary>

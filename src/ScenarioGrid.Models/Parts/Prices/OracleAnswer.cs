@@ -50,7 +50,12 @@ public sealed class OracleAnswer(OracleAnswerParameters p) : Part
     /// <summary>1 while the price is up to date, 0 while it is stale or frozen. It stops no contract.</summary>
     [Bounds(0, 1)] public Lane<Fraction> IsFresh { get; } = Lane.Output<Fraction>(1);
 
-    /// <summary>1 while the price is within falseLimit of the market.</summary>
+    /// <summary>Consecutive ticks in which the price has been further than falseLimit from the market.</summary>
+    public Lane<Count> TicksOffMarket { get; } = Lane.State<Count>();
+
+    /// <summary>0 once the price has been further than falseLimit from the market for more than two ticks, else 1. A
+    /// simulated update takes up to two ticks, so a shorter deviation may only reflect the length of the
+    /// tick.</summary>
     [Bounds(0, 1)] public Lane<Fraction> IsAccurate { get; } = Lane.Output<Fraction>(1);
 
     /// <summary>1 while a shock or a guardian has halted the oracle.</summary>
@@ -102,7 +107,9 @@ public sealed class OracleAnswer(OracleAnswerParameters p) : Part
         Lag[i] = LagMax[i] = Vec.Abs(Error[i]);
         StaleTime[i] = (1 - IsFresh[i]) * tick.Seconds;
         FrozenTime[i] = Vec.Where(status.IsFrozen, tick.Seconds);
-        IsAccurate[i] = (Lag[i] <= p.FalseLimit).AsOne();
-        FalseShare[i] = (1 - IsAccurate[i]) * IsValid[i];
+        var isOffMarket = Lag[i] > p.FalseLimit;
+        TicksOffMarket[i] = Vec.Where(isOffMarket, TicksOffMarket[i] + 1);
+        IsAccurate[i] = (TicksOffMarket[i] <= PriceCheck.MinResolvedAgeInTicks).AsOne();
+        FalseShare[i] = Vec.Where(isOffMarket, IsValid[i]);
     }
 }

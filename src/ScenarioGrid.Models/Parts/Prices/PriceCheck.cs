@@ -25,7 +25,8 @@ public sealed record PriceCheckParameters : PartParameters
 /// <param name="acceptsMarket">True if the oracle slot may also name a market, which acts as a perfect oracle.</param>
 public sealed class PriceCheck(PriceCheckParameters p, bool acceptsMarket = false) : Part
 {
-    private const double MinResolvedAgeInTicks = 2;
+    /// <summary>Age that the price of a healthy simulated feed can reach, in ticks.</summary>
+    internal const double MinResolvedAgeInTicks = 2;
 
     /// <summary>1 while the oracle returns a price, 0 while a call to it reverts.</summary>
     public Lane<Fraction> OracleIsValid { get; } =
