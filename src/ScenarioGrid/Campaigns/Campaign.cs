@@ -147,6 +147,9 @@ public sealed record InstanceSpec(
         init;
     }
 
+    /// <summary>True for an attack whose budget the campaign file leaves at the default.</summary>
+    public bool HasDefaultBudget { get; init; }
+
     /// <summary>Recorded prices of an instance that moves by them; null for its default and for others.</summary>
     public PriceSeries? Series { get; init; }
 

@@ -142,7 +142,10 @@ internal sealed class StressBinder(
         var time = Time(map, leader);
         var name = Enter(map, kind.Name, time);
         places[name] = _entries[name] = _crisis?.Map ?? map;
-        instances.Add(new InstanceSpec(name, kind, read, slots, time));
+        instances.Add(new InstanceSpec(name, kind, read, slots, time)
+        {
+            HasDefaultBudget = !map.TryGet("budget", out _),
+        });
         return name;
     }
 

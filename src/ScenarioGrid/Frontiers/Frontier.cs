@@ -1,7 +1,6 @@
 using ScenarioGrid.Campaigns;
 using ScenarioGrid.Cells;
 using ScenarioGrid.Measures;
-using ScenarioGrid.Models.Kernel;
 
 namespace ScenarioGrid.Frontiers;
 
@@ -106,7 +105,7 @@ public sealed record Frontier(
             Name = campaign.NameOf(result.Cell),
             IsSwept = result.Cell < grid.Swept,
             Worlds = worlds,
-            InfeasibleAttacks = FindInfeasibleAttacks(campaign, result),
+            InfeasibleAttacks = AttackFeasibility.FindInfeasible(campaign, result),
             Noise = [.. result.Noise.Take(objectives.Length)],
             IsHeld = !isAsked || worlds.Count(w => !w.Holds) <= campaign.Worlds.BrokenMost,
             Means = isAsked ? [.. objectives.Select((o, j) => Mean([o, .. worlds.Select(w => w.Objectives[j])]))]
@@ -115,24 +114,6 @@ public sealed record Frontier(
             IsRefuted = isAsked && campaign.Worlds.BrokenMost
                 < worlds.Count(w => w.Thresholds.Any(t => t.Verdict == Verdict.Fail)),
         };
-    }
-
-    /// <summary>Returns the attacks that the scenario's own set-up blocks on the median path of the base
-    /// case.</summary>
-    private static List<string> FindInfeasibleAttacks(Campaign campaign, CellResult result)
-    {
-        var infeasible = new List<string>();
-        foreach (var attack in campaign.Instances.Where(instance => instance.Kind.IsAttack))
-        {
-            var measure = campaign.IndexOfMeasure($"{attack.Name}.obstacle");
-            var median = campaign.Statistics.ToList().IndexOf("p50");
-            if (result.At(measure, median, campaign.Statistics.Count).Value >= (int)Obstacle.Arbitrage)
-            {
-                infeasible.Add(attack.Name);
-            }
-        }
-
-        return infeasible;
     }
 
     /// <summary>The mean over worlds, which share their random numbers: its error is at most the mean of

@@ -43,7 +43,9 @@ internal static class BlockedAttackText
 
     private static string DescribeOverBudget(InstanceSpec attack, Finding finding)
     {
-        var remedy = $"a larger {attack.Name}.budget tests it";
+        var remedy = attack.HasDefaultBudget
+            ? $"set {attack.Name}.budget to the capital that you assume an attacker has"
+            : $"a larger {attack.Name}.budget tests it";
         return HasStakes(finding)
             ? $"it would cost {FormatCost(finding)} and bring {FormatGain(finding)}, but it needs more capital than "
                 + $"its budget; {remedy}"

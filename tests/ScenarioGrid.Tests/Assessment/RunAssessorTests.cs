@@ -57,6 +57,31 @@ public class RunAssessorTests
         Assert.Contains(data.Assessment.Findings, finding => finding.Code == FindingCode.FixedPushSize);
     }
 
+    [Theory]
+    [InlineData("", RunStatus.NotTested)]
+    [InlineData(", budget: 10B USD", RunStatus.Pass)]
+    public void A_profitable_attack_that_only_its_default_budget_prevents_is_not_tested(string budget, RunStatus status)
+    {
+        var data = new ReportData(Band.Outcome(Written.Campaign($$"""
+            version: 1
+            campaign: bribery
+            paths: 64
+            scenario:
+              horizon: 3d
+              tick: 6h
+              instances:
+                coin: {kind: gbm-market, spot: 3000 USD}
+                stake: {kind: validator-stake, market: coin, securedValue: 100B USD}
+              stress:
+                - {name: bribe, at: 1d, attack: validator-bribery, target: stake{{budget}}}
+            across: {}
+            thresholds: [bribe.success.prob < 10 %]
+            """)));
+
+        Assert.Contains(data.Assessment.Findings, finding => finding.Code == FindingCode.AttackOverBudget);
+        Assert.Equal(status, data.Assessment.Status);
+    }
+
     [Fact]
     public void A_failing_current_configuration_is_reported_with_the_limit_and_its_figures()
     {

@@ -1,0 +1,35 @@
+using ScenarioGrid.Campaigns;
+using ScenarioGrid.Measures;
+using ScenarioGrid.Models.Kernel;
+
+namespace ScenarioGrid.Frontiers;
+
+/// <summary>Separates attacks that the scenario's set-up blocks from those that the configuration deters.</summary>
+internal static class AttackFeasibility
+{
+    /// <summary>Returns the attacks that the set-up blocks on the median path of the base case.</summary>
+    public static List<string> FindInfeasible(Campaign campaign, CellResult result) =>
+    [
+        .. campaign.Instances
+            .Where(instance => instance.Kind.IsAttack && IsInfeasible(campaign, result, instance))
+            .Select(attack => attack.Name),
+    ];
+
+    private static bool IsInfeasible(Campaign campaign, CellResult result, InstanceSpec attack)
+    {
+        double GetMedian(string port) => result.At(
+            campaign.IndexOfMeasure($"{attack.Name}.{port}"),
+            campaign.Statistics.ToList().IndexOf("p50"),
+            campaign.Statistics.Count).Value;
+
+        var obstacle = (Obstacle)(int)GetMedian("obstacle");
+
+        // A budget that the analyst chose is part of the threat model. A default budget is not, so a profitable attack
+        // that only the default budget prevents has not been tested.
+        return obstacle is Obstacle.Arbitrage or Obstacle.Horizon
+            || (obstacle == Obstacle.Means && GetMedian("engaged") == 0 && !HasChosenBudget(campaign, attack));
+    }
+
+    private static bool HasChosenBudget(Campaign campaign, InstanceSpec attack) =>
+        !attack.HasDefaultBudget || campaign.Sweep.Axes.Any(axis => axis.Name == $"{attack.Name}.budget");
+}
