@@ -30,17 +30,18 @@ public sealed record Breaking(
     public bool IsIncomplete =>
         FailedCases.Any(failed => failed.Distance < (Nearest?.World.Distance ?? double.PositiveInfinity));
 
-    /// <summary>The assessment of the configuration in the base case.</summary>
-    public required RunAssessment BaseCase { get; init; }
+    /// <summary>The assessment of the configuration in the base case, and in the user-defined stress cases after
+    /// <see cref="AssessRequiredCasesAsync"/>.</summary>
+    public required RunAssessment Assessment { get; init; }
 
-    /// <summary>The status of the base case, unless the search itself is incomplete.</summary>
-    public RunStatus Status => BaseCase.Status.GivenProgress(isFinished: !IsIncomplete, disputedCells: 0);
+    /// <summary>The status of the assessment, unless the search itself is incomplete.</summary>
+    public RunStatus Status => Assessment.Status.GivenProgress(isFinished: !IsIncomplete, disputedCells: 0);
 
     /// <summary>Returns the sentences that describe the result, with a warning if stress cases failed.</summary>
     /// <param name="subject">Name of the configuration, such as "Today's settings".</param>
     public IReadOnlyList<string> Describe(string subject)
     {
-        List<string> sentences = [.. DescribeBaseCase(), .. Words.Sentences(subject, Alone, Together)];
+        List<string> sentences = [.. DescribeAssessment(), .. Words.Sentences(subject, Alone, Together)];
         if (FailedCases.Count == 0)
         {
             return sentences;
@@ -83,15 +84,35 @@ public sealed record Breaking(
             throw new CommandException(Exit.Failed, $"the base case could not be computed: {error}");
         }
 
-        var baseCase = AssessBaseCase(tried!, expected.Result);
+        var baseCase = Assess(tried!, expected.Result);
         var alone = expected.Breaks ? [] : await search.Alone();
         var together = expected.Breaks || hardships.Count < 2 ? null : await search.Together(alone);
         var words = new BreakWords(campaign, tried!, hardships, expected);
         return new Breaking(hardships, expected, alone, together, words)
         {
-            BaseCase = baseCase,
+            Assessment = baseCase,
             FailedCases = failedCases,
         };
+    }
+
+    /// <summary>Evaluates the configuration in the user-defined stress cases, so that it gets the status that
+    /// <c>run</c> would give it. The search alone does not cover cases that cannot be scaled, such as a
+    /// choice.</summary>
+    /// <param name="rounds">Runs campaigns.</param>
+    /// <param name="campaign">The campaign.</param>
+    /// <param name="cell">The cell of the configuration; null for the scenario without its sweep.</param>
+    /// <param name="stop">Cancels the evaluation.</param>
+    public async Task<Breaking> AssessRequiredCasesAsync(
+        SearchRounds rounds, Campaign campaign, long? cell, CancellationToken stop)
+    {
+        if (!campaign.Worlds.IsAsked || Assessment.Status == RunStatus.Fail)
+        {
+            return this;
+        }
+
+        var evaluated = cell is null ? SearchRounds.With(campaign, "sweep={}", "packages={}") : campaign;
+        var results = await rounds.RunAsync(evaluated, [cell ?? 0], "the required stress cases", stop);
+        return this with { Assessment = Assess(evaluated, results[0]) };
     }
 
     /// <summary>Value of every uncertainty that moves, as a campaign file says it.</summary>
@@ -104,27 +125,33 @@ public sealed record Breaking(
             a.Item, campaign.Worlds.Expected[a.Index]
                 + shares.Zip(hardships).Sum(h => h.First * h.Second.Steps[a.Index])));
 
-    private static RunAssessment AssessBaseCase(Campaign campaign, CellResult result)
+    private static RunAssessment Assess(Campaign campaign, CellResult result)
     {
         var grid = new CellGrid(campaign.Sweep, campaign.Seed);
         var assessor = new RunAssessor(
-            cellCount: 1, currentCell: null, baseCase => Frontier.Measured(campaign, grid, baseCase));
+            cellCount: 1, currentCell: null, cell => Frontier.Measured(campaign, grid, cell));
         assessor.Add(result);
         return assessor.Assess(isFinished: true, disputedCells: 0);
     }
 
-    /// <summary>Returns a warning if the search starts from a base case that is not known to pass.</summary>
-    private IEnumerable<string> DescribeBaseCase()
+    /// <summary>Returns a warning if the configuration is not known to pass.</summary>
+    private IEnumerable<string> DescribeAssessment()
     {
-        if (BaseCase.Status == RunStatus.Undecided)
+        if (Assessment.Status == RunStatus.Fail && !Expected.Breaks)
         {
-            yield return $"{Verdicts.Label(BaseCase.Status)}: the paths do not show whether the base case meets its "
-                + "limits. Run more paths with --paths.";
+            yield return $"{Verdicts.Label(Assessment.Status)}: the configuration exceeds a limit in a stress case "
+                + "under 'across'.";
         }
 
-        foreach (var attack in BaseCase.Findings.Where(finding => finding.Code == FindingCode.AttackNotTested))
+        if (Assessment.Status == RunStatus.Undecided)
         {
-            yield return $"{Verdicts.Label(BaseCase.Status)}: {attack.Subject} cannot work in this scenario. "
+            yield return $"{Verdicts.Label(Assessment.Status)}: the paths do not show whether the configuration "
+                + "meets its limits. Run more paths with --paths.";
+        }
+
+        foreach (var attack in Assessment.Findings.Where(finding => finding.Code == FindingCode.AttackNotTested))
+        {
+            yield return $"{Verdicts.Label(Assessment.Status)}: {attack.Subject} cannot work in this scenario. "
                 + "'scenariogrid run' explains why.";
         }
     }

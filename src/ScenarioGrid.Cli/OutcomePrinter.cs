@@ -63,9 +63,9 @@ public static class OutcomePrinter
             Terminal.Line(sentence);
         }
 
-        if (data.Judged is { } judged)
+        foreach (var cell in data.CellsWithLimitTables)
         {
-            PrintThresholds(data, judged, terminal);
+            PrintThresholds(data, cell, terminal);
         }
 
         if (frontier.Recommendation is { } chosen)
@@ -119,8 +119,7 @@ public static class OutcomePrinter
                 Told(cell.Thresholds[i].Verdict, terminal),
             ];
         }).ToList();
-        var name = outcome.Frontier.Recommendation is null
-            ? string.Create(CultureInfo.InvariantCulture, $"cell {cell.Index}") : "recommended cell";
+        var name = data.Recommendation?.Cell.Index == cell.Index ? "recommended cell" : cell.Title;
         terminal.Table([$"THRESHOLD ({name})", "VALUE", "95 % INTERVAL", "VERDICT"], rows);
     }
 

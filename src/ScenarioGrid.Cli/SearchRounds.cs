@@ -71,8 +71,13 @@ public sealed class SearchRounds(SearchGrid grid, string root, int blockPaths, T
     }
 
     /// <summary>The same campaign with some of its cells alone.</summary>
-    public static Campaign Only(Campaign campaign, IEnumerable<long> cells) =>
-        With(campaign, $"sweep.only=[{string.Join(", ", cells)}]");
+    public static Campaign Only(Campaign campaign, IEnumerable<long> cells)
+    {
+        // A campaign that sweeps nothing may have no 'sweep' key to add to.
+        var list = $"[{string.Join(", ", cells)}]";
+        var isSwept = campaign.Sweep.Axes.Any(axis => axis.IsSwept);
+        return With(campaign, isSwept ? $"sweep.only={list}" : $"sweep={{only: {list}}}");
+    }
 
     /// <summary>Runs a search, and runs it again if a cluster corrects results that the search has used.</summary>
     /// <param name="search">The search. It must depend only on the results of its rounds.</param>

@@ -34,8 +34,8 @@ public partial class StageOrderTests
         // A report draws the paths of the recommended cell over time, so it runs scenarios once more.
         ["Reports"] = ["Campaigns", "Cells", "Scenarios", "Measures", "Frontiers", "Assessment", "Searches", "Data"],
 
-        // Exhaustive exploration of the same models, beside the line.
-        ["Checks"] = ["Campaigns", "Cells", "Instances", "Scenarios"],
+        // Exhaustive exploration of the same models, beside the line. Checks have the same statuses as runs.
+        ["Checks"] = ["Campaigns", "Cells", "Instances", "Scenarios", "Assessment"],
     };
 
     [Fact]

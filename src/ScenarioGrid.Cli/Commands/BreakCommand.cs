@@ -33,15 +33,14 @@ public static class BreakCommand
                 FormattableString.Invariant($"--cell must be 0 to {grid.Count - 1}"));
             return await search.Run(parsed, campaign, async (rounds, terminal) =>
             {
-                var settings = number is { } n ? grid.Settings(n) : null;
-                var found = await rounds.SearchAsync(() => Breaking.Of(rounds, campaign, settings, stop), stop);
+                var found = await rounds.SearchAsync(() => SearchAsync(rounds, campaign, number, stop), stop);
                 CommonOptions.Check(found is not null,
                     "there is nothing to break: set thresholds, and name under 'across' what may get worse");
                 rounds.MarkSucceeded();
                 if (campaign.Worlds.Axes.Where((_, a) => found!.Hardships.All(h => h.Steps[a] == 0)).Select(a => a.Name)
                     .ToList() is [_, ..] left)
                 {
-                    terminal.Note($"stays as written, since it has no harder: {string.Join(", ", left)}");
+                    terminal.Note($"not varied by the search, because it cannot be scaled: {string.Join(", ", left)}");
                 }
 
                 var who = number is null ? "The settings as written" : number == campaign.Current ? "Today's settings"
@@ -51,6 +50,14 @@ public static class BreakCommand
             }, stop);
         });
         return command;
+    }
+
+    private static async Task<Breaking?> SearchAsync(
+        SearchRounds rounds, Campaign campaign, long? cell, CancellationToken stop)
+    {
+        var settings = cell is { } number ? new CellGrid(campaign.Sweep, campaign.Seed).Settings(number) : null;
+        var found = await Breaking.Of(rounds, campaign, settings, stop);
+        return found is null ? null : await found.AssessRequiredCasesAsync(rounds, campaign, cell, stop);
     }
 
     private static void Print(Breaking found, string who, string engine, bool isJson, Terminal terminal)

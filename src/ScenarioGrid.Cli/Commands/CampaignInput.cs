@@ -15,7 +15,7 @@ public sealed class CampaignInput
 
     public Option<string[]> Set { get; } = new("--set")
     {
-        Description = "override a setting: --set vaults.liquidationThreshold=80% (repeatable)",
+        Description = "override a setting: --set vaults.debt='200M USD' (repeatable)",
         HelpName = "name=value",
         AllowMultipleArgumentsPerToken = false,
     };
@@ -26,7 +26,8 @@ public sealed class CampaignInput
 
     public Option<string[]> Cells { get; } = new("--cells")
     {
-        Description = "only cells with these settings: --cells twap.window=30m,1h (repeatable)",
+        Description = "only the current configuration and cells with these settings: --cells twap.window=30m,1h "
+            + "(repeatable)",
         HelpName = "setting=level",
         AllowMultipleArgumentsPerToken = false,
     };
@@ -74,6 +75,14 @@ public sealed class CampaignInput
         foreach (var warning in campaign.Warnings)
         {
             Console.Error.WriteLine($"warning: {warning}");
+        }
+
+        var overridden = (parsed.GetValue(Set) ?? []).Select(setting => setting.Split('=')[0]).ToHashSet();
+        foreach (var axis in campaign.Sweep.Axes.Where(axis => axis.IsSwept && overridden.Contains(axis.Name)))
+        {
+            Console.Error.WriteLine($"warning: --set {axis.Name}: SWEPT: the sweep replaces this value in its cells; "
+                + $"select levels with --cells {axis.Name}=VALUE, "
+                + $"or replace them with --set sweep.{axis.Name}=[VALUE]");
         }
 
         return campaign;

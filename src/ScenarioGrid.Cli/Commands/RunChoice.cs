@@ -47,6 +47,8 @@ public sealed class RunChoice
         var isWanted = flag is not null;
         if (isOwn && !isWanted)
         {
+            terminal.Note($"{id} is a run of this machine; for a campaign of that id on the cluster, add --cluster "
+                + $"{address}");
             return await CommonOptions.Open(root, id);
         }
 

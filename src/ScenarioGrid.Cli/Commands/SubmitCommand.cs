@@ -17,7 +17,8 @@ public static class SubmitCommand
         var runs = CommonOptions.Runs();
         var id = new Option<string?>("--id")
         {
-            Description = "id of the campaign (default: its name and a number)",
+            Description = "id of the campaign (default: its name with a number, or with a hash if local runs have "
+                + "that name)",
             HelpName = "name",
         };
         var block = CommonOptions.Block();
@@ -46,6 +47,8 @@ public static class SubmitCommand
             var address = ClusterOption.Need(parsed.GetValue(cluster));
             var submission = new CampaignSubmission(campaign.Text, paths, parsed.GetValue(spread),
                 Enum.Parse<Priority>(parsed.GetValue(priority)!, ignoreCase: true), parsed.GetValue(id));
+            var chosenId = SubmissionId.Choose(submission, campaign.Name, parsed.GetValue(runs)!);
+            submission = submission with { Id = chosenId };
             await using var link = await ClusterLink.Open(address, terminal, stop);
             var answer = await link.Cluster.Client.Submit(submission, campaign.Tables);
             CommonOptions.CheckCampaign(answer.Campaign);

@@ -188,7 +188,14 @@ public sealed class Dispatcher(
         var first = open.Length == 0 ? 0 : work.StealFrom(open.Length);
         for (var i = 0; i < Math.Min(open.Length, StealTries); i++)
         {
-            var shard = work.Shard(int.Parse(open[(first + i) % open.Length], null));
+            var number = int.Parse(open[(first + i) % open.Length], null);
+            if (number >= Shard.Of(work.Record.Cells))
+            {
+                // The campaign was removed, and the open shards are those of a larger one that now has its id.
+                return null;
+            }
+
+            var shard = work.Shard(number);
             var taken = await Lease(work, shard, wish, lease => neighbours.MayJudge(seen)
                 ? seen.Silos.HolderOf(lease, work.Record.Id, shard.Number,
                     work.DueMs(seen.Silos.Begun(lease, work.Record.Id, shard.Number)))

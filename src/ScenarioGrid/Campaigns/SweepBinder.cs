@@ -66,6 +66,13 @@ internal sealed class SweepBinder(BoundSystem system, KeyReader keys, ValueReade
             Problems.Add(list, "ORDER", "only lists at least one cell, in rising order, each once");
         }
 
+        if (current is { } currentCell && !only.Contains(currentCell))
+        {
+            Problems.Warn(list, "CURRENT_OMITTED", FormattableString.Invariant(
+                $"only omits cell {currentCell}, the current configuration, ")
+                + "so the verdict will not be about it; add it to the list");
+        }
+
         long? NewOf(long? cell) =>
             cell is { } old && Array.BinarySearch(only, old) is >= 0 and var place ? place : null;
         return (sweep with

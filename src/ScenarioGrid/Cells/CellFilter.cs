@@ -6,7 +6,8 @@ namespace ScenarioGrid.Cells;
 
 /// <summary>Cuts a sweep down to the levels that are asked for, as overrides of the campaign file.</summary>
 /// <remarks>The levels keep their bits, so a cell of the smaller sweep has the results of the same cell in the
-/// whole. Packages and the settings of today stay where they have one of these levels.</remarks>
+/// whole. Presets stay if they have one of these levels. The current configuration always stays, because the
+/// verdict is about it.</remarks>
 public static class CellFilter
 {
     /// <summary>The overrides that leave only matching cells.</summary>
@@ -52,16 +53,11 @@ public static class CellFilter
         return [.. overrides, .. problems.Any ? [] : Named(campaign, wanted)];
     }
 
-    /// <summary>Leaves out packages and settings of today that do not match.</summary>
+    /// <summary>Leaves out the presets that do not match.</summary>
     private static IEnumerable<string> Named(Campaign campaign, List<(int Axis, double[] Values)> wanted)
     {
         var grid = new CellGrid(campaign.Sweep, campaign.Seed);
         bool IsWanted(long cell) => wanted.TrueForAll(w => w.Values.Contains(grid.Settings(cell)[w.Axis]));
-        if (campaign.Current is { } current && !IsWanted(current))
-        {
-            yield return "current=";
-        }
-
         if (campaign.Sweep.Packages.Any(p => !IsWanted(p.Cell)))
         {
             var kept = campaign.Sweep.Packages.Where(p => IsWanted(p.Cell)).Select(p => $"{p.Name}: {{"

@@ -40,13 +40,17 @@ public sealed class MarkdownReport : ReportFormat
             return;
         }
 
-        writer.WriteLine("| threshold | value | 95 % interval | verdict |\n|---|--:|--:|---|");
-        foreach (var line in Verdicts.Thresholds(data))
+        foreach (var cell in data.CellsWithLimitTables)
         {
-            WriteRow([line.Text, line.Value, line.Interval, ReportData.Words(line.Verdict)], writer);
-        }
+            var head = cell.Index == data.Judged.Index ? "threshold" : "threshold (today's settings)";
+            writer.WriteLine($"| {head} | value | 95 % interval | verdict |\n|---|--:|--:|---|");
+            foreach (var line in Verdicts.Thresholds(data, cell))
+            {
+                WriteRow([line.Text, line.Value, line.Interval, ReportData.Words(line.Verdict)], writer);
+            }
 
-        writer.WriteLine();
+            writer.WriteLine();
+        }
     }
 
     private static void WriteSpirals(ReportData data, StreamWriter writer)

@@ -48,6 +48,11 @@ public sealed class ReportData
     /// <inheritdoc cref="AssessmentContext.Reported"/>
     public MeasuredCell? Judged => _context.Reported;
 
+    /// <summary>The cells whose limits are tabulated: the current configuration if it does not pass, because it then
+    /// decides the status, and the reported configuration.</summary>
+    public IEnumerable<MeasuredCell> CellsWithLimitTables =>
+        _context.CurrentAndReported.Where(cell => !cell.Passes || cell.Index == Judged!.Index);
+
     /// <summary>The verdict of the run and its findings.</summary>
     public RunAssessment Assessment =>
         field ??= RunAssessor.Assess(_context, isFinished: !Outcome.IsGrowing, Outcome.Doubtful);

@@ -7,7 +7,7 @@ namespace ScenarioGrid.Reports;
 
 /// <summary>A threshold as tables show it.</summary>
 /// <param name="Text">As written.</param>
-/// <param name="Value">Estimate in the cell judged.</param>
+/// <param name="Value">Estimate in the cell.</param>
 /// <param name="Interval">Its 95 % confidence interval.</param>
 /// <param name="Verdict">Whether the bound holds.</param>
 /// <param name="Passing">In how many cells it holds.</param>
@@ -40,16 +40,19 @@ public static class Verdicts
     /// <summary>Returns the reason for <see cref="RunStatus.Disputed"/>.</summary>
     public static string DescribeDispute(long cells) => Invariant($"silos disagree on {cells:N0} of the results");
 
-    /// <summary>Every threshold in the cell judged.</summary>
-    public static IEnumerable<ThresholdLine> Thresholds(ReportData data) => data.Campaign.Thresholds.Select((t, i) =>
-    {
-        var unit = data.Campaign.UnitOf(t.Measure, t.Statistic);
-        var estimate = data.EstimateOf(data.Judged!.Index, t.Measure, t.Statistic)!.Value;
-        return new ThresholdLine(t.Text, DisplayUnit.Text(estimate.Value, unit),
-            ReportData.Interval(estimate, unit) + ReportData.Behind(estimate, data.Results[data.Judged.Index])
-                + data.DescribeEffectiveSampleSize(t.Statistic, estimate),
-            data.Judged.Thresholds[i].Verdict, data.Cells.Count(c => c.Thresholds[i].Verdict == Verdict.Pass));
-    });
+    /// <summary>Returns every limit with its estimate and verdict in one cell.</summary>
+    public static IEnumerable<ThresholdLine> Thresholds(ReportData data, MeasuredCell cell) =>
+        data.Campaign.Thresholds.Select((limit, i) =>
+        {
+            var unit = data.Campaign.UnitOf(limit.Measure, limit.Statistic);
+            var estimate = data.EstimateOf(cell.Index, limit.Measure, limit.Statistic)!.Value;
+            var interval = ReportData.Interval(estimate, unit)
+                + ReportData.Behind(estimate, data.Results[cell.Index])
+                + data.DescribeEffectiveSampleSize(limit.Statistic, estimate);
+            var passing = data.Cells.Count(other => other.Thresholds[i].Verdict == Verdict.Pass);
+            var value = DisplayUnit.Text(estimate.Value, unit);
+            return new ThresholdLine(limit.Text, value, interval, cell.Thresholds[i].Verdict, passing);
+        });
 
     private static string GetReason(RunAssessment assessment, int limitCount)
     {

@@ -13,6 +13,8 @@ public sealed class VerdictTests(SmallRun small) : IDisposable
 {
     private const string Id = "gate";
 
+    private static readonly string VerdictFile = Repository.Path("tests", "cases", "verdict.yaml");
+
     private readonly TempFolder _folder = new();
 
     private string Runs => _folder["runs"];
@@ -80,6 +82,48 @@ public sealed class VerdictTests(SmallRun small) : IDisposable
             "break", file, "--set", setting, "--set", "across={pump.budget: [6M USD]}", "--runs", Runs, "-o", "json");
 
         Assert.Equal(status, GetStatus(Parse(ended.Expect(Exit.Undecided).Out)));
+    }
+
+    [Fact]
+    public async Task A_reverse_stress_test_fails_if_a_required_stress_case_fails()
+    {
+        var ended = await ConsoleRun.Of(
+            "break", VerdictFile, "--cell", "1", "--runs", Runs, "-o", "json",
+            "--set", "across={b.outflow: [310 USD/s, 30000 USD/s]}");
+
+        Assert.Equal("fail", GetStatus(Parse(ended.Expect(Exit.Threshold).Out)));
+    }
+
+    [Fact]
+    public async Task Selecting_other_cells_does_not_hide_a_failing_current_configuration()
+    {
+        var ended = await ConsoleRun.Of("run", VerdictFile, "--cells", "b.liquidity=20M USD", "--runs", Runs);
+
+        Assert.Contains(", today)", ended.Expect(Exit.Threshold).Out, StringComparison.Ordinal);
+    }
+
+    [Fact]
+    public async Task Setting_a_swept_parameter_gives_a_warning()
+    {
+        var ended = await ConsoleRun.Of("validate", VerdictFile, "--set", "b.liquidity=20M USD");
+
+        Assert.Contains("--set b.liquidity: SWEPT", ended.Error, StringComparison.Ordinal);
+    }
+
+    [Fact]
+    public async Task A_submitted_campaign_is_not_mistaken_for_a_local_run_of_the_same_name()
+    {
+        (await ConsoleRun.Of("run", VerdictFile, "--set", "current={b.liquidity: 20M USD}", "--runs", Runs))
+            .Expect(Exit.Ok);
+        await using var grid = await EmbeddedGrid.Start(ComponentCatalog.Default, workers: 1);
+        await using var cluster = await FakeCluster.StartForAsync(grid.Front);
+        string[] submit = ["submit", VerdictFile, "--runs", Runs, "--cluster", cluster.Address];
+
+        var id = (await ConsoleRun.Of(submit)).Expect(Exit.Threshold).OutLines[0];
+
+        Assert.Equal("fail", GetStatus(Parse((await ConsoleRun.Of("show", id, "--runs", Runs, "-o", "json")).Out)));
+        Assert.Equal(id, (await ConsoleRun.Of([.. submit, "--no-wait"])).OutLines[0]);
+        (await ConsoleRun.Of([.. submit, "--id", "verdict-01"])).Expect(Exit.Usage);
     }
 
     [Fact]

@@ -14,11 +14,11 @@ public class CellFilterTests
         """;
 
     [Theory]
-    [InlineData("pool.fee=5 bps", 5, "package a")]
+    [InlineData("pool.fee=5 bps", 6, "package a")]
     [InlineData("pool.fee=30 bps", 5, "today")]
     [InlineData("vaults.gasPolicy=dynamic", 10, "package b")]
-    [InlineData("vaults.liquidationThreshold=80%", 2, null)]
-    public void Only_packages_with_these_settings_are_left(string filter, int cells, string? name)
+    [InlineData("vaults.liquidationThreshold=80%", 3, "today")]
+    public void The_current_configuration_and_matching_presets_remain(string filter, int cells, string? name)
     {
         var whole = WorldBinderTests.Read(Lines);
         var problems = new Problems();
@@ -31,6 +31,7 @@ public class CellFilterTests
         var again = CampaignFile.Read(cut!.Text, ComponentCatalog.Default, problems)!;
         var (from, to) = (new CellGrid(whole.Sweep, whole.Seed), new CellGrid(again.Sweep, again.Seed));
         Assert.Equal(cells, to.Count);
+        Assert.Equal(from.Settings(whole.Current!.Value)[..2], to.Settings(again.Current!.Value)[..2]);
         Assert.Equal(name, again.NameOf(to.Swept));
         Assert.All(Enumerable.Range(0, cells), c => Assert.Contains(
             Enumerable.Range(0, (int)from.Count), w => from.Settings(w)[..2].SequenceEqual(to.Settings(c)[..2])));

@@ -9,7 +9,8 @@ namespace ScenarioGrid.Tests.Reports;
 /// <summary>A headless Chromium of its own, driven by DevTools; gone with children and files when disposed.</summary>
 internal sealed class Browser : IAsyncDisposable
 {
-    private static readonly TimeSpan Patience = TimeSpan.FromSeconds(60);
+    // A guard against a hung browser. It is long enough for the largest report on a heavily loaded machine.
+    private static readonly TimeSpan Patience = TimeSpan.FromMinutes(4);
 
     private static readonly string[] Places =
     [

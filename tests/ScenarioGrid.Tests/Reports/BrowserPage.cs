@@ -7,7 +7,8 @@ namespace ScenarioGrid.Tests.Reports;
 /// network for.</summary>
 internal sealed class BrowserPage : IAsyncDisposable
 {
-    private static readonly TimeSpan Patience = TimeSpan.FromSeconds(60);
+    // A guard against a hung browser. It is long enough for the largest report on a heavily loaded machine.
+    private static readonly TimeSpan Patience = TimeSpan.FromMinutes(4);
 
     private readonly Browser _browser;
     private readonly string _context, _session;

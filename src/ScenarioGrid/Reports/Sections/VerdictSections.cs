@@ -58,22 +58,33 @@ internal static class VerdictSections
 
         html.Section("thresholds", "Thresholds", () =>
         {
-            html.Add($"<p class=\"note\">In cell {data.Judged.Index}: {data.Settings(data.Judged.Settings)}.");
-            html.Add($"These are numbers of the scenario as written, not of other worlds.");
+            html.Add($"<p class=\"note\">These figures are for the base case, not for stress cases.");
             html.Add($"A threshold passes only when its whole 95 % confidence interval is on the right side.</p>");
-            html.Table(["threshold", "value", "95 % confidence interval", "verdict", "cells that pass as written"],
-                Verdicts.Thresholds(data).Zip(data.Campaign.Thresholds, (t, limit) => new Row(
-                [
-                    new Markup(PageSections.Measure(data, limit.Measure, limit.Statistic).Text
-                        + $"<small>{PageSections.Code(t.Text).Text}</small>"),
-                    t.Value, t.Interval, PageSections.Badge(t.Verdict),
-                    $"{t.Passing} of {data.Cells.Count}",
-                ])), 1, 2, 4);
-            if (Verdicts.Thresholds(data).Any(t => t.Verdict == Measures.Verdict.Undecided))
+            foreach (var cell in data.CellsWithLimitTables)
+            {
+                WriteLimitTable(data, cell, html);
+            }
+
+            var limits = data.CellsWithLimitTables.SelectMany(cell => cell.Thresholds);
+            if (limits.Any(limit => limit.Verdict == Measures.Verdict.Undecided))
             {
                 html.Add($"<p class=\"note\">Undecided means that the interval contains the limit, so that");
                 html.Add($"more paths would decide it, or that there is no data.</p>");
             }
         });
+    }
+
+    private static void WriteLimitTable(ReportData data, MeasuredCell cell, Html html)
+    {
+        html.Add($"<p class=\"note\">In {cell.Title}: {data.Settings(cell.Settings)}.</p>");
+        var rows = Verdicts.Thresholds(data, cell).Zip(data.Campaign.Thresholds, (line, limit) =>
+        {
+            var name = new Markup(PageSections.Measure(data, limit.Measure, limit.Statistic).Text
+                + $"<small>{PageSections.Code(line.Text).Text}</small>");
+            var passing = $"{line.Passing} of {data.Cells.Count}";
+            return new Row([name, line.Value, line.Interval, PageSections.Badge(line.Verdict), passing]);
+        });
+        html.Table(
+            ["threshold", "value", "95 % confidence interval", "verdict", "cells that pass as written"], rows, 1, 2, 4);
     }
 }

@@ -1,0 +1,58 @@
+using System.Text;
+using ScenarioGrid.Grains;
+using ScenarioGrid.Reports.Runs;
+
+namespace ScenarioGrid.Cli.Commands;
+
+/// <summary>Keeps the id of a submitted campaign distinct from the ids of other runs on this machine.</summary>
+/// <remarks>A cluster and a folder of runs number campaigns independently. If both used one id for different campaign
+/// files, <c>show</c> and <c>report</c> would display the verdict of the wrong one.</remarks>
+internal static class SubmissionId
+{
+    private const int HashLength = 8;
+    private const int MaxNameLength = 48;
+
+    /// <summary>Returns the id to submit under, or null if the cluster may number the campaign.</summary>
+    /// <param name="submission">The submission, with the id that the user asked for, if any.</param>
+    /// <param name="campaignName">The name of the campaign.</param>
+    /// <param name="runsFolder">The folder of runs on this machine.</param>
+    /// <exception cref="CommandException">The requested id belongs to a local run of another campaign file.</exception>
+    public static string? Choose(CampaignSubmission submission, string campaignName, string runsFolder)
+    {
+        var inputHash = RunFolder.HashOf(Encoding.UTF8.GetBytes(submission.Text));
+        var otherRuns = CommonOptions.Ids(runsFolder)
+            .Select(id => TryReadManifest(Path.Combine(runsFolder, id)))
+            .OfType<RunManifest>()
+            .Where(run => run.Cluster is null && run.InputHash != inputHash);
+        if (submission.Id is { } requested)
+        {
+            CommonOptions.Check(otherRuns.All(run => run.Run != requested),
+                $"--id {requested}: {runsFolder} has a run of another campaign file with this id; choose another id");
+            return requested;
+        }
+
+        if (otherRuns.All(run => run.Campaign != campaignName))
+        {
+            return null;
+        }
+
+        // The id depends only on what is submitted, so submitting the same file twice gives the same campaign.
+        var content = FormattableString.Invariant(
+            $"{inputHash} {submission.BlockPaths} {submission.Spread} {submission.Priority} {RunFolder.EngineVersion}");
+        var suffix = RunFolder.HashOf(Encoding.UTF8.GetBytes(content))[..HashLength];
+        return $"{campaignName[..Math.Min(campaignName.Length, MaxNameLength)]}-{suffix}";
+    }
+
+    private static RunManifest? TryReadManifest(string folder)
+    {
+        try
+        {
+            return RunManifest.Read(Path.Combine(folder, "manifest.json"));
+        }
+        catch (Exception e) when (e is RunFolderException or IOException or UnauthorizedAccessException)
+        {
+            // A broken folder cannot be shown, so it cannot be mistaken for the submitted campaign.
+            return null;
+        }
+    }
+}
