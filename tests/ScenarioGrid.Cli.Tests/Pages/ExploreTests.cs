@@ -9,7 +9,15 @@ namespace ScenarioGrid.Cli.Tests.Pages;
 public class ExploreTests(SmallRun small)
 {
     private const int Levels = 100;
-    private const double MillisecondsMost = 200;
+
+    /// <summary>A fixed amount of work, about a fifth of a second on a laptop. Interactions are timed against it, in
+    /// turns, so that the speed and the load of the machine cancel out.</summary>
+    private const string ReferenceWork = """
+        busy(() => {
+          let seed = 1;
+          Array.from({ length: 300000 }, () => seed = seed * 16807 % 2147483647).sort((a, b) => a - b);
+        })
+        """;
 
     /// <summary>What a reader does: each returns how long the page was busy.</summary>
     private const string Hands = """
@@ -121,9 +129,9 @@ public class ExploreTests(SmallRun small)
         await PageSite.Seen(page, "document.getElementById('explorer').dataset.ready");
         await page.EvaluateAsync(Hands);
 
-        var median = (double)(await page.EvaluateAsync(
-            $"[...Array(9).keys()].map(i => {act}).sort((a, b) => a - b)[4] + 0.001"))!;
+        var medianRatio = (double)(await page.EvaluateAsync(
+            $"[...Array(9).keys()].map(i => ({act}) / {ReferenceWork}).sort((a, b) => a - b)[4] + 0.001"))!;
 
-        Assert.InRange(median, 0, MillisecondsMost);
+        Assert.InRange(medianRatio, 0, 1);
     }
 }
