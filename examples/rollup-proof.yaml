@@ -9,7 +9,7 @@ about: >-
 seed: 20240131
 paths: 256
 scenario:
-  horizon: 30d
+  horizon: 31d
   tick: 2h
   instances:
     eth: {kind: merton-jump-market, spot: 2300 USD}

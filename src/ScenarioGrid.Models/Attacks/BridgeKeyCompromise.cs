@@ -54,6 +54,9 @@ public sealed class BridgeKeyCompromise(BridgeKeyCompromise.Parameters p) : Atta
     /// <summary>What a theft would bring.</summary>
     public Lane<Usd> TargetPrize { get; } = Lane.Input<Usd>("target.prize");
 
+    /// <summary>Time from the use of stolen keys to the loss: a council's upgrade delay, otherwise 0.</summary>
+    public Lane<Second> TargetDelay { get; } = Lane.Input<Second>("target.upgradeWait?", absent: 0);
+
     /// <summary>Extra hazard of each organisation of the bridge.</summary>
     public Lane<PerYear> Hazard { get; } = Lane.Push<PerYear>("target.compromiseRate");
 
@@ -65,6 +68,9 @@ public sealed class BridgeKeyCompromise(BridgeKeyCompromise.Parameters p) : Atta
 
     /// <summary>Value stolen since the onset less the cost.</summary>
     public Lane<Usd> Profit { get; } = Lane.Output<Usd>(0, Over.Final);
+
+    /// <summary>Seconds of effort that the budget pays for.</summary>
+    private double PaidTime => p.Spending > 0 ? Math.Min(p.For, p.Budget / p.Spending) : p.For;
 
     protected override void Step(in Tick tick, int i)
     {
@@ -88,10 +94,22 @@ public sealed class BridgeKeyCompromise(BridgeKeyCompromise.Parameters p) : Atta
         Success[i] = (loot > 0).AsOne();
     }
 
+    /// <summary>Returns the paths on which the scenario does not cover the paid time and the target's delay, or ends
+    /// while the attacker holds enough keys and has not used them yet.</summary>
+    protected override Mask IsUnfinished(in Tick tick, int i)
+    {
+        // The target feels the effort one tick later, so even the shortest attack takes two ticks.
+        var duration = Vec.Max(PaidTime + TargetDelay[i], 2 * tick.Seconds);
+        var isCutShort = Onset + duration > tick.Count * tick.Seconds;
+        var holdsKeys = (TargetMissing[i] <= 0) & (TargetPrize[i] > 0);
+        var isOutOfReach = Vec.Equal(Obstacle[i], (int)Kernel.Obstacle.Reach);
+        return (Engaged[i] > 0) & (holdsKeys | (isCutShort & !isOutOfReach));
+    }
+
     /// <summary>Weighs the attack, once.</summary>
     private void Weigh(int i)
     {
-        var time = p.Spending > 0 ? Math.Min(p.For, p.Budget / p.Spending) : p.For;
+        var time = PaidTime;
         var brings = Brings(i, time);
         var pays = brings > p.Spending * time;
         var why = pays.All ? 0 : Vec.Where(!pays,

@@ -85,6 +85,9 @@ public sealed class ChallengeCensorship(ChallengeCensorship.Parameters p) : Atta
     /// <summary>0 before the claim, 1 while it may be live, 2 when it is decided.</summary>
     public Lane<Number> Phase { get; } = Lane.State<Number>();
 
+    /// <summary>1 where the claim was made too late to become final before the scenario ends.</summary>
+    public Lane<Fraction> IsTooLate { get; } = Lane.State<Fraction>();
+
     /// <summary>Value stolen before the onset.</summary>
     public Lane<Usd> StolenBefore { get; } = Lane.State<Usd>();
 
@@ -132,18 +135,22 @@ public sealed class ChallengeCensorship(ChallengeCensorship.Parameters p) : Atta
         Success[i] = (loot > 0).AsOne();
     }
 
+    /// <summary>Returns the paths on which the claim is still live, or was made too late to become final.</summary>
+    protected override Mask IsUnfinished(in Tick tick, int i) => Vec.Equal(Phase[i], Claimed) | (IsTooLate[i] > 0);
+
     /// <summary>Weighs the claim, once; paths on which he makes it.</summary>
     private Mask Weigh(in Tick tick, int i, Mask waits)
     {
         var isLate = TargetFinality[i] > (tick.Count - tick.Index) * tick.Seconds;
         var (pays, wouldPay) = (Pays(i, tick.Seconds, p.Budget), Pays(i, tick.Seconds, double.MaxValue));
         var why = Vec.Where(!pays, Vec.Select(wouldPay, (int)Kernel.Obstacle.Means, (int)Kernel.Obstacle.Cost));
-        Obstacle[i] = Vec.Select(waits, Vec.Select(isLate, (int)Kernel.Obstacle.Horizon, why), Obstacle[i]);
+        Obstacle[i] = Vec.Select(waits, why, Obstacle[i]);
         ExpectedCost[i] = Vec.Select(waits, Window(i, tick.Seconds) * BlockPrice(i), ExpectedCost[i]);
         Winnable[i] = Vec.Select(waits, Vec.Min(p.Claim, TargetValue[i]), Winnable[i]);
         var makes = p.Rational ? waits & pays : waits;
         Phase[i] = Vec.Select(waits, Vec.Select(makes, Claimed, Decided), Phase[i]);
         Engaged[i] = Vec.Select(makes, 1, Engaged[i]);
+        IsTooLate[i] = Vec.Select(makes & isLate, 1, IsTooLate[i]);
         return makes;
     }
 

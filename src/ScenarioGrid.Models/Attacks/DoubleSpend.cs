@@ -73,6 +73,9 @@ public sealed class DoubleSpend(DoubleSpend.Parameters p) : Attack
     /// <summary>Honest blocks until his deposit counts.</summary>
     public Lane<Block> BlocksLeft { get; } = Lane.State<Block>();
 
+    /// <summary>1 once a race has ended early enough for the desk to see its result.</summary>
+    public Lane<Fraction> HasFinishedRace { get; } = Lane.State<Fraction>();
+
     /// <summary>What he has deposited.</summary>
     public Lane<Usd> Deposit { get; } = Lane.State<Usd>();
 
@@ -125,11 +128,18 @@ public sealed class DoubleSpend(DoubleSpend.Parameters p) : Attack
             DoubleSpent[i] = Vec.Where(wins, Deposit[i]);
             Reorg[i] = Vec.Where(wins, Depth[i] + 1);
             Phase[i] = Vec.Select(isOver, Vec.Where(wins, Shows), Phase[i]);
+            if (!tick.IsLast)
+            {
+                HasFinishedRace[i] = Vec.Select(isOver, 1, HasFinishedRace[i]);
+            }
         }
 
         Weigh(i, Vec.Equal(Phase[i], Waits));
         Profit[i] = Cash[i] - p.Budget;
     }
+
+    /// <summary>Returns the paths on which not even the first race has finished.</summary>
+    protected override Mask IsUnfinished(in Tick tick, int i) => (Engaged[i] > 0) & (HasFinishedRace[i] <= 0);
 
     /// <summary>Begins where it pays.</summary>
     private void Weigh(int i, Mask waits)

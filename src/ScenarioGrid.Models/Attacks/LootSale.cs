@@ -66,6 +66,9 @@ public sealed class LootSale(LootSale.Parameters p) : Attack
     /// <summary>Value stolen up to the last tick.</summary>
     public Lane<Usd> StolenBefore { get; } = Lane.State<Usd>();
 
+    /// <summary>Index of the tick of the first theft.</summary>
+    public Lane<Count> FirstTheftTick { get; } = Lane.State<Count>();
+
     /// <summary>Tokens stolen in the tick.</summary>
     [Enters("base")] [Bounds(0)] public Lane<Token> Taken { get; } = Lane.Output<Token>(0, Over.Total);
 
@@ -131,6 +134,10 @@ public sealed class LootSale(LootSale.Parameters p) : Attack
         Sales.Open[i] = Vec.Min(Sales.Open[i], Held[i]);
     }
 
+    /// <summary>Returns the paths on which the first theft came too late for a sale or a loan to pay.</summary>
+    protected override Mask IsUnfinished(in Tick tick, int i) =>
+        (Engaged[i] > 0) & (FirstTheftTick[i] + UnpaidLoan.DelayTicks >= tick.Count);
+
     private Vec AtHand(int i) => Vec.Max(Held[i] - Sales.Open[i], 0);
 
     private void Take(in Tick tick, int i)
@@ -139,6 +146,7 @@ public sealed class LootSale(LootSale.Parameters p) : Attack
         Taken[i] = tick.Start >= Onset ? Vec.Max(TargetStolen[i] - StolenBefore[i], 0) / price : 0;
         Held[i] += Taken[i];
         StolenBefore[i] = TargetStolen[i];
+        FirstTheftTick[i] = Vec.Select(Engaged[i] > 0, FirstTheftTick[i], tick.Index);
         Engaged[i] = Vec.Select(Taken[i] > 0, 1, Engaged[i]);
         Obstacle[i] = Vec.Where(!(Engaged[i] > 0), (int)Kernel.Obstacle.Occasion);
     }

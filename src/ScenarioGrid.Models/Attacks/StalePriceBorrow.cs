@@ -62,6 +62,9 @@ public sealed class StalePriceBorrow(StalePriceBorrow.Parameters p) : Attack
     /// <summary>What his transactions cost.</summary>
     public GasBill GasBill { get; } = new();
 
+    /// <summary>Index of the tick of the first purchase order; -1 before it.</summary>
+    public Lane<Count> FirstOrderTick { get; } = Lane.State<Count>(-1);
+
     /// <summary>Quote at hand.</summary>
     public Lane<Usd> Cash { get; } = Lane.State<Usd>();
 
@@ -104,7 +107,18 @@ public sealed class StalePriceBorrow(StalePriceBorrow.Parameters p) : Attack
         Settle(i);
         var room = Borrow(i, lasts);
         Purchase(i, lasts, tick.Seconds, room);
+        var isFirstOrder = (FirstOrderTick[i] < 0) & (Purchases.Order[i] > 0);
+        FirstOrderTick[i] = Vec.Select(isFirstOrder, tick.Index, FirstOrderTick[i]);
         Book(i);
+    }
+
+    /// <summary>Returns the paths on which the first purchase came too late for its tokens, which take one tick, and
+    /// the loan on them to arrive, or on which a lender that has lent before has yet to answer a request.</summary>
+    protected override Mask IsUnfinished(in Tick tick, int i)
+    {
+        var isTooLate = (FirstOrderTick[i] >= 0) & (FirstOrderTick[i] + 1 + UnpaidLoan.DelayTicks >= tick.Count);
+        var awaitsLoan = UnpaidLoan.Lender.AttackDebt[i] + UnpaidLoan.AskedEarlier[i] > 0;
+        return isTooLate | (awaitsLoan & (UnpaidLoan.Owed[i] > 0));
     }
 
     /// <summary>Takes what the venue has filled and what the lender has granted.</summary>

@@ -219,6 +219,13 @@ public sealed class TwapManipulation(TwapManipulation.Parameters p) : Attack
         Book(i, price, acts & (elapsed <= _held), tick);
     }
 
+    /// <summary>Returns the paths on which the push began too late for the loan to arrive.</summary>
+    protected override Mask IsUnfinished(in Tick tick, int i) => (Engaged[i] > 0) & (Begun[i] > GetLastStart(tick));
+
+    /// <summary>Returns the last tick in which a push can begin and still finish. The loan is requested in the last
+    /// tick of the hold or in the next one, and is read two ticks later.</summary>
+    private int GetLastStart(in Tick tick) => tick.Count - 1 - _held - (p.Bundled ? 1 : 2);
+
     /// <summary>The market's price; without a market the spot before the attack.</summary>
     private Vec FairPrice(int i)
     {
@@ -262,9 +269,16 @@ public sealed class TwapManipulation(TwapManipulation.Parameters p) : Attack
             starts &= hasRun;
         }
 
-        // The loan is read two ticks after it is asked for, in the last tick of the hold or in the next one.
-        var isLate = tick.Index + _held + (p.Bundled ? 1 : 2) >= tick.Count;
-        Obstacle[i] = Vec.Select(waits, isLate ? (int)Kernel.Obstacle.Horizon : why, Obstacle[i]);
+        // An attacker who had time at the onset and is still deterred has been tested, however long the patience.
+        var lastStart = GetLastStart(tick);
+        if (tick.Index > lastStart)
+        {
+            var isDeterred = why > (int)Kernel.Obstacle.Occasion;
+            var lateObstacle = Vec.Select(isDeterred, why, (int)Kernel.Obstacle.Horizon);
+            why = _first > lastStart ? (int)Kernel.Obstacle.Horizon : lateObstacle;
+        }
+
+        Obstacle[i] = Vec.Select(waits, why, Obstacle[i]);
         Weigh(i, waits, reachable, q, blocks, cost, gain);
         ChosenMultiple[i] = Vec.Select(waits, multiple, ChosenMultiple[i]);
         SpotPush.SpotMultiple[i] = Vec.Select(waits, q, SpotPush.SpotMultiple[i]);

@@ -70,4 +70,7 @@ public sealed class ValidatorBribery(ValidatorBribery.Parameters p) : Attack
         Engaged[i] = Vec.Select(starts, 1, Engaged[i]);
         Bribed[i] = starts.AsOne();
     }
+
+    /// <summary>Returns the paths with a bribe in the last tick; validators act on it one tick later.</summary>
+    protected override Mask IsUnfinished(in Tick tick, int i) => Bribed[i] > 0;
 }

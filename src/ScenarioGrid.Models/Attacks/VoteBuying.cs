@@ -86,6 +86,9 @@ public sealed class VoteBuying(VoteBuying.Parameters p) : Attack
 
     private const double Waits = 0, Gathers = 1, Proposes = 2, Sells = 3, Day = 86_400;
 
+    /// <summary>Funds in USD below which the budget counts as spent.</summary>
+    private const double MinFunds = 1;
+
     /// <summary>Point of a ladder at which it is taken for a pool: the deepest.</summary>
     private const int Deepest = LiquidityLadder.Points - 1;
 
@@ -99,6 +102,9 @@ public sealed class VoteBuying(VoteBuying.Parameters p) : Attack
 
     /// <summary>Chance that nobody stops a proposal.</summary>
     public Lane<Fraction> PassChance { get; } = Lane.Input<Fraction>("governance.passChance");
+
+    /// <summary>Time from a proposal to its execution.</summary>
+    public Lane<Second> ExecutionDelay { get; } = Lane.Input<Second>("governance.executionDelay");
 
     /// <summary>What a proposal can take.</summary>
     public Lane<Usd> Prize { get; } = Lane.Input<Usd>("governance.prize");
@@ -126,6 +132,9 @@ public sealed class VoteBuying(VoteBuying.Parameters p) : Attack
 
     /// <summary>What he does: waits, gathers votes, proposes, or sells.</summary>
     public Lane<Number> Phase { get; } = Lane.State<Number>();
+
+    /// <summary>1 where the proposal was made too late to be executed before the scenario ends.</summary>
+    public Lane<Fraction> IsTooLate { get; } = Lane.State<Fraction>();
 
     /// <summary>1 where he buys all votes in one order.</summary>
     public Lane<Fraction> IsHasty { get; } = Lane.State<Fraction>();
@@ -166,6 +175,10 @@ public sealed class VoteBuying(VoteBuying.Parameters p) : Attack
         var votes = p.Source == VoteSource.Bought ? Trader.Inventory[i] : needed;
         var proposes = Vec.Equal(Phase[i], Gathers) & (votes >= needed);
         Phase[i] = Vec.Select(proposes, Proposes, Phase[i]);
+
+        // The governance receives the proposal in the next tick, and must execute it by the last one.
+        var timeLeft = (tick.Count - tick.Index - 2) * tick.Seconds;
+        IsTooLate[i] = Vec.Select(proposes & (ExecutionDelay[i] > timeLeft), 1, IsTooLate[i]);
         if (p.Source == VoteSource.Bribed)
         {
             Trader.Pay(i, Vec.Where(proposes, Capital[i]));
@@ -177,6 +190,14 @@ public sealed class VoteBuying(VoteBuying.Parameters p) : Attack
         Trade(tick, i, needed);
         Trader.Close(i);
         Profit[i] = Trader.Funds[i] + Trader.Coins[i] * Trader.Sales.Value(i, MarketPrice[i]) - p.Budget;
+    }
+
+    /// <summary>Returns the paths on which the proposal came too late, or the attacker is still buying votes and has
+    /// money left.</summary>
+    protected override Mask IsUnfinished(in Tick tick, int i)
+    {
+        var isBuying = Vec.Equal(Phase[i], Gathers) & (Trader.Funds[i] >= MinFunds);
+        return isBuying | (IsTooLate[i] > 0);
     }
 
     /// <summary>Begins where it pays.</summary>

@@ -164,6 +164,9 @@ public sealed class ProofOfStakeChain(ProofOfStakeChain.Parameters p) : Componen
     /// <summary>Share of stake online as a staking system reports it, on top of the parameter.</summary>
     public Lane<Fraction> StakeParticipation { get; } = Lane.Input<Fraction>("stake.participation", absent: 1);
 
+    /// <summary>1 while the chain does not finalise; the staking system then runs its inactivity leak.</summary>
+    public Lane<Fraction> IsStalled { get; } = Lane.Push<Fraction>("stake.stalledChains");
+
     /// <summary>Share of demand that still bids at the base fee: (b/b0)^-e.</summary>
     public Lane<Number> Willingness { get; } = Lane.State<Number>(1);
 
@@ -297,6 +300,7 @@ public sealed class ProofOfStakeChain(ProofOfStakeChain.Parameters p) : Componen
         var steady = Vec.Where(votes, Vec.Min(GoodTime[i] + dt, needed));
         var late = Vec.Select(steady >= needed, 0, StallTime[i] + dt);
         (GoodTime[i], StallTime[i]) = (steady, late);
+        IsStalled[i] = (late > 0).AsOne();
         Host.FinalityDelay[i] = needed + 0.5 * EpochSeconds + late;
         Reversals.Undoable[i] = Host.FinalityDelay[i] * (1 / p.Gas.Slot);
     }

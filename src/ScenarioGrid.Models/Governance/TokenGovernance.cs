@@ -141,6 +141,9 @@ public sealed class TokenGovernance(TokenGovernance.Parameters p) : Component
     /// for a quorum.</summary>
     [Bounds(0)] public Lane<Second> DecisionTime { get; } = Lane.Output<Second>(0, Over.Final);
 
+    /// <summary>Time from a proposal that passes its first vote to its execution.</summary>
+    public Lane<Second> ExecutionDelay { get; } = Lane.Output<Second>(p.VotingDelay + p.VotingPeriod + p.Timelock);
+
     /// <summary>Chance that no guardian notices a harmful proposal of now before it is carried out.</summary>
     [Called("chance that nobody notices a harmful vote")]
     [Bounds(0, 1)] public Lane<Fraction> PassChance { get; } = Lane.Output<Fraction>(0, Over.Max);

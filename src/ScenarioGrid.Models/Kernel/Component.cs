@@ -97,6 +97,29 @@ public abstract class Attack : Component
     /// <summary>Seconds from the start of the scenario to the first tick of the attack; set before
     /// <see cref="Component.Start(in Tick)"/>.</summary>
     public double Onset { get; set; }
+
+    /// <summary>Advances every path by one tick. After the last tick, an attack that is unfinished and has not
+    /// succeeded is blocked by <see cref="Kernel.Obstacle.Horizon"/>.</summary>
+    public sealed override void Step(in Tick tick)
+    {
+        base.Step(tick);
+        if (!tick.IsLast)
+        {
+            return;
+        }
+
+        for (var i = 0; i < tick.Vectors; i++)
+        {
+            var isBlocked = IsUnfinished(tick, i) & (Success[i] <= 0);
+            Obstacle[i] = Vec.Select(isBlocked, (int)Kernel.Obstacle.Horizon, Obstacle[i]);
+        }
+    }
+
+    /// <summary>Returns the paths on which the attack has started, but the scenario is too short for its pay-off to
+    /// arrive. Called after the last tick.</summary>
+    /// <remarks>An attack that started too late counts even on a path where a defence happened to stop it, because the
+    /// paths on which the defence fails cannot show their loss. An attack that was deterred does not count.</remarks>
+    protected abstract Mask IsUnfinished(in Tick tick, int i);
 }
 
 /// <summary>A disturbance from outside: it turns one dial of one instance over time.</summary>

@@ -27,7 +27,9 @@ namespace ScenarioGrid.Models.Staking;
 /// </code>
 /// <para>After a corruption nothing is left to protect. Cost and cover price keep their last values, the corruption
 /// rate is averaged over the time before, and the remaining time counts as uncovered. The leak does not eject
-/// validators, and it stops as soon as finality returns.</para>
+/// validators. It runs while a chain that names this stake does not finalise; without a chain, while the votes are
+/// below 2/3. It burns only the stake that is offline here, so it does not end a stall that the chain's own
+/// participation or attackerShare causes alone.</para>
 /// <para>Stake is counted in tokens, what hangs on it in dollars, so that a falling token thins the one and not the
 /// other. Shapes: every lane is [paths]. Assumes that a third of the stake can be had, bought or bribed.</para>
 /// <para>Sources: Ethereum consensus specification (base reward factor 64, proportional slashing multiplier 3,
@@ -129,6 +131,9 @@ public sealed class ValidatorStake(ValidatorStake.Parameters p) : Component
 
     /// <summary>1 where a third of the stake is bribed to make two histories final.</summary>
     public Lane<Fraction> Bribed { get; } = Lane.Inbox<Fraction>();
+
+    /// <summary>Above 0 while a chain that names this stake does not finalise.</summary>
+    public Lane<Fraction> StalledChains { get; } = Lane.Inbox<Fraction>();
 
     /// <summary>Share of the stake that is offline.</summary>
     public Lane<Fraction> Offline { get; } = Lane.Dial<Fraction>(0);
@@ -266,14 +271,15 @@ public sealed class ValidatorStake(ValidatorStake.Parameters p) : Component
         return stolen;
     }
 
-    /// <summary>Counts the votes: stake that is offline leaks away while they are too few.</summary>
+    /// <summary>Counts the votes: stake that is offline leaks away while the chain does not finalise.</summary>
     private void Vote(in Tick tick, int i)
     {
         var offline = Vec.Clamp(Vec.Max(Offline[i], IsCorrupted[i] * ShutOut), 0, 1);
         var online = 1 - offline;
         var remainingBefore = Vec.Select(offline > 0, OfflineRemaining[i], 1);
         var totalBefore = online + offline * remainingBefore;
-        var isStalled = online < VotesMin * totalBefore;
+        var lacksVotes = online < VotesMin * totalBefore;
+        var isStalled = (offline > 0) & (lacksVotes | (StalledChains[i] > 0));
 
         var epochsBefore = StallTime[i] * (1 / EpochSeconds);
         StallTime[i] = Vec.Where(isStalled, StallTime[i] + tick.Seconds);

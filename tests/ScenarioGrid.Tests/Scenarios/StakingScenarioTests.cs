@@ -36,6 +36,22 @@ public class StakingScenarioTests
         Assert.Equal(0.6, outage("stake.cost") / calm("stake.cost"), 0.02);
     }
 
+    /// <summary>The chain's own participation is 99 %, so 33 % offline stops finality too. It returns when the offline
+    /// stake has shrunk to the share r = (1 - x) 0.485 / x, after sqrt(-2^25 ln r) epochs of 384 s.</summary>
+    [Theory]
+    [InlineData(0.33, 3.2)]
+    [InlineData(0.6, 27.4)]
+    public void The_inactivity_leak_restores_finality_during_an_outage(double offlineShare, double stalledDays)
+    {
+        var text = Written.Case("inactivity-leak")
+            .Replace("share: 60 %", FormattableString.Invariant($"share: {offlineShare}"), StringComparison.Ordinal);
+
+        var outage = CampaignRun.Means(text, cell: 1);
+
+        Assert.Equal(stalledDays, outage("chain.finalityDelay") / 86_400, 0.2);
+        Assert.True(outage("stake.leaked") > 0);
+    }
+
     private static Func<string, double> Run(string fall, string offline = "0 %", string flight = "4 /yr") =>
         CampaignRun.Means($$"""
         version: 1

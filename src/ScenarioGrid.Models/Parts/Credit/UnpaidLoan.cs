@@ -9,6 +9,9 @@ namespace ScenarioGrid.Models.Parts.Credit;
 /// </remarks>
 public sealed class UnpaidLoan : Part
 {
+    /// <summary>Ticks from posting collateral until the loan is received.</summary>
+    public const int DelayTicks = 2;
+
     /// <summary>Whom he borrows from.</summary>
     public Lender Lender { get; } = new();
 

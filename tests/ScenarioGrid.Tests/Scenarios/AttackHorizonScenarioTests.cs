@@ -1,0 +1,159 @@
+using ScenarioGrid.Assessment;
+using ScenarioGrid.Models.Kernel;
+using ScenarioGrid.Reports;
+using ScenarioGrid.Tests.Bands;
+
+namespace ScenarioGrid.Tests.Scenarios;
+
+/// <summary>An attack that the end of the scenario cuts short is reported as blocked by the horizon.</summary>
+public class AttackHorizonScenarioTests
+{
+    private const int OnsetHours = 4;
+    private const int LongHorizonHours = 24;
+    private const string Chain = "chain: {kind: proof-of-stake-chain}";
+    private const string Pool = "pool: {kind: constant-product-venue, market: token, liquidity: 400M USD}";
+    private const string Host = "host: {kind: shared-host, takeoverRate: 0 /yr, outageRate: 0 /yr}";
+    private const string Keys = "target: victim, effort: 100k /yr, for: 2h";
+    private const string Dao = "dao: {kind: token-governance, treasury: 5B USD, guardians: 0, turnoutSpread: 0, "
+        + "votingDelay: 1h, votingPeriod: 2h, timelock: 90m}";
+
+    private const string Votes = "governance: dao, market: token, venue: pool, budget: 1B USD";
+
+    /// <summary>Attacks that succeed on every path if they have the time.</summary>
+    private static readonly Setup[] Setups =
+    [
+        new("vote-buying", $"{Votes}, source: bribed", $"{Pool}, {Dao}", "kept: 0"),
+        new("vote-buying", $"{Votes}, dailyVolume: 20M token", $"{Pool}, {Dao}", "kept: 0"),
+        new("bridge-key-compromise", Keys,
+            "victim: {kind: multisig-bridge, launchRate: 1M /yr, rationality: 32}", "budget: 0 USD"),
+        new("bridge-key-compromise", Keys,
+            "victim: {kind: council-treasury, launchRate: 1M /yr, rationality: 32}", "budget: 0 USD"),
+        new("bridge-key-compromise", Keys,
+            $"{Chain}, victim: {{kind: security-council, upgradeDelay: 6h, blindness: 1}}, "
+            + "rollup: {kind: optimistic-rollup, chain: chain, council: victim}", "budget: 0 USD"),
+        new("challenge-censorship", "target: victim, budget: 10B USD",
+            $"{Chain}, victim: {{kind: optimistic-bridge, chain: chain, window: 5h, limit: none}}",
+            "paymentPerBlock: 1B USD"),
+        new("challenge-censorship", "target: victim, budget: 10B USD",
+            $"{Chain}, victim: {{kind: optimistic-rollup, chain: chain, window: 5h}}", "paymentPerBlock: 1B USD"),
+        new("double-spend", "target: desk, budget: 1B USD",
+            "mined: {kind: proof-of-work-chain, market: token, rentableHash: 2}, "
+            + "desk: {kind: deposit-desk, chain: mined, confirmations: 30 blocks}", "kept: 0"),
+        new("validator-bribery", "target: stake, budget: 1000B USD",
+            "stake: {kind: validator-stake, market: token, securedValue: 200B USD}", "kept: 0"),
+        new("stale-price-borrow", "lending: lender, venue: pool",
+            $"{Pool}, {Host}, feed: {{kind: push-feed, market: token, host: host}}, "
+            + "lender: {kind: cdp-lending, oracle: feed, router: pool, debt: 1M USD, utilisationStart: 5 %}",
+            "speed: 0 USD/s", "{at: 1h, shock: host-takeover, host: host, for: 1d}"),
+        new("loot-sale", "target: bridge, venue: pool, market: token",
+            $"{Pool}, {Host}, {Chain}, bridge: {{kind: multisig-bridge, chain: chain, host: host}}",
+            "severity: 0", "{at: 4h, shock: host-takeover, host: host, for: 1d}"),
+        new("twap-manipulation",
+            "target: twap, lending: lender, budget: 300k USD, collateral: 230k USD, targetMultiple: 10, holdTime: 3h, "
+            + "patience: 2d",
+            "pool: {kind: constant-product-venue, market: token, liquidity: 60k USD, arbitrage: false, "
+            + "turnover: 0 /yr}, "
+            + "twap: {kind: twap-oracle, venue: pool, window: 2h, breakLimit: none}, "
+            + "lender: {kind: cdp-lending, oracle: twap, router: pool, debt: 20M USD, utilisationStart: 20 %}",
+            "passThrough: 0"),
+    ];
+
+    public static TheoryData<string> AttackKinds =>
+        [.. ComponentCatalog.Default.Components.Values.Where(kind => kind.IsAttack).Select(kind => kind.Name)];
+
+    [Theory]
+    [MemberData(nameof(AttackKinds))]
+    public void At_every_horizon_an_attack_succeeds_or_is_blocked_by_the_horizon(string kind)
+    {
+        foreach (var setup in GetSetups(kind))
+        {
+            var complete = CampaignRun.Means(setup.ToCampaign(LongHorizonHours));
+            Assert.Equal((setup, 1, 0), (setup, complete("it.success"), complete("it.obstacle")));
+
+            for (var hours = OnsetHours + 1; hours < LongHorizonHours; hours++)
+            {
+                var mean = CampaignRun.Means(setup.ToCampaign(hours));
+                var blockedShare = mean("it.obstacle") / (int)Obstacle.Horizon;
+                var successRate = mean("it.success");
+                Assert.True(Math.Abs(blockedShare + successRate - 1) < 1e-9,
+                    $"{setup}, {hours} h: {successRate} of the paths succeed and {blockedShare} are blocked");
+            }
+        }
+    }
+
+    [Theory]
+    [MemberData(nameof(AttackKinds))]
+    public void An_attack_that_is_deterred_is_not_blocked_by_the_horizon(string kind)
+    {
+        // A push whose onset is too late is blocked whatever it costs, so it gets the time for its hold.
+        var hours = kind == "twap-manipulation" ? LongHorizonHours : OnsetHours + 1;
+        foreach (var setup in GetSetups(kind))
+        {
+            var deterred = setup with { Settings = $"{setup.Settings}, {setup.Deterrent}" };
+
+            var mean = CampaignRun.Means(deterred.ToCampaign(hours));
+
+            Assert.Equal((setup, 0), (setup, mean("it.engaged")));
+            Assert.InRange(mean("it.obstacle"), (int)Obstacle.Occasion, (int)Obstacle.Reach);
+        }
+    }
+
+    /// <summary>Guardians veto two of three proposals within the three days, so the median path is safe. The rest would
+    /// be executed on day 7.</summary>
+    [Theory]
+    [InlineData("3d", RunStatus.NotTested)]
+    [InlineData("14d", RunStatus.Fail)]
+    public void A_veto_on_the_median_path_does_not_hide_a_vote_that_ends_after_the_horizon(
+        string horizon, RunStatus expected)
+    {
+        var campaign = Written.Campaign($$"""
+            version: 1
+            campaign: veto
+            seed: 1
+            paths: 512
+            scenario:
+              horizon: {{horizon}}
+              tick: 2h
+              instances:
+                token: {kind: gbm-market, spot: 10 USD}
+                {{Pool}}
+                dao: {kind: token-governance, treasury: 5B USD, noticeTime: 60h}
+              stress:
+                - {name: it, at: 2h, attack: vote-buying, {{Votes}}, source: bribed}
+            across: {}
+            objectives:
+              loss: minimise dao.stolen.mean
+            thresholds:
+              - dao.isCaptured.prob < 2 %
+            """);
+
+        Assert.Equal(expected, new ReportData(Band.Outcome(campaign)).Assessment.Status);
+    }
+
+    private static Setup[] GetSetups(string kind)
+    {
+        var setups = Array.FindAll(Setups, setup => setup.Kind == kind);
+        Assert.True(setups.Length > 0, $"Add a scenario for {kind} to {nameof(Setups)}.");
+        return setups;
+    }
+
+    /// <summary>An attack, the instances that it needs, a setting that keeps it from starting, and a shock that gives
+    /// it its opportunity.</summary>
+    private sealed record Setup(string Kind, string Settings, string Instances, string Deterrent, string Shock = "")
+    {
+        public string ToCampaign(int horizonHours) => $$"""
+            version: 1
+            campaign: horizon
+            seed: 1
+            paths: 8
+            scenario:
+              horizon: {{horizonHours}}h
+              tick: 1h
+              instances: {token: {kind: gbm-market, spot: 10 USD, volatility: 1 %/yr}, {{Instances}}}
+              stress: [{name: it, at: {{OnsetHours}}h, attack: {{Kind}}, {{Settings}}}, {{Shock}}]
+            across: {}
+            objectives:
+              success: minimise it.success.mean
+            """;
+    }
+}
