@@ -59,6 +59,11 @@ public static class CheckCommand
                 var values = new Dictionary<string, BigInteger>(constants, StringComparer.Ordinal);
                 point.ForEach(p => values[p.Constant] = p.Value);
                 var model = CheckFile.Read(path, bytes, values, problems) ?? throw new CommandException(problems);
+                if (parsed.GetValue(replay) is not null)
+                {
+                    CheckReplay(model);
+                }
+
                 var clock = Stopwatch.StartNew();
                 void Show(ExplorationProgress now) => Progress(terminal, now, clock);
                 var (outcome, time) = link is not null
@@ -86,11 +91,33 @@ public static class CheckCommand
         Encoding.UTF8.GetString(text),
         [.. constants.Select(c => FormattableString.Invariant($"{c.Key}={c.Value}"))], states);
 
+    /// <summary>Rejects a model whose counterexamples cannot be replayed, before time is spent on the search.</summary>
+    private static void CheckReplay(CheckModel model)
+    {
+        CommonOptions.Check(model.Replay is not null, $"--replay: {model.Name} has no 'replay' section; add one that "
+            + "maps its actions to shocks and attacks, or remove --replay");
+        var problems = new Problems();
+        _ = Replay.Of(model, [], problems);
+        if (problems.Any)
+        {
+            throw new CommandException(problems);
+        }
+    }
+
+    /// <summary>Writes a counterexample as a campaign. A failure is only noted, so that the verdict is still shown.
+    /// </summary>
     private static void Write(CheckModel model, RuleOutcome broken, string to, Terminal terminal)
     {
         var problems = new Problems();
-        var campaign = Replay.Of(model, broken.Trace, problems) ?? throw (problems.Any ? new CommandException(problems)
-            : new CommandException(Exit.Usage, $"{model.Name} has no 'replay': what its actions are in a campaign"));
+        if (Replay.Of(model, broken.Trace, problems) is not { } campaign)
+        {
+            var reason = problems.Any
+                ? problems.ToString()
+                : $"no action of the counterexample to {broken.Name} is listed under replay.actions";
+            terminal.Note($"{to} was not written: {reason}");
+            return;
+        }
+
         File.WriteAllText(to, campaign.Text);
         terminal.Note($"{broken.Name} as a campaign: scenariogrid run {to}");
     }

@@ -44,6 +44,13 @@ public static class CompareCommand
             var problems = new Problems();
             var wanted = (parsed.GetValue(limits) ?? [])
                 .Select(l => ChangeLimit.Read(l, b.Campaign, problems)).ToList();
+            foreach (var limit in wanted.OfType<ChangeLimit>().Where(l => a.Find(l.Measure, l.Statistic) is null))
+            {
+                var name = Problem.Quote($"{limit.Measure}.{limit.Statistic}");
+                problems.Add("--fail-if", 1, 1, "UNKNOWN_MEASURE",
+                    $"the run {known.Run} has no {name}; name a measure that both runs have");
+            }
+
             if (problems.Any)
             {
                 throw new CommandException(problems);

@@ -57,7 +57,7 @@ public static class ExportCommand
                 });
             }
 
-            ShowCommand.NoteUnfinished(folder, new Terminal(noColor: true));
+            ShowCommand.NoteUnreliable(folder, new Terminal(noColor: true));
             return Exit.Ok;
         });
         return command;

@@ -50,7 +50,7 @@ public static partial class QueryCommand
                     var tables = await GetTablesAsync(folder, scratch, statement, terminal, stopOrTimeout);
                     using var query = new RunQuery(tables, MemoryBytes, Names(folder));
                     Query(query, statement, parsed.GetValue(output)!, terminal, stopOrTimeout);
-                    ShowCommand.NoteUnfinished(folder, terminal);
+                    ShowCommand.NoteUnreliable(folder, terminal);
                     return Exit.Ok;
                 }, s_grace, stopOrTimeout);
             }
@@ -81,9 +81,18 @@ public static partial class QueryCommand
         stop.ThrowIfCancellationRequested();
         RowWriter? rows = null;
         query.Run(sql, head => rows = new RowWriter(Console.Out, output, Distinct(head), terminal), row =>
-            rows!.Add(row), stop);
+            rows!.Add(Array.ConvertAll(row, SpellInfinity)), stop);
         rows?.Dispose();
     }
+
+    /// <summary>Replaces an infinite number by text, because it would otherwise be written like a missing value.
+    /// </summary>
+    private static object? SpellInfinity(object? value) => value switch
+    {
+        double.PositiveInfinity or float.PositiveInfinity => "Infinity",
+        double.NegativeInfinity or float.NegativeInfinity => "-Infinity",
+        _ => value,
+    };
 
     /// <summary>Returns the Parquet files of each table that the query may use.</summary>
     private static async Task<Dictionary<string, IReadOnlyList<string>>> GetTablesAsync(

@@ -1,4 +1,5 @@
 using System.CommandLine;
+using ScenarioGrid.Assessment;
 using ScenarioGrid.Reports.Runs;
 
 namespace ScenarioGrid.Cli.Commands;
@@ -24,6 +25,17 @@ public static class ShowCommand
             return Exit.Ok;
         });
         return command;
+    }
+
+    /// <summary>Notes that a run is disputed or incomplete, for commands whose output has no status.</summary>
+    public static void NoteUnreliable(RunFolder folder, Terminal terminal)
+    {
+        NoteUnfinished(folder, terminal);
+        var hasAllCells = folder.Count == folder.Grid.Count;
+        if (hasAllCells && folder.Manifest is { State: "completed", Status: RunStatus.Incomplete })
+        {
+            terminal.Note($"{folder.Id} is incomplete; see the reason with: scenariogrid show {folder.Id}");
+        }
     }
 
     /// <summary>Says how to go on when cells are missing or in doubt, so that nobody takes a part for the

@@ -58,18 +58,30 @@ internal sealed class SeriesFiles(InputFolders folders, ComponentCatalog catalog
 
         foreach (var shift in join.FindTimeShifts())
         {
-            var at = files[shift.Second].Node;
-            if (files[shift.First].HasStamp || files[shift.Second].HasStamp)
-            {
-                problems.Warn(at, "SERIES_SHIFT", shift.Message);
-            }
-            else
-            {
-                problems.Add(at, "SERIES_SHIFT", $"{shift.Message}; if the lag is real, write stamp: start");
-            }
+            ReportShift(files[shift.Early], files[shift.Late], shift.Message, problems);
         }
 
         return [.. files.Select((file, index) => Encode(file, join, index, problems)).OfType<ImportedTable>()];
+    }
+
+    /// <summary>Reports a shift as an error, or as a warning if <c>stamp: start</c> on the later file confirms it.
+    /// </summary>
+    /// <remarks><c>stamp: end</c> never confirms a shift: it is an attempt to remove one, and has failed.</remarks>
+    private static void ReportShift(MarketFile early, MarketFile late, string message, Problems problems)
+    {
+        if (early.Bars.IsStampedAtEnd || late.Bars.IsStampedAtEnd)
+        {
+            problems.Add(early.Bars.IsStampedAtEnd ? early.Node : late.Node, "SERIES_SHIFT", message);
+        }
+        else if (late.HasStamp)
+        {
+            problems.Warn(late.Node, "SERIES_SHIFT", message);
+        }
+        else
+        {
+            problems.Add(
+                late.Node, "SERIES_SHIFT", $"{message}; if the lag is real, write stamp: start for {late.Bars.File}");
+        }
     }
 
     private static ImportedTable? Encode(MarketFile file, PriceJoin join, int index, Problems problems)

@@ -163,7 +163,8 @@ internal sealed class DeclarationReader(KeyReader keys, FormulaBinder binder)
         if (low < -long.MaxValue || high > long.MaxValue)
         {
             throw new FormulaException(
-                $"the bounds of {shape.Name} do not fit 64 bits; store a small number and scale it in a definition",
+                $"the bounds of {shape.Name} must lie between -(2^63 - 1) and 2^63 - 1; store a smaller number and "
+                + "scale it in a definition",
                 0, "RANGE");
         }
 

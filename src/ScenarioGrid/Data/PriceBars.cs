@@ -43,6 +43,7 @@ public sealed class PriceBars
         ArgumentNullException.ThrowIfNull(rows);
         File = file;
         HasRange = hasRange;
+        IsStampedAtEnd = isStampedAtEnd;
         _rowName = rowName;
         if (rows.Count < MinRows)
         {
@@ -69,6 +70,7 @@ public sealed class PriceBars
     {
         File = whole.File;
         HasRange = whole.HasRange;
+        IsStampedAtEnd = whole.IsStampedAtEnd;
         Step = whole.Step;
         Warnings = whole.Warnings;
         Rows = rows;
@@ -83,6 +85,9 @@ public sealed class PriceBars
 
     /// <summary>Whether highs and lows are known.</summary>
     public bool HasRange { get; }
+
+    /// <summary>Whether the file's times were read as the ends of its bars, and so moved back by one bar.</summary>
+    public bool IsStampedAtEnd { get; }
 
     /// <summary>The length of a bar in seconds.</summary>
     public double Step { get; }

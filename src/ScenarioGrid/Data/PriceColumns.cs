@@ -19,6 +19,10 @@ internal sealed partial class PriceColumns
     private static readonly string[] CloseNames =
         ["close", "closeprice", "priceclose", "closelast", "c", "last", "price", "priceusd", "adjclose"];
 
+    private static readonly string[] OpenNames = ["open", "openprice", "priceopen", "o"];
+    private static readonly string[] HighNames = ["high", "highprice", "pricehigh", "h"];
+    private static readonly string[] LowNames = ["low", "lowprice", "pricelow", "l"];
+
     private static readonly string[] SymbolNames = ["symbol", "ticker", "instrumentname", "pair"];
 
     private readonly string _file;
@@ -105,6 +109,15 @@ internal sealed partial class PriceColumns
     private static string Normalise(string name) =>
         string.Concat(name.Where(char.IsLetterOrDigit).Select(char.ToLowerInvariant));
 
+    private static string[] WithSuffix(string[] names, string suffix) => Array.ConvertAll(names, name => name + suffix);
+
+    private static bool LooksLikeRange(string name)
+    {
+        var normalised = Normalise(name);
+        var words = Word().Matches(name).Select(word => Normalise(word.Value)).Append(normalised);
+        return !NonPriceWord().IsMatch(normalised) && (normalised is "min" or "max" || words.Any(RangeWord().IsMatch));
+    }
+
     private int? FindClock()
     {
         var next = _time + 1;
@@ -165,21 +178,44 @@ internal sealed partial class PriceColumns
 
     private int[] FindPricesInHeader()
     {
-        var close = FindUsual("close", CloseNames)
-            ?? throw Error($"no column is called close or price; name one with the option close{ListColumns()}");
-        var open = FindUsual("open", ["open", "openprice", "priceopen", "o"]);
-        var high = FindUsual("high", ["high", "highprice", "pricehigh", "h"]);
-        var low = FindUsual("low", ["low", "lowprice", "pricelow", "l"]);
-        if (open is not null && high is not null && low is not null)
+        var suffix = FindCurrencySuffix();
+        var close = FindUsual("close", [.. WithSuffix(CloseNames, suffix), .. CloseNames]);
+        var open = FindUsual("open", WithSuffix(OpenNames, suffix));
+        var high = FindUsual("high", WithSuffix(HighNames, suffix));
+        var low = FindUsual("low", WithSuffix(LowNames, suffix));
+        if (open is not null && high is not null && low is not null && close is not null)
         {
-            return [open.Value, high.Value, low.Value, close];
+            return [open.Value, high.Value, low.Value, close.Value];
         }
 
         // Dropping the lows without notice would hide the worst prices.
-        return high is null && low is null
-            ? [close]
-            : throw Error("it has only some of the columns open, high and low; name all four price columns, or use "
-                + $"the option close to read closes alone{ListColumns()}");
+        var hasRange = (open ?? high ?? low) is not null
+            || _names.Where((_, column) => column != _time && IsSelected(column)).Any(LooksLikeRange);
+        if (hasRange)
+        {
+            throw Error("only some of the columns open, high, low and close are recognised; name all four with the "
+                + $"options of those names, or use the option close to read closes alone{ListColumns()}");
+        }
+
+        return close is not null
+            ? [close.Value]
+            : throw Error($"no column is called close or price; name one with the option close{ListColumns()}");
+    }
+
+    /// <summary>Returns the currency that ends the names of the open, the high and the low, as in "Low (USD)". The
+    /// result is empty if there is none, if there are several, or if the columns also exist without one.</summary>
+    private string FindCurrencySuffix()
+    {
+        var names = _names.Where((_, column) => IsSelected(column)).Select(Normalise).ToHashSet();
+        bool Exists(string[] usual, string suffix) => names.Overlaps(WithSuffix(usual, suffix));
+
+        var suffixes = names
+            .SelectMany(name => LowNames.Where(low => name.StartsWith(low, StringComparison.Ordinal))
+                .Select(low => name[low.Length..]))
+            .Where(suffix => CurrencySuffix().IsMatch(suffix) && Exists(OpenNames, suffix) && Exists(HighNames, suffix))
+            .Distinct()
+            .ToList();
+        return suffixes.Count == 1 ? suffixes[0] : "";
     }
 
     private int? FindUsual(string option, string[] names) => names
@@ -228,4 +264,19 @@ internal sealed partial class PriceColumns
 
     [GeneratedRegex(@"^\d\d?:\d\d")]
     private static partial Regex Clock();
+
+    /// <summary>Matches a normalised currency code such as usd, usdt or steth, or no suffix.</summary>
+    [GeneratedRegex("^(?!time$|date$)([a-z]{3,6})?$")]
+    private static partial Regex CurrencySuffix();
+
+    /// <summary>Matches a word of a name in snake case, camel case or plain text.</summary>
+    [GeneratedRegex("[A-Z]?[a-z]+|[A-Z]+(?![a-z])")]
+    private static partial Regex Word();
+
+    /// <summary>Matches the start of a lower-case text that suggests an open, a high or a low.</summary>
+    [GeneratedRegex("^(open|high|low|(hi|lo)$|(min|max)(imum)?price|price(min|max))")]
+    private static partial Regex RangeWord();
+
+    [GeneratedRegex("time|date|interest")]
+    private static partial Regex NonPriceWord();
 }

@@ -3,10 +3,10 @@ using ScenarioGrid.Models.Kernel;
 namespace ScenarioGrid.Data;
 
 /// <summary>Evidence that the times of two files are shifted against each other.</summary>
-/// <param name="First">The index of one file.</param>
-/// <param name="Second">The index of the other file.</param>
+/// <param name="Early">The index of the file in which a price move has the earlier time.</param>
+/// <param name="Late">The index of the file in which it has the later time.</param>
 /// <param name="Message">The evidence and the fix.</param>
-public sealed record TimeShift(int First, int Second, string Message);
+public sealed record TimeShift(int Early, int Late, string Message);
 
 /// <summary>Price files cut to the period that all of them cover, so that equal positions mean equal times.</summary>
 /// <remarks>The period runs from the first to the last time that is in every file. Gaps inside it remain gaps of the
@@ -15,7 +15,11 @@ public sealed class PriceJoin
 {
     private const int MaxSampledBars = 20_000;
     private const int MaxReferenceFiles = 8;
-    private const int MaxZoneHours = 14;
+    private const int MaxShiftBars = 7;
+    private const int SecondsPerHour = 3600;
+
+    /// <summary>Twice the largest offset from UTC, because a correction with the wrong sign doubles a shift.</summary>
+    private const int MaxShiftHours = 28;
 
     /// <summary>Joins files on their times.</summary>
     /// <param name="files">At least one file.</param>
@@ -54,8 +58,8 @@ public sealed class PriceJoin
     public SeriesTable ToSeries(int index, bool fillGaps) =>
         Files[index].ToSeries(fillGaps, startsAtFirstClose: Files.Any(file => !file.HasRange));
 
-    /// <summary>Finds pairs of files whose returns correlate far more strongly after a shift by one bar or by whole
-    /// hours.</summary>
+    /// <summary>Finds pairs of files whose returns correlate far more strongly after a shift by up to 7 bars, or
+    /// by up to 28 whole hours and one bar.</summary>
     /// <remarks>Vendors label a close with the start or the end of its bar, and some use local time. A join of such
     /// files loses their correlation although the dates agree. Each file is compared with the first eight, on the
     /// first 20,000 bars. The gain in correlation must exceed 0.25 and 6 / sqrt(n) for n returns.</remarks>
@@ -85,26 +89,56 @@ public sealed class PriceJoin
                 + $"the period common to all files ({DescribePeriod(joined)})";
     }
 
+    /// <summary>Returns the shifts to examine, in bars.</summary>
+    private static IEnumerable<int> GetLags(double step)
+    {
+        var zoneLags = Enumerable.Range(-MaxShiftHours, 2 * MaxShiftHours + 1)
+            .Where(hours => hours * SecondsPerHour % step == 0)
+            .Select(hours => (int)(hours * SecondsPerHour / step))
+            .SelectMany(bars => Enumerable.Range(bars - 1, 3));
+        return Enumerable.Range(-MaxShiftBars, 2 * MaxShiftBars + 1).Union(zoneLags);
+    }
+
+    /// <summary>Describes the change that aligns two files, given the options with which they were read.</summary>
+    private static string DescribeAlignment(PriceBars early, PriceBars late, int bars)
+    {
+        var seconds = bars * late.Step;
+        var hours = seconds / SecondsPerHour;
+        var mayBeZone = double.IsInteger(hours) && hours <= MaxShiftHours && late.Step <= SecondsPerHour;
+        return (bars, early.IsStampedAtEnd, late.IsStampedAtEnd) switch
+        {
+            (1, true, _) => $"remove the option stamp from {early.File}",
+            (1, false, false) => $"set stamp to end for {late.File}",
+            (2, true, false) => $"remove the option stamp from {early.File} and set stamp to end for {late.File}",
+            _ when mayBeZone => $"add {hours} h to the timeZone offset of {late.File}, or subtract {hours} h from "
+                + $"that of {early.File}",
+            _ => $"move the times in {late.File} back by {seconds} s",
+        };
+    }
+
     private TimeShift? FindTimeShift(int first, int second, double[][] returns)
     {
         var step = Files[0].Step;
-        var zoneLags = Enumerable.Range(-MaxZoneHours, 2 * MaxZoneHours + 1)
-            .Where(hours => hours * 3600 % step == 0).Select(hours => (int)(hours * 3600 / step));
         var (unshifted, _) = Correlate(returns[first], returns[second], 0);
-        var (lag, (shifted, count)) = zoneLags.Union([-1, 1])
+
+        // Filtering comes first, so that a chance correlation of a few overlapping bars cannot hide a real shift.
+        var significant = GetLags(step)
             .Select(bars => (Lag: bars, Result: Correlate(returns[first], returns[second], bars)))
-            .MaxBy(candidate => candidate.Result.Correlation);
-        if (shifted - Math.Abs(unshifted) <= Math.Max(0.25, 6 / Math.Sqrt(count)))
+            .Where(candidate => candidate.Result.Correlation - Math.Abs(unshifted)
+                > Math.Max(0.25, 6 / Math.Sqrt(candidate.Result.Count)))
+            .ToList();
+        if (significant.Count == 0)
         {
             return null;
         }
 
-        var late = Files[lag > 0 ? second : first].File;
-        var early = Files[lag > 0 ? first : second].File;
-        return new TimeShift(first, second, $"the times of {late} appear to be {Math.Abs(lag) * step} s later than "
-            + $"those of {early}: the signs of their returns imply a correlation of {unshifted:0.00} as dated and "
-            + $"{shifted:0.00} after that shift; set stamp to end for a file whose times are the ends of its bars "
-            + "(CoinGecko), or set timeZone");
+        var (lag, (shifted, _)) = significant.MaxBy(candidate => candidate.Result.Correlation);
+        var late = lag > 0 ? second : first;
+        var early = lag > 0 ? first : second;
+        var alignment = DescribeAlignment(Files[early], Files[late], Math.Abs(lag));
+        return new TimeShift(early, late, $"the times of {Files[late].File} appear to be {Math.Abs(lag) * step} s "
+            + $"later than those of {Files[early].File}: the signs of their returns imply a correlation of "
+            + $"{unshifted:0.00} as dated and {shifted:0.00} after that shift; to align them, {alignment}");
     }
 
     /// <summary>Returns the log-return of each step of the grid, or NaN where it is unknown.</summary>

@@ -6,6 +6,34 @@ namespace ScenarioGrid.Cli.Tests.Commands;
 public class CheckCommandTests
 {
     [Theory]
+    [InlineData("x <= 1", "", Exit.Usage, "has no 'replay' section")]
+    [InlineData("x = 0", "", Exit.Usage, "has no 'replay' section")]
+    [InlineData("x = 0", "replay: {actions: {}, campaign: {}}", Exit.Usage, "step")]
+    [InlineData("x = 0", "replay: {step: 1h, actions: {}, campaign: {}}", Exit.Threshold, "was not written")]
+    public async Task An_impossible_replay_is_rejected_before_the_search_or_leaves_the_verdict_visible(
+        string invariant, string replay, int exit, string message)
+    {
+        using var folder = new TempFolder();
+        await File.WriteAllTextAsync(folder["model.yaml"], $"""
+            version: 1
+            model: m
+            variables:
+              x: 0..1
+            actions:
+              up: x = 0 -> x = 1
+            invariants:
+              rule: {invariant}
+            {replay}
+            """);
+
+        var ended = (await ConsoleRun.Of("check", folder["model.yaml"], "--replay", folder["out.yaml"])).Expect(exit);
+
+        Assert.Contains(message, ended.Error, StringComparison.Ordinal);
+        Assert.Equal(exit == Exit.Usage ? null : "Verdict: fail", ended.OutLines.LastOrDefault());
+        Assert.False(File.Exists(folder["out.yaml"]));
+    }
+
+    [Theory]
     [InlineData("lending", "G=1", Exit.Threshold)]
     [InlineData("bridge", "C=2", Exit.Ok)]
     public async Task A_cluster_is_asked_until_it_has_looked_and_the_answer_is_the_same(

@@ -51,5 +51,25 @@ public class CompareCommandTests(SmallRun run)
         Assert.Contains(text, (await Of("done", "done", "--fail-if", limit)).Expect(Exit.Usage).Error,
             StringComparison.Ordinal);
 
+    [Fact]
+    public async Task A_limit_on_a_measure_that_only_one_run_has_is_a_usage_error()
+    {
+        using var folder = new TempFolder();
+        await File.WriteAllTextAsync(folder["other.yaml"], """
+            version: 1
+            campaign: other
+            paths: 8
+            scenario: {horizon: 1h, tick: 10m, instances: {btc: {kind: gbm-market}}}
+            """);
+        (await ConsoleRun.Of("run", folder["other.yaml"], "--runs", folder.Path, "--id", "other")).Expect(Exit.Ok);
+        var other = folder["other"] + ":0";
+
+        foreach (var (from, to) in new[] { ("done:0", other), (other, "done:0") })
+        {
+            var ended = (await Of(from, to, "--fail-if", "btc.price.mean > +5 %")).Expect(Exit.Usage);
+            Assert.Contains("UNKNOWN_MEASURE", Assert.Single(ended.ErrorLines), StringComparison.Ordinal);
+        }
+    }
+
     private Task<Ended> Of(params string[] args) => ConsoleRun.Of(["compare", .. args, "--runs", run.Root]);
 }

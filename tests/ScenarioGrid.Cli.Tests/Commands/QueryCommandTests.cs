@@ -52,6 +52,15 @@ public class QueryCommandTests(SmallRun run)
         Assert.Equal(["twap_mean", "geometric", "arithmetic"], asked.Expect(Exit.Ok).OutLines);
     }
 
+    [Theory]
+    [InlineData("csv", "Infinity,-Infinity,")]
+    [InlineData("jsonl", """{"a":"Infinity","b":"-Infinity","c":null}""")]
+    public async Task Infinite_values_differ_from_missing_ones(string format, string expected)
+    {
+        var ended = await Of(Exit.Ok, "select 'inf'::double as a, '-inf'::float as b, null::double as c", "-o", format);
+        Assert.Equal(expected, ended.OutLines[^1]);
+    }
+
     [Fact]
     public async Task Numbers_are_those_of_the_export()
     {

@@ -1,6 +1,7 @@
 using System.Security.Cryptography;
 using System.Text;
 using System.Text.Json;
+using System.Text.Json.Nodes;
 using ScenarioGrid.Reports.Runs;
 
 namespace ScenarioGrid.Cli.Tests.Commands;
@@ -61,6 +62,34 @@ public class ResumeCommandTests(SmallRun run)
             (await ConsoleRun.Of("show", "done", "--runs", copy.Path)).Expect(Exit.NotFound).ErrorLines);
         Assert.Contains(path, line, StringComparison.Ordinal);
         Assert.Contains(why, line, StringComparison.Ordinal);
+    }
+
+    [Fact]
+    public async Task An_oversized_campaign_file_is_rejected()
+    {
+        using var copy = Copy();
+        await File.AppendAllTextAsync(Path.Combine(copy["done"], "campaign.yaml"), new string(' ', 1 << 20));
+        var ended = (await ConsoleRun.Of("show", "done", "--runs", copy.Path)).Expect(Exit.NotFound);
+        Assert.Contains("is larger than", Assert.Single(ended.ErrorLines), StringComparison.Ordinal);
+    }
+
+    [Theory]
+    [InlineData("status", "\"incomplete\"")]
+    [InlineData("doubtful", "2")]
+    public async Task Export_and_query_note_a_finished_run_that_is_incomplete_or_disputed(string key, string value)
+    {
+        using var copy = Copy();
+        string[][] commands = [["export", "done"], ["query", "done", "select cell from cells"]];
+        var path = Path.Combine(copy["done"], "manifest.json");
+        var manifest = JsonNode.Parse(await File.ReadAllTextAsync(path))!;
+        manifest[key] = JsonNode.Parse(value);
+        await File.WriteAllTextAsync(path, manifest.ToJsonString());
+
+        foreach (var command in commands)
+        {
+            Assert.Empty((await ConsoleRun.Of([.. command, "--runs", run.Root])).Expect(Exit.Ok).ErrorLines);
+            Assert.Single((await ConsoleRun.Of([.. command, "--runs", copy.Path])).Expect(Exit.Ok).ErrorLines);
+        }
     }
 
     [Fact]

@@ -1,3 +1,4 @@
+using System.Security.Cryptography;
 using System.Text;
 using ScenarioGrid.Campaigns;
 using ScenarioGrid.Data;
@@ -78,6 +79,52 @@ public sealed class SeriesFilesTests : IDisposable
         Assert.Equal(1, Correlation(fixedUp!), 1e-6);
         var (confirmed, _) = Bind(Markets("replay-market", "yfinance.csv", "{file: late.csv, stamp: start}"));
         Assert.Contains(confirmed!.Warnings, warning => warning.Code == "SERIES_SHIFT");
+    }
+
+    [Theory]
+    [InlineData(1, "", "", "set stamp to end for late.csv; if the lag is real, write stamp: start for late.csv")]
+    [InlineData(1, ", stamp: start", "", "set stamp to end for late.csv")]
+    [InlineData(0, ", stamp: end", "", "remove the option stamp from early.csv")]
+    [InlineData(1, ", stamp: end", "", "remove the option stamp from early.csv and set stamp to end for late.csv")]
+    [InlineData(1, ", stamp: end", ", stamp: start", "remove the option stamp from early.csv and set stamp to end")]
+    [InlineData(2, "", ", stamp: end", "move the times in late.csv back by 86400 s")]
+    [InlineData(3, "", "", "move the times in late.csv back by 259200 s")]
+    [InlineData(7, "", "", "move the times in late.csv back by 604800 s")]
+    public void A_shift_is_rejected_with_the_change_that_aligns_the_files(
+        int days, string earlyOptions, string lateOptions, string change)
+    {
+        WriteRandomWalk("early.csv", seed: 1, TimeSpan.FromDays(1), shift: 0);
+        WriteRandomWalk("late.csv", seed: 1, TimeSpan.FromDays(1), shift: days);
+        var early = $"{{file: early.csv{earlyOptions}}}";
+        var late = $"{{file: late.csv{lateOptions}}}";
+
+        foreach (var (campaign, errors) in new[] { BindReplay(early, late), BindReplay(late, early) })
+        {
+            Assert.Null(campaign);
+            Assert.Contains($"to align them, {change}", errors, StringComparison.Ordinal);
+        }
+    }
+
+    [Fact]
+    public void A_time_zone_with_the_wrong_sign_is_rejected()
+    {
+        WriteRandomWalk("utc.csv", seed: 1, TimeSpan.FromHours(1), shift: 0);
+        WriteRandomWalk("tokyo.csv", seed: 1, TimeSpan.FromHours(1), shift: 9);
+
+        Assert.Contains("add 18 h to the timeZone offset of tokyo.csv",
+            Errors("utc.csv", "{file: tokyo.csv, timeZone: '-09:00'}"), StringComparison.Ordinal);
+        var (aligned, _) = BindReplay("utc.csv", "{file: tokyo.csv, timeZone: '+09:00'}");
+        Assert.Equal(1, Correlation(aligned!), 1e-6);
+    }
+
+    [Theory]
+    [InlineData(1), InlineData(24)]
+    public void Independent_files_are_not_reported_as_shifted(int barHours)
+    {
+        var files = Enumerable.Range(0, 16)
+            .Select(seed => WriteRandomWalk($"{seed}.csv", seed, TimeSpan.FromHours(barHours), shift: 0))
+            .Select(path => PriceFile.Read(path, new()));
+        Assert.Empty(new PriceJoin([.. files]).FindTimeShifts());
     }
 
     [Fact]
@@ -200,6 +247,25 @@ public sealed class SeriesFilesTests : IDisposable
     private static string Markets(string kind, params string[] series) =>
         "version: 1\ncampaign: markets\npaths: 8\nscenario:\n  horizon: 2d\n  tick: 1d\n  instances:\n"
         + string.Concat(series.Select((value, i) => $"    m{i}: {{kind: {kind}, series: {value}}}\n"));
+
+    /// <summary>Writes 200 closes that depend only on the seed, dated a number of bars late.</summary>
+    private string WriteRandomWalk(string name, int seed, TimeSpan step, int shift)
+    {
+        var lines = new List<string> { "date,close" };
+        var price = 100_000;
+        for (var bar = 0; bar < 200; bar++)
+        {
+            price += (sbyte)SHA256.HashData([(byte)seed, (byte)bar])[0];
+            lines.Add($"{new DateTime(2023, 1, 1) + step * (bar + shift):s},{price}");
+        }
+
+        var path = Path.Combine(_folder, name);
+        File.WriteAllLines(path, lines);
+        return path;
+    }
+
+    private (Campaign? Campaign, string Errors) BindReplay(params string[] series) =>
+        Bind(Markets("replay-market", series));
 
     private string Errors(params string[] series) => Bind(Markets("replay-market", series)).Errors;
 

@@ -54,6 +54,9 @@ public sealed class PriceFileTests : IDisposable
     [InlineData("PostgreSQL", "time\topen\thigh\tlow\tclose", "{0:yyyy-MM-dd HH:mm:ss}+00\t{2}\t{3}\t{4}\t{5}")]
     [InlineData("Nanoseconds", "unix,open,high,low,close", " \"{1}000000000\" ,{2},{3},{4},{5}\n  ")]
     [InlineData("Two time columns", "Date,Time,Open,High,Low,Close", "{0:dd.MM.yyyy},{0:HH:mm:ss},{2},{3},{4},{5}")]
+    [InlineData("Currency in brackets", "date,Open (USD),High (USD),Low (USD),price", "{0:s},{2},{3},{4},{5}")]
+    [InlineData("Currency suffix", "date,open_eur,high_eur,low_eur,price_usd,close_eur", "{0:s},{2},{3},{4},1,{5}")]
+    [InlineData("Token suffix", "date,openPriceUSDT,highPriceUSDT,lowPriceUSDT,priceUSDT", "{0:s},{2},{3},{4},{5}")]
     [InlineData("Digits only", "date,open,high,low,close", "{0:yyyyMMddHHmm},{2},{3},{4},{5}")]
     public void A_vendor_layout_gives_the_same_bars_in_either_order(string vendor, string header, string row)
     {
@@ -259,6 +262,27 @@ public sealed class PriceFileTests : IDisposable
             await File.WriteAllBytesAsync(file, content);
             Assert.Matches("^[^\n]*p.parquet: cannot be read[^\n]*$", ErrorOf(file));
         }
+    }
+
+    [Theory]
+    [InlineData("price,Low (USD)", true)]
+    [InlineData("price,open", true)]
+    [InlineData("price,ETH.Low", true)]
+    [InlineData("price,24hHigh", true)]
+    [InlineData("price,min_price", true)]
+    [InlineData("price,open_usd,high_usd,low_usd,open_eur,high_eur,low_eur", true)]
+    [InlineData("settle,open,high,low", true)]
+    [InlineData("price,open_interest,net_flow,max_supply,timeHigh", false)]
+    public void A_column_that_looks_like_an_open_high_or_low_is_not_dropped_silently(string columns, bool isRejected)
+    {
+        var cells = string.Concat(columns.Split(',').Select(_ => ",1"));
+        var text = $"date,{columns}\n2023-01-01{cells}\n2023-01-02{cells}\n2023-01-03{cells}\n";
+
+        var error = Record.Exception(() => Read(text));
+
+        Assert.Equal(isRejected, error is not null);
+        Assert.Equal(isRejected, error?.Message.Contains("name all four", StringComparison.Ordinal) == true);
+        Assert.False(Read(text, "close=2").HasRange);
     }
 
     private static string ErrorOf(string file) =>

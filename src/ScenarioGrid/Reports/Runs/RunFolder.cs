@@ -86,7 +86,7 @@ public sealed partial class RunFolder : IDisposable
     public static async Task<RunFolder> Open(string path, ComponentCatalog catalog, bool isMended = false)
     {
         var manifest = RunManifest.Read(Path.Combine(path, "manifest.json"));
-        var campaign = await RunInputs.ReadAsync(path, manifest.InputHash, catalog);
+        var campaign = RunInputs.Read(path, manifest.InputHash, catalog);
         var folder = new RunFolder(path, campaign, manifest);
         await folder.Load(isMended);
         return folder;

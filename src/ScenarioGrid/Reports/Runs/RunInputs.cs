@@ -29,7 +29,7 @@ internal static class RunInputs
     /// <param name="catalog">The component kinds.</param>
     /// <exception cref="RunFolderException">An input is missing, changed or invalid, or the folder contains a link.
     /// </exception>
-    public static async Task<Campaign> ReadAsync(string path, string inputHash, ComponentCatalog catalog)
+    public static Campaign Read(string path, string inputHash, ComponentCatalog catalog)
     {
         RejectLinks(path);
         var file = Path.Combine(path, CampaignFileName);
@@ -38,7 +38,7 @@ internal static class RunInputs
             throw new RunFolderException($"{path} has no campaign.yaml; start the campaign again into a new folder");
         }
 
-        var bytes = await File.ReadAllBytesAsync(file);
+        var bytes = ReadCampaignFile(file);
         if (RunFolder.HashOf(bytes) != inputHash)
         {
             throw new RunFolderException($"{file} was changed after the run began; put it back, or start a new run");
@@ -47,6 +47,18 @@ internal static class RunInputs
         var problems = new Problems();
         return CampaignFile.Read(file, bytes, catalog, problems, ReadTables(path, bytes))
             ?? throw new RunFolderException(problems.Sorted()[0].ToString());
+    }
+
+    private static byte[] ReadCampaignFile(string file)
+    {
+        try
+        {
+            return BoundedFile.ReadAllBytes(file, SpecText.BytesMax);
+        }
+        catch (IOException e)
+        {
+            throw new RunFolderException(e.Message);
+        }
     }
 
     private static TableSet ReadTables(string path, byte[] campaignText)
