@@ -74,6 +74,15 @@ public sealed class BridgeKeyCompromise(BridgeKeyCompromise.Parameters p) : Atta
 
     protected override void Step(in Tick tick, int i)
     {
+        Act(tick, i);
+        if (tick.IsLast)
+        {
+            AttackHorizon.Block(this, i, IsUnfinished(tick, i));
+        }
+    }
+
+    private void Act(in Tick tick, int i)
+    {
         var lasts = tick.Start >= Onset && tick.Start < Onset + p.For;
         if (tick.StartBefore < Onset)
         {
@@ -96,7 +105,7 @@ public sealed class BridgeKeyCompromise(BridgeKeyCompromise.Parameters p) : Atta
 
     /// <summary>Returns the paths on which the scenario does not cover the paid time and the target's delay, or ends
     /// while the attacker holds enough keys and has not used them yet.</summary>
-    protected override Mask IsUnfinished(in Tick tick, int i)
+    private Mask IsUnfinished(in Tick tick, int i)
     {
         // The target feels the effort one tick later, so even the shortest attack takes two ticks.
         var duration = Vec.Max(PaidTime + TargetDelay[i], 2 * tick.Seconds);

@@ -120,6 +120,15 @@ public sealed class ChallengeCensorship(ChallengeCensorship.Parameters p) : Atta
 
     protected override void Step(in Tick tick, int i)
     {
+        Act(tick, i);
+        if (tick.IsLast)
+        {
+            AttackHorizon.Block(this, i, IsUnfinished(i));
+        }
+    }
+
+    private void Act(in Tick tick, int i)
+    {
         if (tick.StartBefore < Onset)
         {
             (StolenBefore[i], SlashedBefore[i]) = (TargetStolen[i], TargetSlashed[i]);
@@ -136,7 +145,7 @@ public sealed class ChallengeCensorship(ChallengeCensorship.Parameters p) : Atta
     }
 
     /// <summary>Returns the paths on which the claim is still live, or was made too late to become final.</summary>
-    protected override Mask IsUnfinished(in Tick tick, int i) => Vec.Equal(Phase[i], Claimed) | (IsTooLate[i] > 0);
+    private Mask IsUnfinished(int i) => Vec.Equal(Phase[i], Claimed) | (IsTooLate[i] > 0);
 
     /// <summary>Weighs the claim, once; paths on which he makes it.</summary>
     private Mask Weigh(in Tick tick, int i, Mask waits)

@@ -105,6 +105,15 @@ public sealed class DoubleSpend(DoubleSpend.Parameters p) : Attack
 
     protected override void Step(in Tick tick, int i)
     {
+        Act(tick, i);
+        if (tick.IsLast)
+        {
+            AttackHorizon.Block(this, i, IsUnfinished(i));
+        }
+    }
+
+    private void Act(in Tick tick, int i)
+    {
         Tries[i] = 0;
         DoubleSpent[i] = Reorg[i] = 0;
         if (tick.Start < Onset)
@@ -139,7 +148,7 @@ public sealed class DoubleSpend(DoubleSpend.Parameters p) : Attack
     }
 
     /// <summary>Returns the paths on which not even the first race has finished.</summary>
-    protected override Mask IsUnfinished(in Tick tick, int i) => (Engaged[i] > 0) & (HasFinishedRace[i] <= 0);
+    private Mask IsUnfinished(int i) => (Engaged[i] > 0) & (HasFinishedRace[i] <= 0);
 
     /// <summary>Begins where it pays.</summary>
     private void Weigh(int i, Mask waits)

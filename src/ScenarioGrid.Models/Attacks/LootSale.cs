@@ -99,6 +99,15 @@ public sealed class LootSale(LootSale.Parameters p) : Attack
 
     protected override void Step(in Tick tick, int i)
     {
+        Act(tick, i);
+        if (tick.IsLast)
+        {
+            AttackHorizon.Block(this, i, IsUnfinished(tick, i));
+        }
+    }
+
+    private void Act(in Tick tick, int i)
+    {
         Take(tick, i);
         Profit[i] += UnpaidLoan.Receive(i) * (1 - p.Laundering);
         Success[i] = (Profit[i] > 0).AsOne();
@@ -135,7 +144,7 @@ public sealed class LootSale(LootSale.Parameters p) : Attack
     }
 
     /// <summary>Returns the paths on which the first theft came too late for a sale or a loan to pay.</summary>
-    protected override Mask IsUnfinished(in Tick tick, int i) =>
+    private Mask IsUnfinished(in Tick tick, int i) =>
         (Engaged[i] > 0) & (FirstTheftTick[i] + UnpaidLoan.DelayTicks >= tick.Count);
 
     private Vec AtHand(int i) => Vec.Max(Held[i] - Sales.Open[i], 0);

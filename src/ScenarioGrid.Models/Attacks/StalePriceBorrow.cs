@@ -103,6 +103,15 @@ public sealed class StalePriceBorrow(StalePriceBorrow.Parameters p) : Attack
 
     protected override void Step(in Tick tick, int i)
     {
+        Act(tick, i);
+        if (tick.IsLast)
+        {
+            AttackHorizon.Block(this, i, IsUnfinished(tick, i));
+        }
+    }
+
+    private void Act(in Tick tick, int i)
+    {
         var lasts = tick.Start >= Onset && tick.Start < Onset + p.For;
         Settle(i);
         var room = Borrow(i, lasts);
@@ -114,7 +123,7 @@ public sealed class StalePriceBorrow(StalePriceBorrow.Parameters p) : Attack
 
     /// <summary>Returns the paths on which the first purchase came too late for its tokens, which take one tick, and
     /// the loan on them to arrive, or on which a lender that has lent before has yet to answer a request.</summary>
-    protected override Mask IsUnfinished(in Tick tick, int i)
+    private Mask IsUnfinished(in Tick tick, int i)
     {
         var isTooLate = (FirstOrderTick[i] >= 0) & (FirstOrderTick[i] + 1 + UnpaidLoan.DelayTicks >= tick.Count);
         var awaitsLoan = UnpaidLoan.Lender.AttackDebt[i] + UnpaidLoan.AskedEarlier[i] > 0;

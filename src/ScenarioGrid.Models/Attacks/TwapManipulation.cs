@@ -191,6 +191,15 @@ public sealed class TwapManipulation(TwapManipulation.Parameters p) : Attack
 
     protected override void Step(in Tick tick, int i)
     {
+        Act(tick, i);
+        if (tick.IsLast)
+        {
+            AttackHorizon.Block(this, i, IsUnfinished(tick, i));
+        }
+    }
+
+    private void Act(in Tick tick, int i)
+    {
         if (tick.Index < _first)
         {
             return;
@@ -220,7 +229,7 @@ public sealed class TwapManipulation(TwapManipulation.Parameters p) : Attack
     }
 
     /// <summary>Returns the paths on which the push began too late for the loan to arrive.</summary>
-    protected override Mask IsUnfinished(in Tick tick, int i) => (Engaged[i] > 0) & (Begun[i] > GetLastStart(tick));
+    private Mask IsUnfinished(in Tick tick, int i) => (Engaged[i] > 0) & (Begun[i] > GetLastStart(tick));
 
     /// <summary>Returns the last tick in which a push can begin and still finish. The loan is requested in the last
     /// tick of the hold or in the next one, and is read two ticks later.</summary>

@@ -51,6 +51,15 @@ public sealed class ValidatorBribery(ValidatorBribery.Parameters p) : Attack
 
     protected override void Step(in Tick tick, int i)
     {
+        Act(tick, i);
+        if (tick.IsLast)
+        {
+            AttackHorizon.Block(this, i, IsUnfinished(i));
+        }
+    }
+
+    private void Act(in Tick tick, int i)
+    {
         Bribed[i] = 0;
         var waits = Engaged[i] <= 0;
         Success[i] = Vec.Where(!waits, (Stolen[i] > 0).AsOne());
@@ -72,5 +81,5 @@ public sealed class ValidatorBribery(ValidatorBribery.Parameters p) : Attack
     }
 
     /// <summary>Returns the paths with a bribe in the last tick; validators act on it one tick later.</summary>
-    protected override Mask IsUnfinished(in Tick tick, int i) => Bribed[i] > 0;
+    private Mask IsUnfinished(int i) => Bribed[i] > 0;
 }

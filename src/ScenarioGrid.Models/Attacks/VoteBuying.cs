@@ -158,6 +158,15 @@ public sealed class VoteBuying(VoteBuying.Parameters p) : Attack
 
     protected override void Step(in Tick tick, int i)
     {
+        Act(tick, i);
+        if (tick.IsLast)
+        {
+            AttackHorizon.Block(this, i, IsUnfinished(i));
+        }
+    }
+
+    private void Act(in Tick tick, int i)
+    {
         Trader.Settle(i);
         var needed = VotesNeeded[i] * (1 + p.Margin);
         if (tick.Start >= Onset)
@@ -194,7 +203,7 @@ public sealed class VoteBuying(VoteBuying.Parameters p) : Attack
 
     /// <summary>Returns the paths on which the proposal came too late, or the attacker is still buying votes and has
     /// money left.</summary>
-    protected override Mask IsUnfinished(in Tick tick, int i)
+    private Mask IsUnfinished(int i)
     {
         var isBuying = Vec.Equal(Phase[i], Gathers) & (Trader.Funds[i] >= MinFunds);
         return isBuying | (IsTooLate[i] > 0);

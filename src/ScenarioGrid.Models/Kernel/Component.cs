@@ -97,29 +97,25 @@ public abstract class Attack : Component
     /// <summary>Seconds from the start of the scenario to the first tick of the attack; set before
     /// <see cref="Component.Start(in Tick)"/>.</summary>
     public double Onset { get; set; }
+}
 
-    /// <summary>Advances every path by one tick. After the last tick, an attack that is unfinished and has not
-    /// succeeded is blocked by <see cref="Kernel.Obstacle.Horizon"/>.</summary>
-    public sealed override void Step(in Tick tick)
+/// <summary>The rule that every attack applies after its last tick.</summary>
+public static class AttackHorizon
+{
+    /// <summary>Sets the obstacle to <see cref="Obstacle.Horizon"/> where the attack is unfinished and has not
+    /// succeeded.</summary>
+    /// <remarks>An attack that started too late is unfinished even on a path where a defence happened to stop it,
+    /// because the paths on which the defence fails cannot show their loss. An attack that was deterred is
+    /// not.</remarks>
+    /// <param name="attack">The attack, after its last tick.</param>
+    /// <param name="i">Index of the vector of paths.</param>
+    /// <param name="isUnfinished">Paths on which the scenario is too short for the pay-off to arrive.</param>
+    public static void Block(Attack attack, int i, Mask isUnfinished)
     {
-        base.Step(tick);
-        if (!tick.IsLast)
-        {
-            return;
-        }
-
-        for (var i = 0; i < tick.Vectors; i++)
-        {
-            var isBlocked = IsUnfinished(tick, i) & (Success[i] <= 0);
-            Obstacle[i] = Vec.Select(isBlocked, (int)Kernel.Obstacle.Horizon, Obstacle[i]);
-        }
+        ArgumentNullException.ThrowIfNull(attack);
+        var isBlocked = isUnfinished & (attack.Success[i] <= 0);
+        attack.Obstacle[i] = Vec.Select(isBlocked, (int)Obstacle.Horizon, attack.Obstacle[i]);
     }
-
-    /// <summary>Returns the paths on which the attack has started, but the scenario is too short for its pay-off to
-    /// arrive. Called after the last tick.</summary>
-    /// <remarks>An attack that started too late counts even on a path where a defence happened to stop it, because the
-    /// paths on which the defence fails cannot show their loss. An attack that was deterred does not count.</remarks>
-    protected abstract Mask IsUnfinished(in Tick tick, int i);
 }
 
 /// <summary>A disturbance from outside: it turns one dial of one instance over time.</summary>
