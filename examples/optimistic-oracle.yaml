@@ -24,6 +24,7 @@ scenario:
        defenderBudget: 100k USD}
     - {name: crash, at: 30h, shock: price-jump, market: eth, size: -40 %, fall: 12h, recovery: 0s}
 measures:
+  # An upper bound: badDebt and bonusPaid overlap where collateral is sold below the market price.
   loss: vaults.badDebt + vaults.bonusPaid + oracle.watchingCost
 sweep:
   oracle.window: [30m, 1h, 90m, 2h, 3h]

@@ -188,6 +188,10 @@ public sealed class CompoundLending(CompoundLending.Parameters p) : Component
         Loans.Resell(tokens, tokens, paid, tokens * outlay + Vec.Where(isTraded, keepers.GasCost(i)), i);
         pool.Reserve[i] += Vec.Max(paid - cost, 0);
         Loans.Lose(Vec.Max(cost - paid, 0), i);
+
+        // Absorption counted the whole cost as repaid. A sale below the market price leaves a part of it unpaid.
+        var repayableAtMarket = Vec.Min(cost * Loans.Worth(i), tokens * Loans.MarketPrice(i));
+        Loans.BonusPaid[i] += Vec.Max(repayableAtMarket - paid * Loans.Worth(i), 0);
     }
 
     /// <summary>Price that the protocol asks for seized collateral.</summary>

@@ -26,6 +26,8 @@ namespace ScenarioGrid.Models.Lending;
 /// and touch no position that can be liquidated. What the last position lacks counts at the end; the debt of an
 /// attacker who is the only borrower is lost. Liquity keeps operating on its last good price, however old. For its
 /// fallback to a second feed, use a composite-oracle with the rule liquity.</para>
+/// <para>Redistributed debt counts as liquidated, and the equity that moves with it as its owners' loss. What the
+/// receiving positions gain is not subtracted; if they are liquidated in turn, what they received counts again.</para>
 /// <para>Source: liquity/dev, TroveManager.sol, BorrowerOperations.sol, StabilityPool.sol, FeeArithmeticTest.js; R.
 /// Pardoe and R. Lauko, "Scalable reward distribution with compounding stakes", for the pool; coin, refill and
 /// redeemers: own derivation.</para>
@@ -232,12 +234,12 @@ public sealed class LiquityLending(LiquityLending.Parameters p) : Component
         Loans.LoanPool.BadDebtRealised[i] += pool.Lost;
         Loans.LoanPool.Waterfall.InsuranceDraw[i] += pool.Lost;
 
-        // What is spread over other positions is not lost to the owners as a whole, nor is a claim.
-        var spread = Vec.Max(desk.Seized - desk.Sold - pool.Tokens - pool.Claimed, 0);
-        Loans.BonusPaid[i] -= (spread + pool.Claimed) * desk.MarketPrice;
+        // Owners keep what they can claim. The shortfall of insolvent positions does not offset the loss of others.
+        Loans.BonusPaid[i] += desk.Uncovered - pool.Claimed * desk.MarketPrice;
         if ((pool.Spread > 0).Any)
         {
-            Spread(pool.Spread, spread, i);
+            var tokens = Vec.Max(desk.Seized - desk.Sold - pool.Tokens - pool.Claimed, 0);
+            Spread(ref desk, pool.Spread, tokens, i);
         }
 
         Loans.Book(desk, i);
@@ -273,7 +275,7 @@ public sealed class LiquityLending(LiquityLending.Parameters p) : Component
     }
 
     /// <summary>Moves debt and collateral to the positions that are left, in proportion to their collateral.</summary>
-    private void Spread(Vec debt, Vec tokens, int i)
+    private void Spread(ref Desk desk, Vec debt, Vec tokens, int i)
     {
         var others = Loans.Borrowers;
         var (left, owed, index) = (Vec.Zero, Vec.Zero, others.Index[i]);
@@ -301,7 +303,8 @@ public sealed class LiquityLending(LiquityLending.Parameters p) : Component
         Redistributed[i] += Vec.Where(hasHeirs, debt);
         var isLost = spreads & !hasHeirs;
         Treasury[i] += Vec.Where(isLost, tokens);
-        Loans.Lose(Vec.Where(isLost, debt), i);
+        desk.Absorbed += Vec.Where(hasHeirs, debt);
+        desk.BadDebt += Vec.Where(isLost, debt);
     }
 
     /// <summary>Arbitrage of a cheap coin: redemptions from the lowest ratio up, until the fee eats profit.</summary>

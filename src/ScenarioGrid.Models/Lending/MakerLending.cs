@@ -89,6 +89,11 @@ public sealed class MakerLending(MakerLending.Parameters p) : Component
             Loans.Lose(sale.Lost, i);
         }
 
+        if (tick.IsLast)
+        {
+            Loans.BonusPaid[i] += Auctions.PenaltiesAt(Loans.MarketPrice(i), i);
+        }
+
         Loans.End(tick, tick.IsLast ? Auctions.LossAt(Loans.SaleValue(i), i) : 0, i);
     }
 

@@ -9,12 +9,13 @@ namespace ScenarioGrid.Models.Margin;
 /// <para>On each side, long and short, q tokens were opened for C dollars; P is the price of the oracle:</para>
 /// <code>
 /// asked     = volume exp(-fee / feeTolerance) h exp(burst Z - burst^2 / 2) / 2 a side, more of it long after a rise
-/// opened    = min(asked, cap - q P, reserveFactor pool - q P) where the price is accepted
+/// opened    = min(asked, cap - C, reserveFactor pool - q P) where the price is accepted
 /// closed    = share 1 - exp(-h / holdingTime) of each side, at P; all of it once its loss is its margin
 /// profit    = q P - C of longs, C - q P of shorts; a loss is at most the margin C / leverage
 /// sniped    = min(informedVolume h, cap) (|M / P - 1| - 2 fee)+           M: price of the market, which P follows late
 /// pool'     = pool + fee (opened + closed) + borrowFee q P h - profits paid - sniped - what manipulators take
 /// </code>
+/// <para>A pool that cannot pay all claims of a tick pays the same share of each. The rest counts as unpaid.</para>
 /// <para>Traders follow the trend of M, and the measures value open positions at M.</para>
 /// <para>Nobody trades with anybody, and the price does not answer: who moves it elsewhere is paid here. Sources: GMX
 /// v2 (open interest against a pool, borrowing fee 0.2 a year at full use, fee of 5 to 7 bps); Synthetix. Volume and
@@ -38,7 +39,8 @@ public sealed class PoolPerpetuals(PoolPerpetuals.Parameters p) : Component
         /// <summary>Money of the providers at the start.</summary>
         [Bounds(1e3, 1e12)] public Quantity<Usd> Pool { get; init; } = new(100e6);
 
-        /// <summary>Most that may be open on each side.</summary>
+        /// <summary>Maximum size of each side. Positions count at the value for which they were opened, as in GMX v2,
+        /// so a change of the oracle price does not fill the cap.</summary>
         [Bounds(0, 1e12)] public Quantity<Usd> OpenInterestCap { get; init; } = new(30e6);
 
         /// <summary>Share of the pool that each side may be worth.</summary>
@@ -121,7 +123,8 @@ public sealed class PoolPerpetuals(PoolPerpetuals.Parameters p) : Component
     /// <summary>Market value of the larger side.</summary>
     [Bounds(0)] public Lane<Usd> OpenInterest { get; } = Lane.Output<Usd>(0, Over.Mean);
 
-    /// <summary>What the pool would have if everything were closed, over the start: its loss; below 0 a gain.</summary>
+    /// <summary>Share of the starting pool that is lost if all positions close at the market price. It is at most 1;
+    /// a negative value is a gain.</summary>
     [Called("loss of providers")]
     public Lane<Fraction> ProviderLoss { get; } = Lane.Output<Fraction>(0, Over.Final);
 
@@ -135,11 +138,11 @@ public sealed class PoolPerpetuals(PoolPerpetuals.Parameters p) : Component
     /// <summary>Fees that the pool earned.</summary>
     [Bounds(0)] public Lane<Usd> Fees { get; } = Lane.Output<Usd>(0, Over.Total);
 
-    /// <summary>Value taken by those who moved the price.</summary>
+    /// <summary>Value that the pool paid to traders who moved the price.</summary>
     [Harm] [Called("value taken by manipulation")]
     [Bounds(0)] public Lane<Usd> Manipulated { get; } = Lane.Output<Usd>(0, Over.Final);
 
-    /// <summary>Value taken by those who knew the price before the oracle did.</summary>
+    /// <summary>Value that the pool paid to traders who knew the price before the oracle did.</summary>
     [Harm] [Called("value taken off a late price")]
     [Bounds(0)] public Lane<Usd> Sniped { get; } = Lane.Output<Usd>(0, Over.Total);
 
@@ -192,9 +195,9 @@ public sealed class PoolPerpetuals(PoolPerpetuals.Parameters p) : Component
         }
 
         var late = Vec.Abs(marketPrice / price - 1) - 2 * p.TradeFee;
-        Sniped[i] = Vec.Where(isOpen, Vec.Min(p.InformedVolume * tick.Seconds, Most(i)) * Vec.Max(late, 0));
+        var sniperProfit = Vec.Where(isOpen, Vec.Min(p.InformedVolume * tick.Seconds, Most(i)) * Vec.Max(late, 0));
         RefusedShare[i] = Vec.Where(Asked[i] > 0, Vec.Min(refused / Asked[i], 1));
-        Settle(i, paid + Sniped[i]);
+        Settle(i, paid, sniperProfit);
         Publish(i, marketPrice);
     }
 
@@ -217,15 +220,19 @@ public sealed class PoolPerpetuals(PoolPerpetuals.Parameters p) : Component
     private Vec ProfitOf(int i, int side, Vec price) =>
         Vec.Max(GainOf(i, side, price), Entry[side, i] / -p.Leverage);
 
-    /// <summary>The pool pays what it can.</summary>
-    private void Settle(int i, Vec paid)
+    /// <summary>Pays the profits of a tick as far as the pool can, and records what was paid.</summary>
+    private void Settle(int i, Vec traderProfit, Vec sniperProfit)
     {
-        var due = paid + AttackGain[i] - Fees[i];
-        var most = Vec.Min(due, Pool[i]);
-        Unpaid[i] += due - most;
-        Manipulated[i] += AttackGain[i];
-        Pool[i] -= most;
-        Earned[i] = -most;
+        var due = traderProfit + sniperProfit + AttackGain[i] - Fees[i];
+        var payout = Vec.Min(due, Pool[i]);
+        var unpaid = due - payout;
+        var claims = Vec.Max(traderProfit, 0) + sniperProfit + AttackGain[i];
+        var paidShare = Vec.Max(1 - Vec.Where(unpaid > 0, unpaid / claims), 0);
+        Unpaid[i] += unpaid;
+        Sniped[i] = sniperProfit * paidShare;
+        Manipulated[i] += AttackGain[i] * paidShare;
+        Pool[i] -= payout;
+        Earned[i] = -payout;
     }
 
     private void Publish(int i, Vec price)
@@ -234,10 +241,16 @@ public sealed class PoolPerpetuals(PoolPerpetuals.Parameters p) : Component
         OpenInterest[i] = Vec.Max(longs, shorts);
         Room[i] = Most(i);
         Haircut[i] = Unpaid[i] / (Unpaid[i] + p.Pool);
-        ProviderLoss[i] = 1 - (Pool[i] - ProfitOf(i, Long, price) - ProfitOf(i, Short, price)) / p.Pool;
+        var equity = Pool[i] - ProfitOf(i, Long, price) - ProfitOf(i, Short, price);
+        ProviderLoss[i] = 1 - Vec.Max(equity, 0) / p.Pool;
     }
 
     private Vec Most(int i) => Vec.Min(p.OpenInterestCap * CapMultiple[i], p.ReserveFactor * Pool[i]);
 
-    private Vec RoomOf(int i, int side) => Vec.Max(Most(i) - Size[side, i] * OraclePrice[i], 0);
+    private Vec RoomOf(int i, int side)
+    {
+        var underCap = p.OpenInterestCap * CapMultiple[i] - Entry[side, i];
+        var underReserve = p.ReserveFactor * Pool[i] - Size[side, i] * OraclePrice[i];
+        return Vec.Max(Vec.Min(underCap, underReserve), 0);
+    }
 }

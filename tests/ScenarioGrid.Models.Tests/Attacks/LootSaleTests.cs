@@ -181,7 +181,7 @@ public class LootSaleTests
             var loan = Thief.UnpaidLoan;
             var granted = Math.Min(_asked, _lender.Cash - _lent);
             _lent += granted;
-            _harness.Set(loan.Lender.SupplyRoom, Math.Max(_lender.Room - Value(loan.Lender.Posted) * Price, 0))
+            _harness.Set(loan.Lender.SupplyRoom, Math.Max(_lender.Room / Price - Value(loan.Lender.Posted), 0))
                 .Set(loan.Lender.Lendable, _lender.Cash - _lent).Set(loan.Lender.Granted, granted)
                 .Set(loan.Lender.AllAsked, _asked);
             _asked = Value(loan.Lender.AttackDebt);

@@ -157,7 +157,7 @@ public class StalePriceBorrowTests
                 (Attack.Purchases.Fee, Fee), (Attack.Purchases.Spot, Market), (Attack.MarketPrice, Market),
                     (Attack.Purchases.IsUp, 1),
                 (Attack.Purchases.Latency, 1), (Attack.GasBill.GasPrice, 20), (Attack.GasBill.NativePrice, 2000),
-                (Attack.Purchases.Curve, hasLadder ? 1 : 0), (Attack.UnpaidLoan.Lender.SupplyRoom, supplyCap),
+                (Attack.Purchases.Curve, hasLadder ? 1 : 0), (Attack.UnpaidLoan.Lender.SupplyRoom, supplyCap / oracle),
             })
             {
                 _harness.Set(lane, value);
@@ -195,7 +195,7 @@ public class StalePriceBorrowTests
                 _harness.Set(Attack.UnpaidLoan.Lender.Granted, granted * Attackers)
                     .Set(Attack.UnpaidLoan.Lender.AllAsked, _asked
                     * Attackers)
-                    .Set(Attack.UnpaidLoan.Lender.SupplyRoom, _supplyCap - _posted * _oracle);
+                    .Set(Attack.UnpaidLoan.Lender.SupplyRoom, _supplyCap / _oracle - _posted);
                 _posted += Value(Attack.UnpaidLoan.Lender.AttackCollateral);
                 (_asked, _ordered) = (Value(Attack.UnpaidLoan.Lender.AttackDebt), Value(Attack.Purchases.Order));
             }

@@ -48,7 +48,8 @@ public class CdpLendingKeeperTests
         var positions = Positions(new LendingRig(parameters).Lending);
         var expected = Liquidate(parameters, positions, 200 * fall, pool / 200, pool, gas * 1e-9 * 200 * 350_000);
         var rig = OneFall(parameters, fall, pool, gas);
-        Assert.Equal(expected.Repaid, rig.Lending.Liquidated.Span[1], 1e-6 + 1e-9 * expected.Repaid);
+        var debtRepaid = rig.Lending.Liquidated.Span[1] - rig.Lending.LoanPool.BadDebtRealised.Span[1];
+        Assert.Equal(expected.Repaid, debtRepaid, 1e-6 + 1e-9 * expected.Repaid);
         Assert.Equal(expected.BadDebt, rig.Lending.LoanPool.BadDebtRealised.Span[1], 1e-6 + 1e-9 * expected.BadDebt);
         Assert.Equal(expected.Seized, ((CdpLending)rig.Lender).Treasury.Span[1]
             + rig.Lending.Liquidators.Sales.Order.Span[1],

@@ -51,7 +51,8 @@ public class CompoundLendingTests
         lending.Loans.Borrowers.CohortDebt.Row(0).Fill(debt);
         rig.Set(lending.Loans.Borrowers.Trigger, 1e300);
         rig.Step(_ => 200);
-        Assert.Equal(debt, lending.Loans.Liquidated.Span[0] + lending.Loans.LoanPool.BadDebtRealised.Span[0], 1e-6);
+        Assert.Equal(debt, lending.Loans.Liquidated.Span[0], 1e-6);
+        Assert.Equal(Math.Max(debt - value, 0), lending.Loans.LoanPool.BadDebtRealised.Span[0], 1e-6);
         Assert.Equal(credit, lending.Credited.Span[0], 1e-6);
     }
 

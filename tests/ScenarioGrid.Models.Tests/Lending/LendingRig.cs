@@ -54,7 +54,7 @@ internal sealed class LendingRig
 
     public Loans Lending { get; }
 
-    /// <summary>Debt repaid by keepers so far, per path.</summary>
+    /// <summary>Debt liquidated so far, per path.</summary>
     public double[] Total { get; }
 
     public double KeeperProfit { get; private set; }

@@ -68,6 +68,31 @@ public class PoolPerpetualsTests
         Assert.Equal(30.0 / 130, Value(exchange.Haircut), 1e-9);
     }
 
+    [Fact]
+    public void The_value_taken_is_what_the_pool_paid()
+    {
+        var (exchange, harness) = Run(Calm with { InformedVolume = new(1e6 / Hour) });
+
+        // Snipers claim 300M and a manipulator claims 100M from a pool of 100M.
+        harness.Set(exchange.Valuation.NamedMarketPrice, 301).Set(exchange.AttackGain, 100e6).Step();
+
+        Assert.Equal(75e6, Value(exchange.Sniped), 1.0);
+        Assert.Equal(25e6, Value(exchange.Manipulated), 1.0);
+        Assert.Equal(300e6, Value(exchange.Unpaid), 1.0);
+        Assert.Equal(1, Value(exchange.ProviderLoss));
+    }
+
+    [Fact]
+    public void A_higher_oracle_price_does_not_fill_the_open_interest_cap()
+    {
+        var (exchange, harness) = Run(Calm with { InformedVolume = new(0) });
+        harness.Step();
+
+        harness.Set(exchange.OraclePrice, 20).Step();
+
+        Assert.Equal(0, Value(exchange.RefusedShare));
+    }
+
     private static double Value(Lane lane) => lane.Span[0];
 
     private static (PoolPerpetuals Exchange, Harness Harness) Run(PoolPerpetuals.Parameters p)

@@ -1,5 +1,6 @@
 # LUNA and its feed as published: over 80 USD, 0.69 after five days, 0.01 after six and next to nothing after seven, and
-# no answer below 0.107. The lender takes no more of the token than it has cash, at the price of its feed.
+# no answer below 0.107. The lender takes no more of the token than it has cash, at the floor of its feed:
+# 15.6M USD / 0.107 USD is 145.8M tokens, which are worth 11,664M USD at the starting price.
 version: 1
 campaign: luna-2022
 about: >-
@@ -17,7 +18,7 @@ scenario:
     feed: {kind: push-feed, chain: chain, market: luna, minAnswer: 0.107 USD/token}
     venus: {kind: cdp-lending, chain: chain, oracle: feed, router: pool, debt: 1M USD, utilisationStart: 6 %,
             liquidationThreshold: 60 %, borrowGap: 5 %, liquidationBonus: 10 %, rateElasticity: 0,
-            supplyCap: 15.6M USD}
+            supplyCap: 11664M USD}
   stress:
     - {crisis: ust-luna-2022, luna: luna}
     - {at: 6d, crisis: oracle-floor-2022, luna: luna, venues: pool}

@@ -1,3 +1,4 @@
+using System.Globalization;
 using ScenarioGrid.Measures;
 using ScenarioGrid.Models.Kernel;
 using ScenarioGrid.Tests.Bands;
@@ -104,6 +105,61 @@ public class FaultyOracleScenarioTests
         Assert.Equal(0, healthy("it.falseLiquidations"));
     }
 
+    [Theory]
+    [InlineData(0.7)]
+    [InlineData(2.3)]
+    public void An_oracle_that_is_too_high_does_not_fill_the_supply_cap(double priceError)
+    {
+        var mean = Run("cdp-lending", [FalsePrice, Attacker], ", supplyCap: 350M USD", priceError: priceError);
+
+        Assert.InRange(mean("attacker.borrowed"), 40e6, 44e6);
+        Assert.InRange(mean("it.badDebt"), 10e6, 44e6);
+    }
+
+    [Theory]
+    [MemberData(nameof(Lenders))]
+    public void Debt_counts_as_liquidated_however_it_is_closed(string kind)
+    {
+        var mean = Run(kind, [FalsePrice]);
+
+        Assert.InRange(mean("it.falseLiquidations"), 10e6, double.MaxValue);
+        Assert.InRange(mean("it.liquidated") / mean("it.falseLiquidations"), 0.999, double.MaxValue);
+    }
+
+    [Fact]
+    public void Owners_of_redistributed_troves_lose_their_equity()
+    {
+        var mean = Run("liquity-lending", [FalsePrice]);
+
+        // Every trove starts with equity of at least 10 % of its debt.
+        Assert.InRange(mean("it.redistributed"), 10e6, double.MaxValue);
+        Assert.InRange(mean("it.bonusPaid") / mean("it.redistributed"), 0.1, 10);
+    }
+
+    [Theory]
+    [InlineData("cdp-lending")]
+    [InlineData("compound-lending")]
+    [InlineData("maker-lending")]
+    public void Borrowers_lose_the_market_value_of_collateral_that_is_sold_for_almost_nothing(string kind)
+    {
+        var faulty = Run(kind, [FalsePrice]);
+        var healthy = Run(kind, [FrozenFeed]);
+
+        var collateralTaken = healthy("it.collateralValue") - faulty("it.collateralValue");
+        Assert.InRange(faulty("it.bonusPaid") / collateralTaken, 0.98, 1.02);
+    }
+
+    [Fact]
+    public void A_vault_that_is_still_in_auction_at_the_end_counts_with_its_penalty()
+    {
+        const string LateCrash = "{at: 23h, shock: price-jump, market: eth, size: -20 %, recovery: 0s}";
+
+        var mean = Run("maker-lending", [LateCrash], ", auction: flip, bidTime: 6h");
+
+        Assert.Equal(0, mean("it.recovered"));
+        Assert.Equal(0.13, mean("it.bonusPaid") / mean("it.liquidated"), 1e-6);
+    }
+
     [Fact]
     public void Depositors_run_from_a_loss_that_the_oracle_does_not_show()
     {
@@ -141,7 +197,8 @@ public class FaultyOracleScenarioTests
         Assert.Equal(0, mean("service.level"));
     }
 
-    private static Func<string, double> Run(string kind, string[] stress, string settings = "", string instance = "") =>
+    private static Func<string, double> Run(
+        string kind, string[] stress, string settings = "", string instance = "", double priceError = -7) =>
         CampaignRun.Means($$"""
             version: 1
             campaign: faulty-oracle
@@ -154,7 +211,8 @@ public class FaultyOracleScenarioTests
                 eth: {kind: gbm-market, spot: 2000 USD, volatility: 1 %/yr}
                 pool: {kind: constant-product-venue, market: eth, liquidity: 4B USD}
                 surface: {kind: option-surface, market: eth}
-                host: {kind: shared-host, priceError: -7, outageRate: 0 /yr, takeoverRate: 0 /yr}
+                host: {kind: shared-host, outageRate: 0 /yr, takeoverRate: 0 /yr,
+                       priceError: {{priceError.ToString(CultureInfo.InvariantCulture)}} }
                 feed: {kind: push-feed, market: eth, host: host}
                 it: {kind: {{kind}}, oracle: feed, {{Consumers[kind].Settings}}{{settings}}}
                 {{instance}}

@@ -168,6 +168,19 @@ public sealed class Auctions(Auctions.Parameters p, Liquidators.Parameters keepe
         return loss;
     }
 
+    /// <summary>Returns the penalties that open auctions would collect if their lots were sold at a price.</summary>
+    public Vec PenaltiesAt(Vec price, int i)
+    {
+        var penalties = Vec.Zero;
+        for (var slot = 0; slot < Slots; slot++)
+        {
+            var proceeds = Vec.Min(AuctionLot[slot, i] * price, AuctionTab[slot, i]);
+            penalties += Vec.Max(proceeds - AuctionOwed[slot, i], 0);
+        }
+
+        return penalties;
+    }
+
     /// <summary>Puts what was seized up for auction.</summary>
     public void Put(Loans loans, in Desk desk, double penalty, int i)
     {

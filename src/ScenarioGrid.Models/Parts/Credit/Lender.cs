@@ -14,8 +14,8 @@ public sealed class Lender : Part
     /// <summary>Quote that the lender can lend.</summary>
     public Lane<Usd> Lendable { get; } = Lane.Input<Usd>("lending.lendable", absent: 0);
 
-    /// <summary>Value of the collateral that it still takes.</summary>
-    public Lane<Usd> SupplyRoom { get; } = Lane.Input<Usd>("lending.supplyRoom", absent: 0);
+    /// <summary>Tokens of collateral that the lender still accepts.</summary>
+    public Lane<Token> SupplyRoom { get; } = Lane.Input<Token>("lending.supplyRoom", absent: 0);
 
     /// <summary>Loans that the lender has granted to attackers.</summary>
     public Lane<Usd> Granted { get; } = Lane.Input<Usd>("lending.attackBorrowed", absent: 0);
@@ -32,9 +32,9 @@ public sealed class Lender : Part
     /// <summary>Collateral posted so far.</summary>
     public Lane<Token> Posted { get; } = Lane.State<Token>();
 
-    /// <summary>Tokens that it takes at a value under its cap, and that a loan needs: more would be a gift.</summary>
-    public Vec Postable(int i, Vec value) =>
-        Vec.Min(SupplyRoom[i], Lendable[i] / Vec.Max(BorrowLimit[i], 1e-9)) / value;
+    /// <summary>Returns the tokens that fit under the supply cap and that the largest loan needs at a price.</summary>
+    public Vec Postable(int i, Vec oraclePrice) =>
+        Vec.Min(SupplyRoom[i], Lendable[i] / Vec.Max(BorrowLimit[i], 1e-9) / oraclePrice);
 
     /// <summary>His part of what is granted, two ticks after he has asked.</summary>
     public Vec Grants(int i, Vec asked) => Granted[i] * OrderFill.Share(asked, AllAsked[i]);

@@ -106,10 +106,10 @@ public sealed class Loans(Loans.Parameters p, LoanRules rules) : Part
     /// <summary>Bad debt over the debt at the start.</summary>
     [Bounds(0)] public Lane<Fraction> ShortfallShare { get; } = Lane.Output<Fraction>(0, Over.Final);
 
-    /// <summary>Debt repaid by keepers.</summary>
+    /// <summary>Debt that liquidations closed: repaid, absorbed, redistributed or written off.</summary>
     [Harm(IsLost = false)] [Bounds(0)] public Lane<Usd> Liquidated { get; } = Lane.Output<Usd>(0, Over.Total);
 
-    /// <summary>Debt repaid by keepers so far, over the debt at the start.</summary>
+    /// <summary>Debt liquidated so far, over the debt at the start.</summary>
     [Bounds(0)] public Lane<Fraction> LiquidatedShare { get; } = Lane.Output<Fraction>(0, Over.Final);
 
     /// <summary>Debt liquidated only because the oracle was off: at the market price it was sound.</summary>
@@ -121,7 +121,11 @@ public sealed class Loans(Loans.Parameters p, LoanRules rules) : Part
     /// <summary>Ticks in a row with liquidations.</summary>
     [Bounds(0)] public Lane<Count> CascadeDepth { get; } = Lane.Output<Count>(0, Over.Max);
 
-    /// <summary>The borrowers' loss: collateral taken from them, at the market price, above the debt repaid.</summary>
+    /// <summary>The borrowers' loss: collateral taken from them, at the market price, less refunds and the debt that it
+    /// repaid. Debt that is written off is not subtracted, so where collateral is sold below the market price, the
+    /// write-off is in both this measure and badDebt. Do not add the two, except as an upper bound.</summary>
+    /// <remarks>Debt that a stability pool or other borrowers take over counts as repaid. Collateral that is unsold at
+    /// the end counts as sold at the market price.</remarks>
     [Called("collateral lost to liquidators")]
     public Lane<Usd> BonusPaid { get; } = Lane.Output<Usd>(0, Over.Total);
 
@@ -175,7 +179,7 @@ public sealed class Loans(Loans.Parameters p, LoanRules rules) : Part
         Debt[i] = p.Borrowers.Debt;
         CollateralMeasures.PublishValue(Borrowers.Collateral[i] * PriceStart[i], Debt[i], i);
         BorrowLimit[i] = CapitalEfficiency[i] = rules.LoanToValue / (1 + LoanFee[i]);
-        Caps.Publish(AllCollateral(i) * OraclePrice[i], Lendable(i), i);
+        Caps.Publish(AllCollateral(i), PriceStart[i], Lendable(i) * Worth(i), i);
     }
 
     /// <summary>A tick begins: old sales are settled, interest falls due, and an attacker borrows.</summary>
@@ -213,7 +217,7 @@ public sealed class Loans(Loans.Parameters p, LoanRules rules) : Part
     }
 
     /// <summary>What can be lent now.</summary>
-    private Vec Lendable(int i) => Caps.Lend(LoanPool.Cash[i], AllDebt(i), Worth(i), i);
+    private Vec Lendable(int i) => Caps.Lend(LoanPool.Cash[i], AllDebt(i), i);
 
     /// <summary>Takes an attacker's collateral and lends what it supports at the oracle price.</summary>
     private void LendToAttacker(Vec price, int i)
@@ -237,7 +241,7 @@ public sealed class Loans(Loans.Parameters p, LoanRules rules) : Part
         var moves = new BorrowerMoves
         {
             Price = Price(i), Worth = Worth(i), LoanFee = LoanFee[i], Cash = Lendable(i),
-            Room = Caps.SupplyRoom[i] / Worth(i), MarketPrice = MarketPrice(i) / Worth(i),
+            Room = Caps.SupplyRoom[i] * Price(i), MarketPrice = MarketPrice(i) / Worth(i),
         };
         Borrowers.Defend(tick, ref moves, IsOpen(i), keepers.Included(keepers.Blocks[i], i), i);
 
@@ -321,10 +325,11 @@ public sealed class Loans(Loans.Parameters p, LoanRules rules) : Part
         Borrowers.Aim(i);
         Resell(desk.Sold, desk.Sold, desk.Repaid, desk.Repaid * (1 + p.Liquidators.FlashFee) + desk.Gas, i);
         Liquidators.Keepers.GasUsed[i] = desk.Positions * p.Liquidators.Keepers.LiquidationGas;
-        Vec gone = desk.Repaid + desk.Absorbed, worth = Worth(i);
-        Liquidated[i] = gone * worth;
-        LiquidatedShare[i] += gone / p.Borrowers.Debt;
-        BonusPaid[i] += (desk.Seized * desk.MarketPrice - gone) * worth;
+        var debtRepaid = desk.Repaid + desk.Absorbed;
+        var worth = Worth(i);
+        Liquidated[i] = desk.Gone * worth;
+        LiquidatedShare[i] += desk.Gone / p.Borrowers.Debt;
+        BonusPaid[i] += (desk.Seized * desk.MarketPrice - debtRepaid) * worth;
         LateLiquidations[i] = desk.Late * worth;
         Lose(desk.BadDebt, i);
     }
@@ -370,7 +375,7 @@ public sealed class Loans(Loans.Parameters p, LoanRules rules) : Part
         LoanPool.Waterfall.BadDebt[i] = LoanPool.BadDebtRealised[i];
         ShortfallShare[i] = LoanPool.BadDebtRealised[i] * (1 / p.Borrowers.Debt);
         LoanPool.PublishUse(debt, i);
-        Caps.Publish(AllCollateral(i) * OraclePrice[i], Lendable(i), i);
+        Caps.Publish(AllCollateral(i), PriceStart[i], Lendable(i) * Worth(i), i);
         if (tick.IsLast)
         {
             MarkToMarket(held, i);

@@ -36,7 +36,7 @@ public sealed class UnpaidLoan : Part
     }
 
     /// <summary>Tokens that the lender still takes: it has not told yet of what was posted in the last tick.</summary>
-    public Vec Room(int i) => Vec.Max(Lender.SupplyRoom[i] / OraclePrice[i] - Lender.AttackCollateral[i], 0);
+    public Vec Room(int i) => Vec.Max(Lender.SupplyRoom[i] - Lender.AttackCollateral[i], 0);
 
     /// <summary>What it can still lend: nor has it told of what was asked for then.</summary>
     public Vec Lendable(int i) => Lender.Lendable[i] - Lender.AttackDebt[i];

@@ -43,9 +43,31 @@ public class CapsTests
         var (lender, harness) = Lend(new() { SupplyCap = new(400e6) });
         harness.Step();
         var collateralValue = lender.Loans.CollateralMeasures.CollateralValue.Span[0];
-        Assert.Equal(400e6, lender.Loans.Caps.SupplyRoom.Span[0] + collateralValue, 1.0);
+        Assert.Equal(400e6, lender.Loans.Caps.SupplyRoom.Span[0] * Price + collateralValue, 1.0);
         harness.Set(lender.Loans.Caps.SupplyCapMultiple, 0).Step();
         Assert.Equal(0, lender.Loans.Caps.SupplyRoom.Span[0]);
+    }
+
+    [Fact]
+    public void The_oracle_price_does_not_change_the_room_under_the_supply_cap()
+    {
+        var (lender, harness) = Lend(new() { SupplyCap = new(400e6) });
+        var roomAtStart = lender.Loans.Caps.SupplyRoom.Span[0];
+
+        harness.Set(lender.Loans.OraclePrice, 10 * Price).Step();
+
+        Assert.True(roomAtStart > 0);
+        Assert.Equal(roomAtStart, lender.Loans.Caps.SupplyRoom.Span[0]);
+    }
+
+    [Fact]
+    public void A_rise_of_the_borrowed_token_does_not_fill_the_borrow_cap()
+    {
+        var (lender, harness) = Lend(new() { BorrowCap = new(101e6) });
+
+        harness.Set(lender.Loans.Liquidators.DebtPrice, 1.02).Step();
+
+        Assert.Equal(1.02e6, lender.Loans.Caps.Lendable.Span[0], 100.0);
     }
 
     /// <summary>Borrowers who would add collateral in a fall cannot, where the market takes no more.</summary>

@@ -5,6 +5,18 @@ namespace ScenarioGrid.Models.Tests.Parts.Credit;
 
 public class LenderTests
 {
+    [Theory]
+    [InlineData(2, 50)]
+    [InlineData(20, 50)]
+    [InlineData(200, 10)]
+    public void An_attacker_posts_the_tokens_that_fit_under_the_cap_and_that_the_loan_needs(double price, double tokens)
+    {
+        var lender = new Lender();
+        lender.Hold().Set(lender.SupplyRoom, 50).Set(lender.Lendable, 1000).Set(lender.BorrowLimit, 0.5);
+
+        Assert.Equal(tokens, lender.Postable(0, price)[0]);
+    }
+
     [Fact]
     public void Attackers_share_what_is_granted_by_what_they_asked_for()
     {

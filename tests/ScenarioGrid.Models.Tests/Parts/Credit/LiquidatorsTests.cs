@@ -98,7 +98,8 @@ public class LiquidatorsTests
         {
             rig.Step(_ => 160);
             proceeds += Math.Min(rig.Lending.Liquidators.Sales.AveragePrice.Span[0], 200) * 500;
-            Assert.InRange(rig.Total[0], 0, 2e6 + proceeds);
+            var debtRepaid = rig.Total[0] - rig.Lending.LoanPool.BadDebtRealised.Span[0];
+            Assert.InRange(debtRepaid, 0, 2e6 + proceeds);
         }
 
         Assert.True(rig.Total[0] > 2e6);

@@ -11,7 +11,7 @@ public class UnpaidLoanTests
         var loan = new UnpaidLoan();
         var harness = loan.Hold();
         harness.Set(loan.OraclePrice, 10).Set(loan.Lender.BorrowLimit, 0.8).Set(loan.Lender.Lendable, 1000)
-            .Set(loan.Lender.SupplyRoom, 500);
+            .Set(loan.Lender.SupplyRoom, 50);
         Assert.Equal((8, 50), (loan.Worth(0)[0], loan.Room(0)[0]));
 
         loan.Post(0, 50, lasts: true);
