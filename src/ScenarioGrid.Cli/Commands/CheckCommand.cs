@@ -11,6 +11,10 @@ namespace ScenarioGrid.Cli.Commands;
 /// <summary>scenariogrid check: every reachable state of a small model.</summary>
 public static class CheckCommand
 {
+    private const string Description = "Visit every reachable state of a model, and find the shortest way to one that "
+        + "breaks a rule. Ends with 99 where a rule is broken, with 98 where that is not proven or not tested.\n\n"
+        + "Example: scenariogrid check models/lending.yaml --set G=1";
+
     public static Command Create()
     {
         var file = new Argument<string>("file")
@@ -38,12 +42,7 @@ public static class CheckCommand
         var cluster = ClusterOption.Create("cluster whose silos share the states, such as local (default: none)");
         var output = CommonOptions.Output("table", "json");
         var noColor = CommonOptions.NoColor();
-        var command = new Command("check", "Visit every reachable state of a model, and find the shortest way to one "
-            + "that breaks a rule. Ends with 99 where a rule is broken, with 98 where that is not proven or "
-            + "not tested.\n\nExample: scenariogrid check models/lending.yaml --set G=1")
-        {
-            file,
-        };
+        var command = new Command("check", Description) { file };
         CommonOptions.AddTo(command, set, threads, states, memory, cluster, replay, output, noColor);
         command.SetAction(async (parsed, stop) =>
         {
