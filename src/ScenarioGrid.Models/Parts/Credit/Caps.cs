@@ -37,7 +37,7 @@ public sealed class Caps(Caps.Parameters p) : Part
     [Scales("borrowCap")] public Lane<Number> BorrowCapMultiple { get; } = Lane.Dial<Number>(1);
 
     /// <summary>Tokens of collateral that the market still accepts.</summary>
-    [Bounds(0, Unlimited)] public Lane<Token> SupplyRoom { get; } = Lane.Output<Token>(Unlimited);
+    [Bounds(0)] public Lane<Token> SupplyRoom { get; } = Lane.Output<Token>(Unlimited);
 
     /// <summary>What can be borrowed: cash, as far as the cap leaves room.</summary>
     [Bounds(0)] public Lane<Usd> Lendable { get; } = Lane.Output<Usd>();
