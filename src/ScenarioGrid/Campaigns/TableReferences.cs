@@ -3,7 +3,7 @@ using ScenarioGrid.Data;
 
 namespace ScenarioGrid.Campaigns;
 
-/// <summary>The search for <c>table:HASH</c> values in a campaign, which tells which tables must accompany it.
+/// <summary>The search for <c>table:HASH</c> values in a campaign. These tables must be sent with the campaign.
 /// </summary>
 public static class TableReferences
 {
