@@ -1,5 +1,5 @@
 using ScenarioGrid.Bench.Commands;
-using ScenarioGrid.Scenarios;
+using ScenarioGrid.Engine.Simulation;
 
 return args switch
 {

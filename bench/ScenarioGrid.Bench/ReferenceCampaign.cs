@@ -1,5 +1,7 @@
-using ScenarioGrid.Campaigns;
-using ScenarioGrid.Models.Kernel;
+using ScenarioGrid.Engine.Campaigns;
+using ScenarioGrid.Engine.Diagnostics;
+using ScenarioGrid.Engine.Loading;
+using ScenarioGrid.Kernel.Components;
 
 namespace ScenarioGrid.Bench;
 

@@ -1,6 +1,9 @@
 using System.CommandLine;
+using ScenarioGrid.Cli.Commands.Authoring;
+using ScenarioGrid.Cli.Commands.Cluster;
+using ScenarioGrid.Cli.Commands.Runs;
 
-namespace ScenarioGrid.Cli.Commands;
+namespace ScenarioGrid.Cli;
 
 /// <summary>Every verb of the console.</summary>
 public static class CommandList

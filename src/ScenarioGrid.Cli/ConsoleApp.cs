@@ -2,11 +2,12 @@ using System.CommandLine;
 using System.CommandLine.Invocation;
 using System.CommandLine.Parsing;
 using System.Runtime.InteropServices;
-using ScenarioGrid.Campaigns;
-using ScenarioGrid.Cli.Commands;
-using ScenarioGrid.Grains;
-using ScenarioGrid.Reports.Runs;
-using ScenarioGrid.Scenarios;
+using ScenarioGrid.Cli.Commands.Cluster;
+using ScenarioGrid.Cli.Output;
+using ScenarioGrid.Client.Contracts;
+using ScenarioGrid.Engine.Diagnostics;
+using ScenarioGrid.Engine.Simulation;
+using ScenarioGrid.Storage;
 
 namespace ScenarioGrid.Cli;
 

@@ -1,4 +1,5 @@
 using ScenarioGrid.Cli;
+using ScenarioGrid.Cli.Output;
 
 var exitCode = await ConsoleApp.Run(args);
 Interruption.ExitIfWorkWasAbandoned(exitCode);

@@ -1,7 +1,9 @@
-using ScenarioGrid.Data;
-using ScenarioGrid.Measures;
+using ScenarioGrid.Client.Contracts;
+using ScenarioGrid.Engine.MarketData;
+using ScenarioGrid.Engine.Statistics;
+using ScenarioGrid.Grains.Liveness;
 
-namespace ScenarioGrid.Grains;
+namespace ScenarioGrid.Client;
 
 /// <summary>The client of a grid, embedded or remote. Runs, searches and model checks all use it.</summary>
 /// <remarks>This class contains the only code that collects results. It returns the status of a completed campaign only

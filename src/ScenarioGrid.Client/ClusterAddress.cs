@@ -1,4 +1,6 @@
-namespace ScenarioGrid.Cli;
+using ScenarioGrid.Cli.Output;
+
+namespace ScenarioGrid.Client;
 
 /// <summary>Where a cluster is.</summary>
 public abstract record ClusterAddress

@@ -4,10 +4,11 @@ using System.Net.Http.Headers;
 using System.Net.Http.Json;
 using System.Text;
 using System.Text.Json;
-using ScenarioGrid.Grains;
-using ScenarioGrid.Silo;
+using ScenarioGrid.Client.Contracts;
+using ScenarioGrid.Web.Api;
+using ScenarioGrid.Web.Http;
 
-namespace ScenarioGrid.Cli;
+namespace ScenarioGrid.Client;
 
 /// <summary>A cluster over HTTP. Who asks is said by the token alone, so the callers of methods are not sent.</summary>
 /// <remarks>When a front does not answer, the next call goes to the next one.</remarks>

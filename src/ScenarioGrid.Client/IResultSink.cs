@@ -1,6 +1,6 @@
-using ScenarioGrid.Measures;
+using ScenarioGrid.Engine.Statistics;
 
-namespace ScenarioGrid.Grains;
+namespace ScenarioGrid.Client;
 
 /// <summary>The destination of the results that <see cref="CampaignClient"/> collects for one campaign.</summary>
 public interface IResultSink

@@ -1,4 +1,4 @@
-namespace ScenarioGrid.Cli;
+namespace ScenarioGrid.Client;
 
 /// <summary>A cluster did not answer; asking again may help.</summary>
 /// <param name="message">What happened, in a few words.</param>

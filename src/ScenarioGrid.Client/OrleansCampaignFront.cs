@@ -2,11 +2,12 @@ using Microsoft.Extensions.DependencyInjection;
 using Microsoft.Extensions.Hosting;
 using Orleans.Configuration;
 using Orleans.Runtime;
-using ScenarioGrid.Grains;
-using ScenarioGrid.Silo;
+using ScenarioGrid.Client.Contracts;
+using ScenarioGrid.Client.Redis;
+using ScenarioGrid.Silo.Settings;
 using StackExchange.Redis;
 
-namespace ScenarioGrid.Cli;
+namespace ScenarioGrid.Client;
 
 /// <summary>A cluster by its own protocol, inside the trust zone: Redis lists the silos, and any answers.</summary>
 public sealed class OrleansCampaignFront : ICampaignFront, IAsyncDisposable

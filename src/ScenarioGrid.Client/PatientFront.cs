@@ -1,6 +1,7 @@
-using ScenarioGrid.Grains;
+using ScenarioGrid.Cli.Output;
+using ScenarioGrid.Client.Contracts;
 
-namespace ScenarioGrid.Cli;
+namespace ScenarioGrid.Client;
 
 /// <summary>
 /// Asks again while a cluster is not to be reached: every call may be repeated, so the death of a silo or a restart of

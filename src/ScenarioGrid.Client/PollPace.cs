@@ -1,4 +1,4 @@
-namespace ScenarioGrid.Grains;
+namespace ScenarioGrid.Client;
 
 /// <summary>How often one looks for results: more often while much comes in.</summary>
 public sealed class PollPace

@@ -1,6 +1,7 @@
-using ScenarioGrid.Measures;
+using ScenarioGrid.Client.Contracts;
+using ScenarioGrid.Engine.Statistics;
 
-namespace ScenarioGrid.Grains;
+namespace ScenarioGrid.Client;
 
 /// <summary>A sink that passes each result on once and hashes it without keeping it.</summary>
 /// <remarks>Only results that arrive ahead of a missing cell are buffered. A result that was passed on cannot be

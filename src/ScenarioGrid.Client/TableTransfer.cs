@@ -1,6 +1,8 @@
-using ScenarioGrid.Data;
+using ScenarioGrid.Client.Contracts;
+using ScenarioGrid.Engine.MarketData;
+using ScenarioGrid.Grains.JobStore;
 
-namespace ScenarioGrid.Grains;
+namespace ScenarioGrid.Client;
 
 /// <summary>The transfer of tables between a client and a grid, in chunks and verified by hash.</summary>
 public static class TableTransfer

@@ -1,8 +1,9 @@
 using System.Globalization;
 using System.Numerics;
-using ScenarioGrid.Campaigns;
+using ScenarioGrid.Engine.Diagnostics;
+using ScenarioGrid.Engine.Yaml;
 
-namespace ScenarioGrid.Checks;
+namespace ScenarioGrid.ModelChecking;
 
 /// <summary>Parsing of a model's constants, their overrides and their sweeps.</summary>
 public static class CheckConstants

@@ -1,8 +1,9 @@
 using System.Numerics;
-using ScenarioGrid.Campaigns;
-using Scope = System.Collections.Immutable.ImmutableDictionary<string, ScenarioGrid.Checks.Term>;
+using ScenarioGrid.Engine.Diagnostics;
+using ScenarioGrid.Engine.Yaml;
+using Scope = System.Collections.Immutable.ImmutableDictionary<string, ScenarioGrid.ModelChecking.Term>;
 
-namespace ScenarioGrid.Checks;
+namespace ScenarioGrid.ModelChecking;
 
 /// <summary>Reads, verifies and compiles a model file. Errors are reported together, each with its location.</summary>
 public sealed class CheckFile

@@ -1,7 +1,7 @@
 using System.Numerics;
-using ScenarioGrid.Campaigns;
+using ScenarioGrid.Engine.Yaml;
 
-namespace ScenarioGrid.Checks;
+namespace ScenarioGrid.ModelChecking;
 
 /// <summary>Gives the successors of a state: every enabled action, and where it leads.</summary>
 public sealed class Successors

@@ -1,7 +1,7 @@
 using System.Text.Json;
-using ScenarioGrid.Assessment;
+using ScenarioGrid.Engine.Statistics;
 
-namespace ScenarioGrid.Checks;
+namespace ScenarioGrid.ModelChecking;
 
 /// <summary>The subject of a <see cref="RuleOutcome"/>.</summary>
 public enum RuleKind

@@ -1,7 +1,7 @@
 using System.Numerics;
 using System.Runtime.CompilerServices;
 
-namespace ScenarioGrid.Checks;
+namespace ScenarioGrid.ModelChecking;
 
 /// <summary>An undefined evaluation in a reachable state. It is reported with the trace to that state.</summary>
 internal sealed class EvaluationException(string code, string message) : Exception(message)

@@ -1,7 +1,7 @@
 using System.Numerics;
-using ScenarioGrid.Campaigns;
+using ScenarioGrid.Engine.Yaml;
 
-namespace ScenarioGrid.Checks;
+namespace ScenarioGrid.ModelChecking;
 
 /// <summary>Reads the constants, definitions and variables of a model file into a binder.</summary>
 /// <remarks>They share one namespace with the named values, so that no name can hide another.</remarks>

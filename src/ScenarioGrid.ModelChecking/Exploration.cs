@@ -1,4 +1,4 @@
-namespace ScenarioGrid.Checks;
+namespace ScenarioGrid.ModelChecking;
 
 /// <summary>How far an exploration is.</summary>
 /// <param name="Distinct">States found.</param>

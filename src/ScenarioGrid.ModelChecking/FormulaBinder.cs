@@ -1,9 +1,9 @@
 using System.Collections.Immutable;
 using System.Numerics;
-using ScenarioGrid.Campaigns;
-using Scope = System.Collections.Immutable.ImmutableDictionary<string, ScenarioGrid.Checks.Term>;
+using ScenarioGrid.Engine.Diagnostics;
+using Scope = System.Collections.Immutable.ImmutableDictionary<string, ScenarioGrid.ModelChecking.Term>;
 
-namespace ScenarioGrid.Checks;
+namespace ScenarioGrid.ModelChecking;
 
 /// <summary>Resolves names, checks types, and expands definitions and quantifiers into terms.</summary>
 /// <remarks>One binder serves a whole model and enforces <see cref="ModelLimits"/>. Its methods throw

@@ -1,6 +1,6 @@
 using System.Text.RegularExpressions;
 
-namespace ScenarioGrid.Checks;
+namespace ScenarioGrid.ModelChecking;
 
 /// <summary>Recursive-descent parser for the formulas and declarations of a model file.</summary>
 /// <remarks>

@@ -1,4 +1,4 @@
-namespace ScenarioGrid.Checks;
+namespace ScenarioGrid.ModelChecking;
 
 /// <summary>Looks for a way on which what must follow never does.</summary>
 /// <remarks>

@@ -1,4 +1,4 @@
-namespace ScenarioGrid.Checks;
+namespace ScenarioGrid.ModelChecking;
 
 /// <summary>Size limits of a model. They are the same on a laptop and on a cluster.</summary>
 /// <remarks>A short file can expand to an enormous model, so the limits apply to the expanded form.</remarks>

@@ -1,6 +1,6 @@
 using System.Diagnostics;
 
-namespace ScenarioGrid.Checks;
+namespace ScenarioGrid.ModelChecking;
 
 /// <summary>Turns the first states that a search found for each event into results with traces.</summary>
 /// <param name="model">The model.</param>

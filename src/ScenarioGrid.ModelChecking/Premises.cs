@@ -1,4 +1,4 @@
-namespace ScenarioGrid.Checks;
+namespace ScenarioGrid.ModelChecking;
 
 /// <summary>Finds the premises of an invariant that is written as an implication.</summary>
 /// <remarks>

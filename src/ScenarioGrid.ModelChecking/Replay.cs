@@ -1,8 +1,11 @@
 using System.Text;
-using ScenarioGrid.Campaigns;
-using ScenarioGrid.Models.Kernel;
+using ScenarioGrid.Engine.Campaigns;
+using ScenarioGrid.Engine.Diagnostics;
+using ScenarioGrid.Engine.Loading;
+using ScenarioGrid.Engine.Yaml;
+using ScenarioGrid.Kernel.Components;
 
-namespace ScenarioGrid.Checks;
+namespace ScenarioGrid.ModelChecking;
 
 /// <summary>Makes a campaign of a counterexample: what the model says can happen, happens to the system it stands
 /// for.</summary>

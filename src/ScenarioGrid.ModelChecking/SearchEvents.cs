@@ -1,4 +1,4 @@
-namespace ScenarioGrid.Checks;
+namespace ScenarioGrid.ModelChecking;
 
 /// <summary>Numbering of the events for which a search records the first state.</summary>
 /// <remarks>Event <c>r</c> is the violation of rule <c>r</c>, or its satisfaction if it is a goal. The premises, the

@@ -1,7 +1,7 @@
 using System.Globalization;
 using System.Numerics;
 
-namespace ScenarioGrid.Checks;
+namespace ScenarioGrid.ModelChecking;
 
 /// <summary>A variable of a model: whole numbers of a range, names, or true and false.</summary>
 /// <param name="Name">Its name.</param>

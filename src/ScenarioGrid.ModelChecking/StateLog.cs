@@ -1,6 +1,6 @@
 using System.Runtime.InteropServices;
 
-namespace ScenarioGrid.Checks;
+namespace ScenarioGrid.ModelChecking;
 
 /// <summary>States in the order in which they were found; what is old goes to a file when memory is short.</summary>
 /// <param name="isWide">True for states of two words.</param>

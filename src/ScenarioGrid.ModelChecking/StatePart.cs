@@ -1,7 +1,7 @@
 using System.Runtime.CompilerServices;
 using System.Runtime.InteropServices;
 
-namespace ScenarioGrid.Checks;
+namespace ScenarioGrid.ModelChecking;
 
 /// <summary>What a part found first of something: how deep, and the least such state.</summary>
 /// <param name="Level">Level of the state; the first one is 0.</param>

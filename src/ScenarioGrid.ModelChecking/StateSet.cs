@@ -1,7 +1,7 @@
 using System.Runtime.CompilerServices;
 using System.Runtime.Intrinsics.X86;
 
-namespace ScenarioGrid.Checks;
+namespace ScenarioGrid.ModelChecking;
 
 /// <summary>The exact set of visited states: a hash table with open addressing.</summary>
 /// <remarks>For a given high word, the key is a bijection of the low word. The key and the high word therefore identify

@@ -1,4 +1,4 @@
-namespace ScenarioGrid.Checks;
+namespace ScenarioGrid.ModelChecking;
 
 /// <summary>Proves that formulas and actions are invariant under permutations of symmetric arrays.</summary>
 /// <remarks>

@@ -1,6 +1,6 @@
 using System.Numerics;
 
-namespace ScenarioGrid.Checks;
+namespace ScenarioGrid.ModelChecking;
 
 /// <summary>An error in a formula, found while the model is read.</summary>
 internal sealed class FormulaException(string message, int offset, string code = "EXPRESSION") : Exception(message)

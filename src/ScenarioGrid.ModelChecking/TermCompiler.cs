@@ -2,7 +2,7 @@ using System.Diagnostics;
 using System.Linq.Expressions;
 using System.Numerics;
 
-namespace ScenarioGrid.Checks;
+namespace ScenarioGrid.ModelChecking;
 
 /// <summary>Compiles terms to delegates over the two words of a state.</summary>
 /// <remarks>

@@ -1,10 +1,12 @@
-using ScenarioGrid.Frontiers;
-using ScenarioGrid.Measures;
-using ScenarioGrid.Reports;
-using ScenarioGrid.Reports.Runs;
-using ScenarioGrid.Scenarios;
+using ScenarioGrid.Analysis.Assessment;
+using ScenarioGrid.Analysis.Attribution;
+using ScenarioGrid.Analysis.Selection;
+using ScenarioGrid.Engine.Simulation;
+using ScenarioGrid.Engine.Statistics;
+using ScenarioGrid.Reporting.Formats;
+using ScenarioGrid.Storage;
 
-namespace ScenarioGrid;
+namespace ScenarioGrid.Reporting;
 
 /// <summary>The whole line: campaign, cells, scenarios, instances, measures, frontier, report.</summary>
 public static class Pipeline

@@ -1,4 +1,4 @@
-using ScenarioGrid.Models.Kernel;
-using ScenarioGrid.Silo;
+using ScenarioGrid.Kernel.Components;
+using ScenarioGrid.Silo.Hosting;
 
 return await SiloProgram.Run(args, ComponentCatalog.Default);

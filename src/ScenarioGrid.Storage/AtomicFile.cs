@@ -1,4 +1,4 @@
-namespace ScenarioGrid.Reports.Runs;
+namespace ScenarioGrid.Storage;
 
 /// <summary>Files that are whole or not there: written beside their name, synced, renamed.</summary>
 public static class AtomicFile

@@ -1,10 +1,10 @@
 using Parquet;
 using Parquet.Schema;
-using ScenarioGrid.Campaigns;
-using ScenarioGrid.Cells;
-using ScenarioGrid.Measures;
+using ScenarioGrid.Engine.Campaigns;
+using ScenarioGrid.Engine.Diagnostics;
+using ScenarioGrid.Engine.Statistics;
 
-namespace ScenarioGrid.Reports.Runs;
+namespace ScenarioGrid.Storage;
 
 /// <summary>
 /// Results as a table with one row per cell: settings, and every statistic with its interval. What parts of a run hold.

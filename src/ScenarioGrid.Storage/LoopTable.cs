@@ -1,7 +1,8 @@
 using Parquet;
 using Parquet.Schema;
+using ScenarioGrid.Analysis.Attribution;
 
-namespace ScenarioGrid.Reports.Runs;
+namespace ScenarioGrid.Storage;
 
 /// <summary>What loops add, kept in a run, so that a report is written again without running a cell.</summary>
 public static class LoopTable

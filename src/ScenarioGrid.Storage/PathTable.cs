@@ -1,9 +1,9 @@
 using System.Globalization;
 using Parquet;
 using Parquet.Schema;
-using ScenarioGrid.Scenarios;
+using ScenarioGrid.Engine.Simulation;
 
-namespace ScenarioGrid.Reports.Runs;
+namespace ScenarioGrid.Storage;
 
 /// <summary>What each path of a run came to, a file for each cell: in <c>paths</c> every measure of the scenario as
 /// written, in <c>worlds</c> what is judged of the others.</summary>

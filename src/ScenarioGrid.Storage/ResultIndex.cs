@@ -1,7 +1,7 @@
 using System.Runtime.CompilerServices;
-using ScenarioGrid.Measures;
+using ScenarioGrid.Engine.Statistics;
 
-namespace ScenarioGrid.Reports.Runs;
+namespace ScenarioGrid.Storage;
 
 /// <summary>The cells of a run that have a result and, unless the run is large, the results themselves.</summary>
 /// <param name="cells">The number of cells of the run.</param>

@@ -1,9 +1,8 @@
-using ScenarioGrid.Assessment;
-using ScenarioGrid.Campaigns;
-using ScenarioGrid.Cells;
-using ScenarioGrid.Measures;
+using ScenarioGrid.Analysis.Assessment;
+using ScenarioGrid.Engine.Campaigns;
+using ScenarioGrid.Engine.Statistics;
 
-namespace ScenarioGrid.Reports.Runs;
+namespace ScenarioGrid.Storage;
 
 /// <summary>The values that the manifest records about the results of a completed run.</summary>
 /// <param name="Hash">SHA-256 of the canonical results in cell order.</param>

@@ -1,4 +1,4 @@
-namespace ScenarioGrid.Reports.Runs;
+namespace ScenarioGrid.Storage;
 
 /// <content>One process at a time computes a run: it holds a file of the folder open.</content>
 public sealed partial class RunFolder

@@ -1,6 +1,6 @@
-using ScenarioGrid.Campaigns;
+using ScenarioGrid.Engine.Campaigns;
 
-namespace ScenarioGrid.Reports.Runs;
+namespace ScenarioGrid.Storage;
 
 /// <content>A run that exists only in memory, for processes that have no disk to spare.</content>
 public sealed partial class RunFolder

@@ -1,6 +1,6 @@
-using ScenarioGrid.Measures;
+using ScenarioGrid.Engine.Statistics;
 
-namespace ScenarioGrid.Reports.Runs;
+namespace ScenarioGrid.Storage;
 
 /// <content>The results of a run: in memory while there are not too many, always on disk.</content>
 public sealed partial class RunFolder

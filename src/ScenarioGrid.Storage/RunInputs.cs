@@ -1,10 +1,13 @@
 using System.IO.Enumeration;
 using System.Text;
-using ScenarioGrid.Campaigns;
-using ScenarioGrid.Data;
-using ScenarioGrid.Models.Kernel;
+using ScenarioGrid.Engine.Campaigns;
+using ScenarioGrid.Engine.Diagnostics;
+using ScenarioGrid.Engine.Loading;
+using ScenarioGrid.Engine.MarketData;
+using ScenarioGrid.Engine.Yaml;
+using ScenarioGrid.Kernel.Components;
 
-namespace ScenarioGrid.Reports.Runs;
+namespace ScenarioGrid.Storage;
 
 /// <summary>The inputs in a run folder: the campaign file and its tables.</summary>
 internal static class RunInputs

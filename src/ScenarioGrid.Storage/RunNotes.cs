@@ -1,6 +1,7 @@
 using System.Text;
+using ScenarioGrid.Engine.Diagnostics;
 
-namespace ScenarioGrid.Reports.Runs;
+namespace ScenarioGrid.Storage;
 
 /// <summary>Sentences that a search left in a run for its report.</summary>
 public static class RunNotes

@@ -1,10 +1,10 @@
-using ScenarioGrid.Assessment;
-using ScenarioGrid.Campaigns;
-using ScenarioGrid.Frontiers;
-using ScenarioGrid.Measures;
-using ScenarioGrid.Reports.Runs;
+using ScenarioGrid.Analysis.Assessment;
+using ScenarioGrid.Analysis.Pareto;
+using ScenarioGrid.Analysis.Selection;
+using ScenarioGrid.Engine.Campaigns;
+using ScenarioGrid.Engine.Statistics;
 
-namespace ScenarioGrid.Reports;
+namespace ScenarioGrid.Storage;
 
 /// <summary>The summary of a run that is too large for a frontier, which needs all cells in memory.</summary>
 /// <param name="Assessment">The verdict and the cell counts.</param>

@@ -2,8 +2,9 @@ using System.Buffers.Binary;
 using System.Security.Cryptography;
 using Parquet;
 using Parquet.Schema;
+using ScenarioGrid.Engine.Diagnostics;
 
-namespace ScenarioGrid.Reports.Runs;
+namespace ScenarioGrid.Storage;
 
 /// <summary>Parquet files of a run with a checksum over every byte, so that what is read back is what was
 /// written.</summary>

@@ -1,4 +1,4 @@
-namespace ScenarioGrid.Reports.Runs;
+namespace ScenarioGrid.Storage;
 
 /// <summary>The files of a run's shards: a journal while a shard is incomplete, then a Parquet part.</summary>
 /// <param name="runPath">The run's folder.</param>

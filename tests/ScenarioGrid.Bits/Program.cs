@@ -1,7 +1,8 @@
 using System.Buffers.Binary;
 using System.Numerics;
 using System.Security.Cryptography;
-using ScenarioGrid.Models.Kernel;
+using ScenarioGrid.Kernel.Components;
+using ScenarioGrid.Kernel.Numerics;
 
 // Prints one SHA-256 over the outputs of LaneMath and Philox, then whether the processor's vectors were used.
 // LaneMathBitsTests runs it with instruction sets switched off: the hash must not change.

@@ -1,3 +1,5 @@
+using ScenarioGrid.Cli.Output;
+
 namespace ScenarioGrid.Cli.Tests;
 
 [Collection(SmallRun.Collection)]

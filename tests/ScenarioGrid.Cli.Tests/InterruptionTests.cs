@@ -1,3 +1,5 @@
+using ScenarioGrid.Cli.Output;
+
 namespace ScenarioGrid.Cli.Tests;
 
 /// <summary>Commands end after a signal or a timeout even while they are blocked in code that ignores both.</summary>

@@ -1,3 +1,5 @@
+using ScenarioGrid.Cli.Output;
+
 namespace ScenarioGrid.Cli.Tests;
 
 /// <summary>One finished run of the small campaign that tests read and none changes.</summary>

@@ -1,5 +1,5 @@
 using System.Text.RegularExpressions;
-using ScenarioGrid.Models.Kernel;
+using ScenarioGrid.Kernel.Components;
 
 namespace ScenarioGrid.Conventions.Tests;
 

@@ -1,6 +1,6 @@
 using System.CommandLine;
 using System.Text.RegularExpressions;
-using ScenarioGrid.Cli.Commands;
+using ScenarioGrid.Cli;
 
 namespace ScenarioGrid.Conventions.Tests;
 

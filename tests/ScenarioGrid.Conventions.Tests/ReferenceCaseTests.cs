@@ -1,6 +1,5 @@
 using System.Text.RegularExpressions;
-using ScenarioGrid.Models.Kernel;
-using ScenarioGrid.Models.References;
+using ScenarioGrid.Kernel.Components;
 
 namespace ScenarioGrid.Conventions.Tests;
 

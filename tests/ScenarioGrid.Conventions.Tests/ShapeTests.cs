@@ -1,6 +1,6 @@
 using System.Reflection;
 using System.Text.RegularExpressions;
-using ScenarioGrid.Models.Kernel;
+using ScenarioGrid.Kernel.Components;
 
 namespace ScenarioGrid.Conventions.Tests;
 

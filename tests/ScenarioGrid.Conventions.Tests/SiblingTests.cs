@@ -1,3 +1,5 @@
+using ScenarioGrid.Kernel.Components;
+
 namespace ScenarioGrid.Conventions.Tests;
 
 /// <summary>The tests mirror the sources, so whoever opens a file knows where its tests are.</summary>
@@ -21,7 +23,7 @@ public class SiblingTests
     {
         var files = Repository.Files("tests/ScenarioGrid.Models.Tests", "Tests.cs")
             .Select(f => Path.GetFileNameWithoutExtension(f)).ToHashSet(StringComparer.Ordinal);
-        var catalog = Models.Kernel.ComponentCatalog.Default;
+        var catalog = ComponentCatalog.Default;
         Faults.None(catalog.Components.Values.Concat(catalog.Shocks.Values).Select(k => $"{k.Type.Name}Tests")
             .Where(t => !files.Contains(t)));
     }

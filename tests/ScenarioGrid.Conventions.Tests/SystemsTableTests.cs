@@ -1,4 +1,5 @@
 using System.Text.RegularExpressions;
+using ScenarioGrid.Kernel.Components;
 
 namespace ScenarioGrid.Conventions.Tests;
 
@@ -23,13 +24,13 @@ public partial class SystemsTableTests
     [Fact]
     public void Every_kind_and_measure_exists()
     {
-        var catalog = Models.Kernel.ComponentCatalog.Default;
+        var catalog = ComponentCatalog.Default;
         using var schema = System.Text.Json.JsonDocument.Parse(Repository.Read("examples/scenariogrid.schema.json"));
         string[] keys = [.. schema.RootElement.GetProperty("properties").EnumerateObject().Select(p => p.Name)];
         var kinds = Rows().SelectMany(r => Quoted().Matches(r[2])).Select(m => m.Groups[1].Value)
             .Where(k => !catalog.Components.ContainsKey(k) && !catalog.Shocks.ContainsKey(k)
                 && !keys.Contains(k) && !k.StartsWith("models/", StringComparison.Ordinal) && k != "check");
-        var measures = catalog.Components.Values.SelectMany(k => k.Ports.Where(p => p.Over != Models.Kernel.Over.None)
+        var measures = catalog.Components.Values.SelectMany(k => k.Ports.Where(p => p.Over != Over.None)
             .Select(p => p.Name)).ToHashSet(StringComparer.Ordinal);
         var unknown = Rows().SelectMany(r => Quoted().Matches(r[3])).Select(m => m.Groups[1].Value)
             .Where(m => !measures.Contains(m) && !keys.Contains(m));

@@ -1,9 +1,9 @@
 using System.Reflection;
 using System.Runtime.CompilerServices;
-using ScenarioGrid.Cells;
 using ScenarioGrid.Cli;
-using ScenarioGrid.Grains;
-using ScenarioGrid.Models.Kernel;
+using ScenarioGrid.Client.Contracts;
+using ScenarioGrid.Engine.Campaigns;
+using ScenarioGrid.Kernel.Components;
 
 namespace ScenarioGrid.Conventions.Tests;
 

@@ -1,6 +1,7 @@
 using ScenarioGrid.Bench;
-using ScenarioGrid.Measures;
-using ScenarioGrid.Scenarios;
+using ScenarioGrid.Client.Contracts;
+using ScenarioGrid.Engine.Simulation;
+using ScenarioGrid.Engine.Statistics;
 
 namespace ScenarioGrid.Grains.Tests;
 

@@ -1,8 +1,12 @@
 using Microsoft.Extensions.DependencyInjection;
 using Orleans.TestingHost;
 using ScenarioGrid.Bench;
-using ScenarioGrid.Measures;
-using ScenarioGrid.Models.Kernel;
+using ScenarioGrid.Client;
+using ScenarioGrid.Client.Contracts;
+using ScenarioGrid.Engine.Statistics;
+using ScenarioGrid.Grains.Hosting;
+using ScenarioGrid.Grains.JobStore;
+using ScenarioGrid.Kernel.Components;
 
 namespace ScenarioGrid.Grains.Tests;
 

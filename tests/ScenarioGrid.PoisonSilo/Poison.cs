@@ -1,4 +1,5 @@
-using ScenarioGrid.Models.Kernel;
+using ScenarioGrid.Kernel.Components;
+using ScenarioGrid.Kernel.Units;
 
 namespace ScenarioGrid.PoisonSilo;
 

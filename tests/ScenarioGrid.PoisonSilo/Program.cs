@@ -1,6 +1,6 @@
-using ScenarioGrid.Models.Kernel;
+using ScenarioGrid.Kernel.Components;
 using ScenarioGrid.PoisonSilo;
-using ScenarioGrid.Silo;
+using ScenarioGrid.Silo.Hosting;
 
 // A silo for tests alone: it knows a component that breaks. With "rows URL TOKENFILE CAMPAIGN" it is no silo but prints
 // what is stored of a campaign.

@@ -1,9 +1,8 @@
 using System.Globalization;
 using System.Security.Cryptography;
 using System.Text.Json;
-using ScenarioGrid.Grains;
-using ScenarioGrid.Measures;
-using ScenarioGrid.Silo;
+using ScenarioGrid.Client.Contracts;
+using ScenarioGrid.Engine.Statistics;
 
 namespace ScenarioGrid.PoisonSilo;
 

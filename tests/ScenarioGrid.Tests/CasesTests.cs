@@ -1,6 +1,7 @@
-using ScenarioGrid.Campaigns;
-using ScenarioGrid.Models.Kernel;
-using ScenarioGrid.Reports;
+using ScenarioGrid.Analysis.Assessment;
+using ScenarioGrid.Engine.Diagnostics;
+using ScenarioGrid.Engine.Loading;
+using ScenarioGrid.Kernel.Components;
 using ScenarioGrid.Tests.Bands;
 
 namespace ScenarioGrid.Tests;

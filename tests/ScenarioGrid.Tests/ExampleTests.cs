@@ -1,8 +1,10 @@
-using ScenarioGrid.Campaigns;
-using ScenarioGrid.Measures;
-using ScenarioGrid.Models.Kernel;
-using ScenarioGrid.Scenarios;
-using ScenarioGrid.Tests.Campaigns;
+using ScenarioGrid.Engine.Campaigns;
+using ScenarioGrid.Engine.Diagnostics;
+using ScenarioGrid.Engine.Loading;
+using ScenarioGrid.Engine.Simulation;
+using ScenarioGrid.Engine.Statistics;
+using ScenarioGrid.Kernel.Components;
+using ScenarioGrid.Tests.Engine.Loading;
 
 namespace ScenarioGrid.Tests;
 

@@ -1,6 +1,8 @@
-using ScenarioGrid.Campaigns;
-using ScenarioGrid.Models.Kernel;
-using ScenarioGrid.Tests.Campaigns;
+using ScenarioGrid.Engine.Campaigns;
+using ScenarioGrid.Engine.Diagnostics;
+using ScenarioGrid.Engine.Loading;
+using ScenarioGrid.Kernel.Components;
+using ScenarioGrid.Tests.Engine.Loading;
 
 namespace ScenarioGrid.Tests;
 

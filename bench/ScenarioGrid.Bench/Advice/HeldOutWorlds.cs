@@ -1,6 +1,9 @@
 using System.Globalization;
-using ScenarioGrid.Campaigns;
-using ScenarioGrid.Models.Formulas.Probability;
+using ScenarioGrid.Engine.Campaigns;
+using ScenarioGrid.Engine.Diagnostics;
+using ScenarioGrid.Engine.Loading;
+using ScenarioGrid.Engine.Yaml;
+using ScenarioGrid.Kernel.Numerics;
 
 namespace ScenarioGrid.Bench.Advice;
 

@@ -1,7 +1,8 @@
-using ScenarioGrid.Campaigns;
-using ScenarioGrid.Frontiers;
-using ScenarioGrid.Measures;
-using ScenarioGrid.Scenarios;
+using ScenarioGrid.Analysis.Pareto;
+using ScenarioGrid.Analysis.Selection;
+using ScenarioGrid.Engine.Campaigns;
+using ScenarioGrid.Engine.Simulation;
+using ScenarioGrid.Engine.Statistics;
 
 namespace ScenarioGrid.Bench.Advice;
 
@@ -32,7 +33,7 @@ public sealed record Trial(
     {
         var plan = new ScenarioPlan(campaign);
         var results = Run(plan);
-        var expected = campaign with { Worlds = Campaigns.Worlds.None };
+        var expected = campaign with { Worlds = Worlds.None };
         var (held, worths, hopeless) = (new List<HeldOutWorld>(), new List<double[]>(), 0);
         foreach (var world in HeldOutWorlds.Draw(campaign, worlds, seed))
         {

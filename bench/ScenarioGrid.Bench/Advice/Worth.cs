@@ -1,4 +1,4 @@
-using ScenarioGrid.Frontiers;
+using ScenarioGrid.Analysis.Pareto;
 
 namespace ScenarioGrid.Bench.Advice;
 

@@ -1,8 +1,10 @@
 using System.Globalization;
+using ScenarioGrid.Analysis.Selection;
 using ScenarioGrid.Bench.Advice;
-using ScenarioGrid.Campaigns;
-using ScenarioGrid.Frontiers;
-using ScenarioGrid.Models.Kernel;
+using ScenarioGrid.Engine.Campaigns;
+using ScenarioGrid.Engine.Diagnostics;
+using ScenarioGrid.Engine.Loading;
+using ScenarioGrid.Kernel.Components;
 
 namespace ScenarioGrid.Bench.Commands;
 
@@ -80,7 +82,7 @@ public static class AdviceRun
     private static string Describe(Trial trial, int design)
     {
         var axes = trial.Campaign.Sweep.Axes;
-        var settings = new Cells.CellGrid(trial.Campaign.Sweep, trial.Campaign.Seed).Settings(design);
+        var settings = new CellGrid(trial.Campaign.Sweep, trial.Campaign.Seed).Settings(design);
         return $"cell {design} ({string.Join(", ", axes.Select((a, i) => $"{a.Name} {a.Label(settings[i])}"))}),"
             + $" worth {trial.Means[design].ToString("0.00", CultureInfo.InvariantCulture)}";
     }

@@ -1,7 +1,10 @@
 using System.Diagnostics;
 using System.Globalization;
-using ScenarioGrid.Grains;
-using ScenarioGrid.Models.Kernel;
+using ScenarioGrid.Client;
+using ScenarioGrid.Client.Contracts;
+using ScenarioGrid.Grains.Hosting;
+using ScenarioGrid.Kernel.Components;
+using ScenarioGrid.Kernel.Units;
 
 namespace ScenarioGrid.Bench.Commands;
 

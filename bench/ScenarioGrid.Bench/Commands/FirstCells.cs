@@ -1,8 +1,9 @@
 using System.Globalization;
-using ScenarioGrid.Campaigns;
-using ScenarioGrid.Grains;
-using ScenarioGrid.Models.Kernel;
-using ScenarioGrid.Scenarios;
+using ScenarioGrid.Engine.Diagnostics;
+using ScenarioGrid.Engine.Loading;
+using ScenarioGrid.Engine.Simulation;
+using ScenarioGrid.Grains.Execution;
+using ScenarioGrid.Kernel.Components;
 
 namespace ScenarioGrid.Bench.Commands;
 

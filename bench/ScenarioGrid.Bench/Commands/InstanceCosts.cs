@@ -1,8 +1,9 @@
 using System.Diagnostics;
 using System.Globalization;
-using ScenarioGrid.Campaigns;
-using ScenarioGrid.Models.Kernel;
-using ScenarioGrid.Scenarios;
+using ScenarioGrid.Engine.Diagnostics;
+using ScenarioGrid.Engine.Loading;
+using ScenarioGrid.Engine.Simulation;
+using ScenarioGrid.Kernel.Components;
 
 namespace ScenarioGrid.Bench.Commands;
 

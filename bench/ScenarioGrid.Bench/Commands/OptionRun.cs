@@ -1,9 +1,11 @@
 using System.Diagnostics;
 using System.Globalization;
-using ScenarioGrid.Campaigns;
-using ScenarioGrid.Models.Formulas.Pricing;
-using ScenarioGrid.Models.Kernel;
-using ScenarioGrid.Scenarios;
+using ScenarioGrid.Engine.Diagnostics;
+using ScenarioGrid.Engine.Loading;
+using ScenarioGrid.Engine.Simulation;
+using ScenarioGrid.Kernel.Components;
+using ScenarioGrid.Kernel.Numerics;
+using ScenarioGrid.Models.Formulas.Options;
 
 namespace ScenarioGrid.Bench.Commands;
 

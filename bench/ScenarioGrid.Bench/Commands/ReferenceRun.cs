@@ -1,8 +1,10 @@
 using System.Diagnostics;
 using System.Globalization;
-using ScenarioGrid.Grains;
-using ScenarioGrid.Measures;
-using ScenarioGrid.Scenarios;
+using ScenarioGrid.Client;
+using ScenarioGrid.Client.Contracts;
+using ScenarioGrid.Engine.Simulation;
+using ScenarioGrid.Engine.Statistics;
+using ScenarioGrid.Grains.Hosting;
 
 namespace ScenarioGrid.Bench.Commands;
 

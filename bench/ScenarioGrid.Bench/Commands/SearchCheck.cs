@@ -1,10 +1,14 @@
-using ScenarioGrid.Campaigns;
-using ScenarioGrid.Frontiers;
-using ScenarioGrid.Measures;
-using ScenarioGrid.Models.Kernel;
-using ScenarioGrid.Reports.Runs;
-using ScenarioGrid.Scenarios;
-using ScenarioGrid.Searches;
+using ScenarioGrid.Analysis.Pareto;
+using ScenarioGrid.Analysis.Search;
+using ScenarioGrid.Analysis.Selection;
+using ScenarioGrid.Engine.Campaigns;
+using ScenarioGrid.Engine.Diagnostics;
+using ScenarioGrid.Engine.Loading;
+using ScenarioGrid.Engine.Simulation;
+using ScenarioGrid.Engine.Statistics;
+using ScenarioGrid.Engine.Yaml;
+using ScenarioGrid.Kernel.Components;
+using ScenarioGrid.Storage;
 
 namespace ScenarioGrid.Bench.Commands;
 

@@ -1,4 +1,6 @@
-using ScenarioGrid.Models.Kernel;
+using ScenarioGrid.Kernel.Components;
+using ScenarioGrid.Kernel.Numerics;
+using ScenarioGrid.Kernel.Units;
 
 namespace ScenarioGrid.Bench.Reference;
 

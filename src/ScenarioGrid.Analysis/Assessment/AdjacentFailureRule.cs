@@ -1,7 +1,7 @@
-using ScenarioGrid.Frontiers;
-using ScenarioGrid.Measures;
+using ScenarioGrid.Analysis.Pareto;
+using ScenarioGrid.Engine.Statistics;
 
-namespace ScenarioGrid.Assessment.Rules;
+namespace ScenarioGrid.Analysis.Assessment;
 
 /// <summary>Finds the single step of a numeric parameter from the recommendation that exceeds a limit most.</summary>
 internal sealed class AdjacentFailureRule : IFindingRule

@@ -1,9 +1,9 @@
-using ScenarioGrid.Campaigns;
-using ScenarioGrid.Cells;
-using ScenarioGrid.Frontiers;
-using ScenarioGrid.Measures;
+using ScenarioGrid.Analysis.Pareto;
+using ScenarioGrid.Analysis.Selection;
+using ScenarioGrid.Engine.Campaigns;
+using ScenarioGrid.Engine.Statistics;
 
-namespace ScenarioGrid.Assessment;
+namespace ScenarioGrid.Analysis.Assessment;
 
 /// <summary>The results of a run and its recommendation, as the input of an <see cref="IFindingRule"/>.</summary>
 public sealed class AssessmentContext

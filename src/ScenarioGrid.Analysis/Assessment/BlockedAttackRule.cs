@@ -1,7 +1,8 @@
-using ScenarioGrid.Campaigns;
-using ScenarioGrid.Models.Kernel;
+using ScenarioGrid.Engine.Campaigns;
+using ScenarioGrid.Engine.Statistics;
+using ScenarioGrid.Kernel.Components;
 
-namespace ScenarioGrid.Assessment.Rules;
+namespace ScenarioGrid.Analysis.Assessment;
 
 /// <summary>Finds attacks that never started or could not succeed, and the reason.</summary>
 /// <remarks>A limit that no attacker tried to break is no evidence of safety. The reported configuration is checked for

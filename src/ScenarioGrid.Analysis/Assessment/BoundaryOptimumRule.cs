@@ -1,7 +1,7 @@
-using ScenarioGrid.Campaigns;
-using ScenarioGrid.Frontiers;
+using ScenarioGrid.Analysis.Selection;
+using ScenarioGrid.Engine.Campaigns;
 
-namespace ScenarioGrid.Assessment.Rules;
+namespace ScenarioGrid.Analysis.Assessment;
 
 /// <summary>Finds parameters whose recommended value is at the end of the swept range while results still
 /// improve.</summary>

@@ -1,6 +1,6 @@
 using System.Collections.ObjectModel;
 
-namespace ScenarioGrid.Assessment;
+namespace ScenarioGrid.Analysis.Assessment;
 
 /// <summary>The weight of a finding.</summary>
 public enum FindingSeverity

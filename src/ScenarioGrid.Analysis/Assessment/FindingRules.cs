@@ -1,6 +1,4 @@
-using ScenarioGrid.Assessment.Rules;
-
-namespace ScenarioGrid.Assessment;
+namespace ScenarioGrid.Analysis.Assessment;
 
 /// <summary>A check that looks for one kind of detail or caveat in a run. Rules never change the status.</summary>
 public interface IFindingRule

@@ -1,7 +1,7 @@
-using ScenarioGrid.Campaigns;
-using ScenarioGrid.Models.Formulas.Pricing;
+using ScenarioGrid.Engine.Campaigns;
+using ScenarioGrid.Models.Formulas.Security;
 
-namespace ScenarioGrid.Assessment.Rules;
+namespace ScenarioGrid.Analysis.Assessment;
 
 /// <summary>Finds oracle attacks that try only one size of push against a configuration that passes.</summary>
 internal sealed class FixedPushSizeRule : IFindingRule

@@ -1,6 +1,6 @@
-using ScenarioGrid.Campaigns;
+using ScenarioGrid.Engine.Campaigns;
 
-namespace ScenarioGrid.Assessment.Rules;
+namespace ScenarioGrid.Analysis.Assessment;
 
 /// <summary>Finds pauses and governance decisions that outlast the scenario in the reported configuration.</summary>
 /// <remarks>A pause that has not ended has only postponed losses. A vote that has not ended has changed

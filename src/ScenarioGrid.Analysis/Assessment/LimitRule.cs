@@ -1,7 +1,7 @@
-using ScenarioGrid.Frontiers;
-using ScenarioGrid.Measures;
+using ScenarioGrid.Analysis.Pareto;
+using ScenarioGrid.Engine.Statistics;
 
-namespace ScenarioGrid.Assessment.Rules;
+namespace ScenarioGrid.Analysis.Assessment;
 
 /// <summary>Finds the limits that the current or the reported configuration does not meet in the base case.</summary>
 internal sealed class LimitRule : IFindingRule

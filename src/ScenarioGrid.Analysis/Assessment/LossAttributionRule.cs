@@ -1,6 +1,6 @@
-using ScenarioGrid.Campaigns;
+using ScenarioGrid.Engine.Campaigns;
 
-namespace ScenarioGrid.Assessment.Rules;
+namespace ScenarioGrid.Analysis.Assessment;
 
 /// <summary>Splits each sum in an objective or limit into its terms, and finds bad debt caused by attacks.</summary>
 /// <remarks>The figures are base-case means, because means add up and quantiles do not.</remarks>

@@ -1,4 +1,4 @@
-namespace ScenarioGrid.Assessment.Rules;
+namespace ScenarioGrid.Analysis.Assessment;
 
 /// <summary>Finds common shocks that a passing scenario does not contain.</summary>
 /// <remarks>The default stress cases only amplify the shocks that the scenario already has.</remarks>

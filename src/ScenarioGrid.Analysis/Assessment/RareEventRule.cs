@@ -1,7 +1,7 @@
-using ScenarioGrid.Measures;
-using ScenarioGrid.Models.Formulas.Probability;
+using ScenarioGrid.Engine.Statistics;
+using ScenarioGrid.Kernel.Numerics;
 
-namespace ScenarioGrid.Assessment.Rules;
+namespace ScenarioGrid.Analysis.Assessment;
 
 /// <summary>Bounds the probability of events that importance splitting can miss.</summary>
 /// <remarks>Importance splitting finds events that build up gradually. An event that occurs in one jump is found only

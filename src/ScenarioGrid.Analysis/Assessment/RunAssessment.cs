@@ -1,6 +1,6 @@
-using ScenarioGrid.Measures;
+using ScenarioGrid.Engine.Statistics;
 
-namespace ScenarioGrid.Assessment;
+namespace ScenarioGrid.Analysis.Assessment;
 
 /// <summary>The verdict of a run and the reasons for it.</summary>
 /// <param name="Status">The verdict.</param>

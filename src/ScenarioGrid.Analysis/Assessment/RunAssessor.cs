@@ -1,9 +1,9 @@
-using ScenarioGrid.Campaigns;
-using ScenarioGrid.Cells;
-using ScenarioGrid.Frontiers;
-using ScenarioGrid.Measures;
+using ScenarioGrid.Analysis.Pareto;
+using ScenarioGrid.Analysis.Selection;
+using ScenarioGrid.Engine.Campaigns;
+using ScenarioGrid.Engine.Statistics;
 
-namespace ScenarioGrid.Assessment;
+namespace ScenarioGrid.Analysis.Assessment;
 
 /// <summary>Derives the status of a run from its results. No other code decides a run's verdict.</summary>
 /// <remarks>

@@ -1,6 +1,6 @@
-using ScenarioGrid.Frontiers;
+using ScenarioGrid.Analysis.Pareto;
 
-namespace ScenarioGrid.Assessment.Rules;
+namespace ScenarioGrid.Analysis.Assessment;
 
 /// <summary>Finds the stress cases that the current or the reported configuration does not pass.</summary>
 /// <remarks>Only user-defined stress cases count towards the status. A default stress case gives a warning.</remarks>

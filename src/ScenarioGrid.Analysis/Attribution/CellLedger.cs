@@ -1,8 +1,9 @@
-using ScenarioGrid.Campaigns;
-using ScenarioGrid.Frontiers;
-using ScenarioGrid.Measures;
+using ScenarioGrid.Analysis.Pareto;
+using ScenarioGrid.Analysis.Selection;
+using ScenarioGrid.Engine.Campaigns;
+using ScenarioGrid.Engine.Statistics;
 
-namespace ScenarioGrid.Reports;
+namespace ScenarioGrid.Analysis.Attribution;
 
 /// <summary>What a change of settings costs and saves, by cause, path by path on the same shocks.</summary>
 /// <param name="From">Cell before.</param>

@@ -1,7 +1,7 @@
-using ScenarioGrid.Campaigns;
-using ScenarioGrid.Measures;
+using ScenarioGrid.Engine.Campaigns;
+using ScenarioGrid.Engine.Statistics;
 
-namespace ScenarioGrid.Reports;
+namespace ScenarioGrid.Analysis.Attribution;
 
 /// <summary>What forced sales add in one cell because they move the price that forces them.</summary>
 /// <param name="Cell">Number of the cell.</param>

@@ -1,4 +1,4 @@
-namespace ScenarioGrid.Frontiers;
+namespace ScenarioGrid.Analysis.Pareto;
 
 /// <summary>Cells split by medians into boxes that know their least values, their errors and their first
 /// position.</summary>

@@ -1,6 +1,6 @@
-using ScenarioGrid.Measures;
+using ScenarioGrid.Engine.Statistics;
 
-namespace ScenarioGrid.Frontiers;
+namespace ScenarioGrid.Analysis.Pareto;
 
 /// <summary>How far two cells are apart on a measure, and whether anybody would choose by it.</summary>
 /// <remarks>Common random numbers tell cells apart that differ by a thousandth. So beside the noise, a difference must

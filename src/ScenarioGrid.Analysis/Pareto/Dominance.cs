@@ -1,4 +1,4 @@
-namespace ScenarioGrid.Frontiers;
+namespace ScenarioGrid.Analysis.Pareto;
 
 /// <summary>Which points no other point dominates.</summary>
 /// <remarks>

@@ -1,4 +1,4 @@
-namespace ScenarioGrid.Frontiers;
+namespace ScenarioGrid.Analysis.Pareto;
 
 /// <summary>The volume that a set of points dominates up to a reference point: one number for the quality of a
 /// frontier.</summary>

@@ -1,4 +1,4 @@
-namespace ScenarioGrid.Frontiers;
+namespace ScenarioGrid.Analysis.Pareto;
 
 /// <summary>The bend of a frontier: the point after which gaining on one objective costs much on another.</summary>
 /// <remarks>

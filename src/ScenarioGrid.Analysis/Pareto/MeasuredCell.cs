@@ -1,7 +1,7 @@
 using System.Globalization;
-using ScenarioGrid.Measures;
+using ScenarioGrid.Engine.Statistics;
 
-namespace ScenarioGrid.Frontiers;
+namespace ScenarioGrid.Analysis.Pareto;
 
 /// <summary>A cell with everything a choice between cells needs.</summary>
 /// <param name="Index">Number of the cell in the sweep.</param>

@@ -1,7 +1,7 @@
-using ScenarioGrid.Measures;
-using ScenarioGrid.Models.Kernel;
+using ScenarioGrid.Engine.Statistics;
+using ScenarioGrid.Kernel.Numerics;
 
-namespace ScenarioGrid.Frontiers;
+namespace ScenarioGrid.Analysis.Pareto;
 
 /// <summary>How sure the frontier and a ranking are, given noise of the estimates and freedom of the weights.</summary>
 /// <remarks>

@@ -1,4 +1,4 @@
-namespace ScenarioGrid.Frontiers;
+namespace ScenarioGrid.Analysis.Pareto;
 
 /// <summary>Which way an objective is better.</summary>
 public enum Direction

@@ -1,9 +1,9 @@
-using ScenarioGrid.Campaigns;
-using ScenarioGrid.Cells;
-using ScenarioGrid.Frontiers;
-using ScenarioGrid.Measures;
+using ScenarioGrid.Analysis.Pareto;
+using ScenarioGrid.Analysis.Selection;
+using ScenarioGrid.Engine.Campaigns;
+using ScenarioGrid.Engine.Statistics;
 
-namespace ScenarioGrid.Searches;
+namespace ScenarioGrid.Analysis.Search;
 
 /// <summary>Runs cells of a campaign.</summary>
 /// <param name="cells">Their numbers, ascending.</param>

@@ -1,6 +1,6 @@
-using ScenarioGrid.Measures;
+using ScenarioGrid.Engine.Statistics;
 
-namespace ScenarioGrid.Searches;
+namespace ScenarioGrid.Analysis.Search;
 
 /// <summary>Runs one setting in worlds.</summary>
 /// <param name="worlds">For each world how hard each hardship comes.</param>

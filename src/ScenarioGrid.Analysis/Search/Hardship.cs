@@ -1,7 +1,6 @@
-using ScenarioGrid.Campaigns;
-using ScenarioGrid.Models.Kernel;
+using ScenarioGrid.Engine.Campaigns;
 
-namespace ScenarioGrid.Searches;
+namespace ScenarioGrid.Analysis.Search;
 
 /// <summary>Something that may come harder than the scenario says: one uncertainty to one side, or several that get
 /// worse together. Choices, correlations and steps from or to <c>none</c> cannot be scaled.</summary>

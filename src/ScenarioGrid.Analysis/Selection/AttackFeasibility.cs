@@ -1,8 +1,8 @@
-using ScenarioGrid.Campaigns;
-using ScenarioGrid.Measures;
-using ScenarioGrid.Models.Kernel;
+using ScenarioGrid.Engine.Campaigns;
+using ScenarioGrid.Engine.Statistics;
+using ScenarioGrid.Kernel.Components;
 
-namespace ScenarioGrid.Frontiers;
+namespace ScenarioGrid.Analysis.Selection;
 
 /// <summary>Separates attacks that the scenario's set-up blocks from those that the configuration deters.</summary>
 internal static class AttackFeasibility

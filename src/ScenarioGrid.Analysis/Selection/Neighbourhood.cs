@@ -1,4 +1,6 @@
-namespace ScenarioGrid.Frontiers;
+using ScenarioGrid.Analysis.Pareto;
+
+namespace ScenarioGrid.Analysis.Selection;
 
 /// <summary>Finds the cells of a sweep that stand next to a cell: one setting is a step lower or higher, all others are
 /// equal.</summary>

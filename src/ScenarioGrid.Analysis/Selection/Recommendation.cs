@@ -1,6 +1,7 @@
-using ScenarioGrid.Measures;
+using ScenarioGrid.Analysis.Pareto;
+using ScenarioGrid.Engine.Statistics;
 
-namespace ScenarioGrid.Frontiers;
+namespace ScenarioGrid.Analysis.Selection;
 
 /// <summary>The rule that picked the recommended cell.</summary>
 public enum ChoiceRule

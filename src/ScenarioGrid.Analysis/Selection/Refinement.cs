@@ -1,4 +1,6 @@
-namespace ScenarioGrid.Frontiers;
+using ScenarioGrid.Analysis.Pareto;
+
+namespace ScenarioGrid.Analysis.Selection;
 
 /// <summary>Takes, among the cells that are hardly worse than the best balanced one, the one that somebody would sign:
 /// nobody pays much for next to nothing, stands near a limit for it, or changes a live setting for it.</summary>

@@ -1,7 +1,8 @@
-using ScenarioGrid.Campaigns;
-using ScenarioGrid.Measures;
+using ScenarioGrid.Analysis.Pareto;
+using ScenarioGrid.Engine.Campaigns;
+using ScenarioGrid.Engine.Statistics;
 
-namespace ScenarioGrid.Frontiers;
+namespace ScenarioGrid.Analysis.Selection;
 
 /// <summary>What a choice hangs on: which cell would be chosen if one thing were otherwise.</summary>
 /// <param name="WithoutLimit">For each threshold that keeps a better balanced cell out, that cell.</param>

@@ -1,7 +1,8 @@
 using System.Globalization;
-using ScenarioGrid.Measures;
+using ScenarioGrid.Analysis.Pareto;
+using ScenarioGrid.Engine.Statistics;
 
-namespace ScenarioGrid.Frontiers;
+namespace ScenarioGrid.Analysis.Selection;
 
 /// <summary>What a reason is about.</summary>
 public enum ReasonKind

@@ -1,6 +1,6 @@
-using ScenarioGrid.Measures;
+using ScenarioGrid.Engine.Statistics;
 
-namespace ScenarioGrid.Frontiers;
+namespace ScenarioGrid.Analysis.Sensitivity;
 
 /// <summary>What one swept parameter does to one objective.</summary>
 /// <param name="Parameter">Name of the parameter.</param>

@@ -1,6 +1,6 @@
-using ScenarioGrid.Measures;
+using ScenarioGrid.Engine.Statistics;
 
-namespace ScenarioGrid.Frontiers;
+namespace ScenarioGrid.Analysis.Sensitivity;
 
 /// <summary>How much of the variance of an objective a setting explains by itself, and with its interactions, from
 /// cells that differ in it alone.</summary>

@@ -1,8 +1,9 @@
-using ScenarioGrid.Checks;
-using ScenarioGrid.Grains;
-using ScenarioGrid.Reports.Runs;
+using ScenarioGrid.Cli.Output;
+using ScenarioGrid.Client.Contracts;
+using ScenarioGrid.ModelChecking;
+using ScenarioGrid.Storage;
 
-namespace ScenarioGrid.Cli;
+namespace ScenarioGrid.Cli.Connection;
 
 /// <summary>Runs a model check on a cluster.</summary>
 /// <param name="link">The cluster.</param>

@@ -1,8 +1,11 @@
-using ScenarioGrid.Campaigns;
-using ScenarioGrid.Cli.Commands;
-using ScenarioGrid.Grains;
+using ScenarioGrid.Cli.Arguments;
+using ScenarioGrid.Cli.Output;
+using ScenarioGrid.Client;
+using ScenarioGrid.Client.Contracts;
+using ScenarioGrid.Engine.Diagnostics;
+using ScenarioGrid.Grains.Liveness;
 
-namespace ScenarioGrid.Cli;
+namespace ScenarioGrid.Cli.Connection;
 
 /// <summary>A connection to a cluster.</summary>
 public sealed class ClusterLink : IAsyncDisposable

@@ -1,6 +1,8 @@
-using ScenarioGrid.Silo;
+using ScenarioGrid.Cli.Output;
+using ScenarioGrid.Client.Security;
+using ScenarioGrid.Silo.Settings;
 
-namespace ScenarioGrid.Cli;
+namespace ScenarioGrid.Cli.Connection;
 
 /// <summary>Secrets come from a file or the environment, never from flags, which every process can see.</summary>
 public static class Secrets

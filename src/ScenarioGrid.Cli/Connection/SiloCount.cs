@@ -1,7 +1,7 @@
 using System.Diagnostics;
-using ScenarioGrid.Grains;
+using ScenarioGrid.Client.Contracts;
 
-namespace ScenarioGrid.Cli;
+namespace ScenarioGrid.Cli.Connection;
 
 /// <summary>How many silos work, looked up now and then; unknown to those who may not see the cluster.</summary>
 /// <param name="link">The cluster.</param>

@@ -1,8 +1,11 @@
 using System.Text.Json;
 using System.Text.Json.Serialization;
-using ScenarioGrid.Reports.Runs;
+using ScenarioGrid.Cli.Output;
+using ScenarioGrid.Client;
+using ScenarioGrid.Engine.Diagnostics;
+using ScenarioGrid.Storage;
 
-namespace ScenarioGrid.Cli;
+namespace ScenarioGrid.Cli.DevCluster;
 
 /// <summary>What <c>cluster up</c> started: written before anything else uses it, so that no process is forgotten.
 /// </summary>

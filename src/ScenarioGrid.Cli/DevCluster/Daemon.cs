@@ -1,7 +1,8 @@
 using System.Diagnostics;
-using ScenarioGrid.Cli.Commands;
+using ScenarioGrid.Cli.Arguments;
+using ScenarioGrid.Cli.Output;
 
-namespace ScenarioGrid.Cli;
+namespace ScenarioGrid.Cli.DevCluster;
 
 /// <summary>Starts processes that outlive the console and its terminal.</summary>
 public static class Daemon

@@ -1,7 +1,8 @@
 using System.Diagnostics;
 using System.Globalization;
+using ScenarioGrid.Cli.Output;
 
-namespace ScenarioGrid.Cli;
+namespace ScenarioGrid.Cli.DevCluster;
 
 /// <summary>A cluster on this machine: a store and silos on loopback, as processes of their own.</summary>
 /// <param name="folder">Folder of its state, logs and data.</param>

@@ -2,7 +2,7 @@ using System.Diagnostics;
 using System.Globalization;
 using System.Runtime.InteropServices;
 
-namespace ScenarioGrid.Cli;
+namespace ScenarioGrid.Cli.DevCluster;
 
 /// <summary>
 /// A process by its id and when it started: an id alone may have gone to another process meanwhile, which nobody wants

@@ -2,7 +2,7 @@ using System.Globalization;
 using System.Net;
 using System.Net.Sockets;
 
-namespace ScenarioGrid.Cli;
+namespace ScenarioGrid.Cli.DevCluster;
 
 /// <summary>How programs of this build are started, and on which ports.</summary>
 public static class Programs

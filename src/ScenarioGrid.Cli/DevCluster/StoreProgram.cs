@@ -1,8 +1,10 @@
 using System.Net.Sockets;
 using System.Security.Cryptography;
 using System.Text;
+using ScenarioGrid.Cli.Output;
+using ScenarioGrid.Engine.Diagnostics;
 
-namespace ScenarioGrid.Cli;
+namespace ScenarioGrid.Cli.DevCluster;
 
 /// <summary>The store of a laptop cluster: redis-server if it is installed, else the store program of
 /// ScenarioGrid.</summary>

@@ -1,9 +1,9 @@
 using System.Diagnostics;
 using System.Globalization;
-using ScenarioGrid.Assessment;
-using ScenarioGrid.Grains;
+using ScenarioGrid.Client.Contracts;
+using ScenarioGrid.Engine.Statistics;
 
-namespace ScenarioGrid.Cli;
+namespace ScenarioGrid.Cli.Output;
 
 /// <summary>How far a campaign on a cluster is: one line redrawn on a terminal, a plain line per tenth when piped.
 /// </summary>

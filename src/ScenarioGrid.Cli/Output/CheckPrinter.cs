@@ -1,9 +1,9 @@
 using System.Globalization;
 using System.Numerics;
-using ScenarioGrid.Assessment;
-using ScenarioGrid.Checks;
+using ScenarioGrid.Engine.Statistics;
+using ScenarioGrid.ModelChecking;
 
-namespace ScenarioGrid.Cli;
+namespace ScenarioGrid.Cli.Output;
 
 /// <summary>Prints what models came to: one with its counterexamples, several as a table of what is safe.</summary>
 public sealed class CheckPrinter(Terminal terminal, bool isJson)

@@ -1,7 +1,7 @@
-using ScenarioGrid.Assessment;
-using ScenarioGrid.Campaigns;
+using ScenarioGrid.Engine.Diagnostics;
+using ScenarioGrid.Engine.Statistics;
 
-namespace ScenarioGrid.Cli;
+namespace ScenarioGrid.Cli.Output;
 
 /// <summary>Exit codes, as documented in the help.</summary>
 public static class Exit

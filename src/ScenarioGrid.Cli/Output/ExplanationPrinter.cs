@@ -1,8 +1,7 @@
 using System.Text.Json;
-using ScenarioGrid.Reports;
-using ScenarioGrid.Reports.Explanations;
+using ScenarioGrid.Reporting.Reference;
 
-namespace ScenarioGrid.Cli;
+namespace ScenarioGrid.Cli.Output;
 
 /// <summary>Prints an explanation for people or as JSON.</summary>
 public static class ExplanationPrinter

@@ -1,6 +1,6 @@
 using System.Runtime.InteropServices;
 
-namespace ScenarioGrid.Cli;
+namespace ScenarioGrid.Cli.Output;
 
 /// <summary>A bound on the time between a signal or a timeout and the end of a command.</summary>
 /// <remarks>Native code, libraries and long computations do not observe a cancellation token. Work that has not stopped

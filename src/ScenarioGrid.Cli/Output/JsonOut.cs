@@ -2,7 +2,7 @@ using System.Text;
 using System.Text.Encodings.Web;
 using System.Text.Json;
 
-namespace ScenarioGrid.Cli;
+namespace ScenarioGrid.Cli.Output;
 
 /// <summary>One JSON object as output.</summary>
 public static class JsonOut

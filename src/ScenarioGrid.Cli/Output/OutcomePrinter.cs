@@ -1,15 +1,17 @@
 using System.Globalization;
 using System.Text;
 using System.Text.Json;
-using ScenarioGrid.Assessment;
-using ScenarioGrid.Campaigns;
-using ScenarioGrid.Cells;
-using ScenarioGrid.Frontiers;
-using ScenarioGrid.Measures;
-using ScenarioGrid.Models.Kernel;
-using ScenarioGrid.Reports;
+using ScenarioGrid.Analysis.Assessment;
+using ScenarioGrid.Analysis.Pareto;
+using ScenarioGrid.Analysis.Selection;
+using ScenarioGrid.Engine.Campaigns;
+using ScenarioGrid.Engine.Statistics;
+using ScenarioGrid.Kernel.Units;
+using ScenarioGrid.Reporting.Formats;
+using ScenarioGrid.Reporting.Formatting;
+using ScenarioGrid.Reporting.Summary;
 
-namespace ScenarioGrid.Cli;
+namespace ScenarioGrid.Cli.Output;
 
 /// <summary>Prints what a run came to: thresholds, frontier, recommendation.</summary>
 public static class OutcomePrinter
@@ -222,9 +224,9 @@ public static class OutcomePrinter
 
             for (var a = 0; a < cell.Settings.Length; a++)
             {
-                if (cell.Settings[a] is Models.Kernel.Quantity.None)
+                if (cell.Settings[a] is Quantity.None)
                 {
-                    json.WriteString(outcome.Grid.Axes[a].Name, Models.Kernel.Quantity.NoneText);
+                    json.WriteString(outcome.Grid.Axes[a].Name, Quantity.NoneText);
                 }
                 else
                 {

@@ -1,7 +1,7 @@
 using System.Text;
-using ScenarioGrid.Reports.Runs;
+using ScenarioGrid.Storage;
 
-namespace ScenarioGrid.Cli;
+namespace ScenarioGrid.Cli.Output;
 
 /// <summary>A file that a command writes, or standard output for "-".</summary>
 public static class OutputFile

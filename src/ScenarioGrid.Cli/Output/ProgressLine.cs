@@ -1,8 +1,8 @@
 using System.Diagnostics;
 using System.Globalization;
-using ScenarioGrid.Scenarios;
+using ScenarioGrid.Engine.Simulation;
 
-namespace ScenarioGrid.Cli;
+namespace ScenarioGrid.Cli.Output;
 
 /// <summary>Progress on standard error: one line redrawn on a terminal, a plain line per tenth when piped.</summary>
 public sealed class ProgressLine(Terminal terminal, long known, int ticks)

@@ -2,9 +2,10 @@ using System.Globalization;
 using System.Text;
 using System.Text.Encodings.Web;
 using System.Text.Json;
-using ScenarioGrid.Reports;
+using ScenarioGrid.Reporting.Formats;
+using ScenarioGrid.Reporting.Formatting;
 
-namespace ScenarioGrid.Cli;
+namespace ScenarioGrid.Cli.Output;
 
 /// <summary>Writes rows as table, json, jsonl or csv; all but the table row by row, so that any number of rows
 /// fits.</summary>

@@ -1,7 +1,9 @@
-using ScenarioGrid.Reports;
-using ScenarioGrid.Reports.Runs;
+using ScenarioGrid.Analysis.Assessment;
+using ScenarioGrid.Reporting;
+using ScenarioGrid.Reporting.Summary;
+using ScenarioGrid.Storage;
 
-namespace ScenarioGrid.Cli;
+namespace ScenarioGrid.Cli.Output;
 
 /// <summary>What is shown and written when the results of a run are there, wherever they were computed.</summary>
 public static class RunEnding

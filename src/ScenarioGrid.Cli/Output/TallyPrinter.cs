@@ -1,8 +1,9 @@
 using System.Globalization;
-using ScenarioGrid.Reports;
-using ScenarioGrid.Reports.Runs;
+using ScenarioGrid.Reporting.Formats;
+using ScenarioGrid.Reporting.Summary;
+using ScenarioGrid.Storage;
 
-namespace ScenarioGrid.Cli;
+namespace ScenarioGrid.Cli.Output;
 
 /// <summary>Prints what a large run came to, and says what is left out.</summary>
 public static class TallyPrinter

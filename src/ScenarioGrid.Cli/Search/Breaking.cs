@@ -1,13 +1,13 @@
-using ScenarioGrid.Assessment;
-using ScenarioGrid.Campaigns;
-using ScenarioGrid.Cells;
-using ScenarioGrid.Frontiers;
-using ScenarioGrid.Measures;
-using ScenarioGrid.Models.Kernel;
-using ScenarioGrid.Reports;
-using ScenarioGrid.Searches;
+using ScenarioGrid.Analysis.Assessment;
+using ScenarioGrid.Analysis.Search;
+using ScenarioGrid.Analysis.Selection;
+using ScenarioGrid.Cli.Output;
+using ScenarioGrid.Engine.Campaigns;
+using ScenarioGrid.Engine.Statistics;
+using ScenarioGrid.Kernel.Units;
+using ScenarioGrid.Reporting.Summary;
 
-namespace ScenarioGrid.Cli;
+namespace ScenarioGrid.Cli.Search;
 
 /// <summary>What breaks one setting of a campaign.</summary>
 /// <param name="Hardships">What may come harder.</param>

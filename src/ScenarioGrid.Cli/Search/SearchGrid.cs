@@ -1,6 +1,9 @@
-using ScenarioGrid.Grains;
+using ScenarioGrid.Cli.Connection;
+using ScenarioGrid.Client;
+using ScenarioGrid.Client.Contracts;
+using ScenarioGrid.Grains.Hosting;
 
-namespace ScenarioGrid.Cli;
+namespace ScenarioGrid.Cli.Search;
 
 /// <summary>The grid that computes the rounds of a search: a cluster, or the silo inside this process.</summary>
 /// <param name="Cluster">The grid's API, the caller and the address.</param>

@@ -1,11 +1,16 @@
 using System.Text;
-using ScenarioGrid.Campaigns;
-using ScenarioGrid.Grains;
-using ScenarioGrid.Measures;
-using ScenarioGrid.Models.Kernel;
-using ScenarioGrid.Reports.Runs;
+using ScenarioGrid.Cli.Output;
+using ScenarioGrid.Client;
+using ScenarioGrid.Client.Contracts;
+using ScenarioGrid.Engine.Campaigns;
+using ScenarioGrid.Engine.Diagnostics;
+using ScenarioGrid.Engine.Loading;
+using ScenarioGrid.Engine.Statistics;
+using ScenarioGrid.Engine.Yaml;
+using ScenarioGrid.Kernel.Components;
+using ScenarioGrid.Storage;
 
-namespace ScenarioGrid.Cli;
+namespace ScenarioGrid.Cli.Search;
 
 /// <summary>Runs the rounds of a search. Each round is a campaign that is collected and verified like a submitted
 /// one.</summary>

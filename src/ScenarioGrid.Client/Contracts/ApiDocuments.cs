@@ -1,10 +1,9 @@
 using System.Text.Json;
 using System.Text.Json.Serialization;
-using ScenarioGrid.Assessment;
-using ScenarioGrid.Grains;
-using SiloStatus = ScenarioGrid.Grains.SiloStatus;
+using ScenarioGrid.Engine.Statistics;
+using SiloStatus = ScenarioGrid.Client.Contracts.SiloStatus;
 
-namespace ScenarioGrid.Silo;
+namespace ScenarioGrid.Client.Contracts;
 
 /// <summary>How documents are written.</summary>
 public static class ApiDocuments

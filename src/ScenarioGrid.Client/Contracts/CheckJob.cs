@@ -1,4 +1,4 @@
-namespace ScenarioGrid.Grains;
+namespace ScenarioGrid.Client.Contracts;
 
 /// <summary>The state of a model check on a cluster.</summary>
 [GenerateSerializer]

@@ -1,4 +1,4 @@
-namespace ScenarioGrid.Grains;
+namespace ScenarioGrid.Client.Contracts;
 
 /// <summary>Names of a campaign's counters, added to in the same step as the ledger changes.</summary>
 public static class Counter

@@ -1,6 +1,6 @@
-using ScenarioGrid.Assessment;
+using ScenarioGrid.Engine.Statistics;
 
-namespace ScenarioGrid.Grains;
+namespace ScenarioGrid.Client.Contracts;
 
 /// <summary>What a caller may do; each role may do what those before it may.</summary>
 [GenerateSerializer]

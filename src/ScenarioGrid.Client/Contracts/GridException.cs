@@ -1,4 +1,4 @@
-namespace ScenarioGrid.Grains;
+namespace ScenarioGrid.Client.Contracts;
 
 /// <summary>The one exception that crosses grain borders: a code for programs and a sentence for people.</summary>
 [GenerateSerializer]

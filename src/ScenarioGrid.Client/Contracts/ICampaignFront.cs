@@ -1,4 +1,4 @@
-namespace ScenarioGrid.Grains;
+namespace ScenarioGrid.Client.Contracts;
 
 /// <summary>
 /// All that a console can ask of a grid. One contract for the Orleans client inside the trust zone, for HTTP from

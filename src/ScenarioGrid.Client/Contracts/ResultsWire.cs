@@ -1,7 +1,6 @@
 using System.Buffers.Binary;
-using ScenarioGrid.Grains;
 
-namespace ScenarioGrid.Silo;
+namespace ScenarioGrid.Client.Contracts;
 
 /// <summary>A page of results in bytes, all numbers little-endian.</summary>
 /// <remarks>

@@ -1,4 +1,4 @@
-namespace ScenarioGrid.Grains;
+namespace ScenarioGrid.Client.Contracts;
 
 /// <summary>How a campaign's cells fall into shards: by arithmetic, so that no list of cells exists anywhere.</summary>
 public static class Shard

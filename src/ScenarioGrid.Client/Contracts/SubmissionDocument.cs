@@ -1,6 +1,4 @@
-using ScenarioGrid.Grains;
-
-namespace ScenarioGrid.Silo;
+namespace ScenarioGrid.Client.Contracts;
 
 /// <summary>What was submitted.</summary>
 /// <param name="Text">The campaign file with all overrides applied.</param>

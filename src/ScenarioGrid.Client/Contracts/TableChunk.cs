@@ -1,4 +1,4 @@
-namespace ScenarioGrid.Grains;
+namespace ScenarioGrid.Client.Contracts;
 
 /// <summary>A consecutive part of a table. Tables travel in chunks, so no request is larger than a campaign file.
 /// </summary>

@@ -1,7 +1,8 @@
-using ScenarioGrid.Grains;
+using ScenarioGrid.Grains.JobStore;
+using ScenarioGrid.Silo.Settings;
 using StackExchange.Redis;
 
-namespace ScenarioGrid.Silo;
+namespace ScenarioGrid.Client.Redis;
 
 /// <summary>Says what went wrong with Redis, and what to do about it.</summary>
 internal static class RedisFault

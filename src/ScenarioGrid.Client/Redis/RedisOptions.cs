@@ -1,8 +1,9 @@
 using System.Net;
 using System.Net.Sockets;
+using ScenarioGrid.Silo.Settings;
 using StackExchange.Redis;
 
-namespace ScenarioGrid.Silo;
+namespace ScenarioGrid.Client.Redis;
 
 /// <summary>How a silo connects to Redis: for the ledger and for Orleans' membership alike.</summary>
 public static class RedisOptions

@@ -1,6 +1,7 @@
+using ScenarioGrid.Client.Security;
 using StackExchange.Redis.Configuration;
 
-namespace ScenarioGrid.Silo;
+namespace ScenarioGrid.Client.Redis;
 
 /// <summary>The password of Redis for every connection that is made or comes back: read from its file each time, so
 /// that a changed one is used without a restart.</summary>

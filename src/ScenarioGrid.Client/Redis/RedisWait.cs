@@ -1,6 +1,6 @@
 using StackExchange.Redis;
 
-namespace ScenarioGrid.Silo;
+namespace ScenarioGrid.Client.Redis;
 
 /// <summary>Waits for Redis before the silo starts: with the store down there is nothing to join and nothing to do.
 /// </summary>

@@ -1,4 +1,6 @@
-namespace ScenarioGrid.Silo;
+using ScenarioGrid.Engine.Diagnostics;
+
+namespace ScenarioGrid.Client.Security;
 
 /// <summary>Checks who else can see or change a file that access depends on.</summary>
 public static class SecretFile

@@ -1,8 +1,11 @@
 using System.Globalization;
-using ScenarioGrid.Data;
-using ScenarioGrid.Models.Kernel;
+using ScenarioGrid.Engine.Diagnostics;
+using ScenarioGrid.Engine.MarketData;
+using ScenarioGrid.Kernel.Components;
+using ScenarioGrid.Kernel.MarketData;
+using ScenarioGrid.Kernel.Units;
 
-namespace ScenarioGrid.Campaigns;
+namespace ScenarioGrid.Engine.Campaigns;
 
 /// <summary>
 /// A validated campaign: one coupled system, the stress it meets, the settings swept, and what counts.

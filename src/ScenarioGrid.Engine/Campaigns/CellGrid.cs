@@ -1,6 +1,4 @@
-using ScenarioGrid.Campaigns;
-
-namespace ScenarioGrid.Cells;
+namespace ScenarioGrid.Engine.Campaigns;
 
 /// <summary>
 /// The cells of a sweep, by arithmetic: cell number in, one value per axis out. No list of cells exists anywhere.

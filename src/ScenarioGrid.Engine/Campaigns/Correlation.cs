@@ -1,6 +1,6 @@
-using ScenarioGrid.Models.Formulas.Pricing;
+using ScenarioGrid.Kernel.Numerics;
 
-namespace ScenarioGrid.Campaigns;
+namespace ScenarioGrid.Engine.Campaigns;
 
 /// <summary>Correlations between named markets as a matrix.</summary>
 public static class Correlation

@@ -1,6 +1,6 @@
-using ScenarioGrid.Models.Formulas.Probability;
+using ScenarioGrid.Kernel.Numerics;
 
-namespace ScenarioGrid.Campaigns;
+namespace ScenarioGrid.Engine.Campaigns;
 
 /// <summary>Coordinates of the points of a sampled design, each by its number alone.</summary>
 public sealed class DesignPoints

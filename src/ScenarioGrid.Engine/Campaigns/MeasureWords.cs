@@ -1,4 +1,6 @@
-namespace ScenarioGrid.Campaigns;
+using ScenarioGrid.Engine.Statistics;
+
+namespace ScenarioGrid.Engine.Campaigns;
 
 /// <summary>What people call the numbers of a campaign: "bad debt in the worst 1 % of cases" for
 /// <c>vaults.badDebt.es99</c>.</summary>
@@ -13,7 +15,7 @@ public static class MeasureWords
 
         // The chance of an event is the mean of its measure.
         var name = spec.Port.IsEvent && statistic == "mean" ? "prob" : statistic;
-        return Measures.Statistics.Find(name)!.Words(spec.Port.Words) + Owner(campaign, measure);
+        return Statistics.Find(name)!.Words(spec.Port.Words) + Owner(campaign, measure);
     }
 
     /// <summary>A measure by itself: "bad debt".</summary>

@@ -1,7 +1,7 @@
 using System.Globalization;
-using ScenarioGrid.Models.Kernel;
+using ScenarioGrid.Kernel.Units;
 
-namespace ScenarioGrid.Campaigns;
+namespace ScenarioGrid.Engine.Campaigns;
 
 /// <summary>Numbers with units as people write them.</summary>
 public static class QuantityFormat

@@ -1,4 +1,4 @@
-namespace ScenarioGrid.Campaigns;
+namespace ScenarioGrid.Engine.Campaigns;
 
 /// <summary>Names that follow a slot: <c>vaults.oracle</c> is whoever the slot <c>oracle</c> of <c>vaults</c> names,
 /// and another one in the cells that put another one there.</summary>

@@ -1,6 +1,6 @@
-using ScenarioGrid.Models.Kernel;
+using ScenarioGrid.Kernel.Components;
 
-namespace ScenarioGrid.Campaigns;
+namespace ScenarioGrid.Engine.Campaigns;
 
 /// <summary>When an entry of the stress calendar acts and how hard, as the campaign file says it.</summary>
 /// <param name="At">Seconds from the start, or after the entry it follows.</param>

@@ -1,4 +1,4 @@
-namespace ScenarioGrid.Campaigns;
+namespace ScenarioGrid.Engine.Campaigns;
 
 /// <summary>How the axes make cells.</summary>
 public enum Design

@@ -1,6 +1,6 @@
-using ScenarioGrid.Models.Kernel;
+using ScenarioGrid.Kernel.Components;
 
-namespace ScenarioGrid.Campaigns;
+namespace ScenarioGrid.Engine.Campaigns;
 
 /// <summary>One lane of one instance: its place in tick order, its port, and its place in a list port.</summary>
 public readonly record struct LaneAddress(int Instance, int Port, int Item);

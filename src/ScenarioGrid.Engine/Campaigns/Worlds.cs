@@ -1,4 +1,4 @@
-namespace ScenarioGrid.Campaigns;
+namespace ScenarioGrid.Engine.Campaigns;
 
 /// <summary>A world that may come.</summary>
 /// <param name="Name">What is different there: "pool.liquidity 10M USD", "thinner pools".</param>

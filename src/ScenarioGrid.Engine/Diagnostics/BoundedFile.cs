@@ -1,4 +1,4 @@
-namespace ScenarioGrid;
+namespace ScenarioGrid.Engine.Diagnostics;
 
 /// <summary>Reads whole files with a size limit.</summary>
 /// <remarks>A path can name a device such as <c>/dev/zero</c>, which reports a length of 0 and never ends. The limit

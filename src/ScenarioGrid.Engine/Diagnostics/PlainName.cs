@@ -1,6 +1,6 @@
 using System.Globalization;
 
-namespace ScenarioGrid.Campaigns;
+namespace ScenarioGrid.Engine.Diagnostics;
 
 /// <summary>Names that people give: of campaigns, runs, owners and clusters. Each is safe as the name of a file, as
 /// part of a key and in an address.</summary>

@@ -1,7 +1,7 @@
 using System.Globalization;
 using System.Text;
 
-namespace ScenarioGrid.Campaigns;
+namespace ScenarioGrid.Engine.Diagnostics;
 
 /// <summary>One thing that is wrong in a campaign file, with its place and a stable code.</summary>
 /// <param name="File">Name of the file as the user gave it.</param>

@@ -1,4 +1,6 @@
-namespace ScenarioGrid.Campaigns;
+using ScenarioGrid.Engine.Yaml;
+
+namespace ScenarioGrid.Engine.Diagnostics;
 
 /// <summary>Collects every problem of a file, so that one run of the tool shows all of them.</summary>
 public sealed class Problems

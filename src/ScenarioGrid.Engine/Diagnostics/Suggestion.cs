@@ -1,4 +1,4 @@
-namespace ScenarioGrid.Campaigns;
+namespace ScenarioGrid.Engine.Diagnostics;
 
 /// <summary>Finds the known name that a mistyped one was meant to be.</summary>
 /// <remarks>

@@ -1,10 +1,14 @@
 using System.Text;
-using ScenarioGrid.Data;
-using ScenarioGrid.Measures;
-using ScenarioGrid.Models.Kernel;
-using ScenarioGrid.Models.Records;
+using ScenarioGrid.Engine.Campaigns;
+using ScenarioGrid.Engine.Diagnostics;
+using ScenarioGrid.Engine.MarketData;
+using ScenarioGrid.Engine.Statistics;
+using ScenarioGrid.Engine.Yaml;
+using ScenarioGrid.Kernel.Components;
+using ScenarioGrid.Kernel.MarketData;
+using ScenarioGrid.Kernel.Units;
 
-namespace ScenarioGrid.Campaigns;
+namespace ScenarioGrid.Engine.Loading;
 
 /// <summary>Reads campaign files: all problems in one pass, each with its place.</summary>
 public static class CampaignFile
@@ -280,7 +284,7 @@ public static class CampaignFile
         }
 
         var horizon = keys.Required(scenario, "horizon") is { } h
-            ? values.Duration(h, "horizon", 1e-3, 100 * Models.Kernel.Tick.YearSeconds)
+            ? values.Duration(h, "horizon", 1e-3, 100 * Tick.YearSeconds)
             : null;
         var tick = keys.Required(scenario, "tick") is { } t ? values.Duration(t, "tick", 1e-3, 86_400 * 30) : null;
         if (horizon is null || tick is null)

@@ -1,8 +1,11 @@
 using System.Text;
-using ScenarioGrid.Data;
-using ScenarioGrid.Models.Kernel;
+using ScenarioGrid.Engine.Campaigns;
+using ScenarioGrid.Engine.Diagnostics;
+using ScenarioGrid.Engine.MarketData;
+using ScenarioGrid.Engine.Yaml;
+using ScenarioGrid.Kernel.Components;
 
-namespace ScenarioGrid.Campaigns;
+namespace ScenarioGrid.Engine.Loading;
 
 /// <summary>Applies overrides of the command line to a campaign file: the tree is changed, and written out so that it
 /// can travel. What the file says keeps its place there, for messages; what an override says is at the override.

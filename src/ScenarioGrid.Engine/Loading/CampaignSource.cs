@@ -1,8 +1,11 @@
 using System.Text;
-using ScenarioGrid.Data;
-using ScenarioGrid.Models.Kernel;
+using ScenarioGrid.Engine.Campaigns;
+using ScenarioGrid.Engine.Diagnostics;
+using ScenarioGrid.Engine.MarketData;
+using ScenarioGrid.Engine.Yaml;
+using ScenarioGrid.Kernel.Components;
 
-namespace ScenarioGrid.Campaigns;
+namespace ScenarioGrid.Engine.Loading;
 
 /// <summary>A campaign file on this machine, which may name other files and can be bound with overrides.</summary>
 /// <remarks>Binding replaces each file name by a reference to a table, so the resulting campaign depends only on its

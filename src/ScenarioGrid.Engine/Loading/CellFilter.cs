@@ -1,8 +1,10 @@
 using System.Globalization;
-using ScenarioGrid.Campaigns;
-using ScenarioGrid.Models.Kernel;
+using ScenarioGrid.Engine.Campaigns;
+using ScenarioGrid.Engine.Diagnostics;
+using ScenarioGrid.Engine.Yaml;
+using ScenarioGrid.Kernel.Units;
 
-namespace ScenarioGrid.Cells;
+namespace ScenarioGrid.Engine.Loading;
 
 /// <summary>Cuts a sweep down to the levels that are asked for, as overrides of the campaign file.</summary>
 /// <remarks>The levels keep their bits, so a cell of the smaller sweep has the results of the same cell in the

@@ -1,7 +1,11 @@
-using ScenarioGrid.Models.Formulas.Pricing;
-using ScenarioGrid.Models.Kernel;
+using ScenarioGrid.Engine.Campaigns;
+using ScenarioGrid.Engine.Diagnostics;
+using ScenarioGrid.Engine.Yaml;
+using ScenarioGrid.Kernel.Components;
+using ScenarioGrid.Kernel.Numerics;
+using ScenarioGrid.Kernel.Units;
 
-namespace ScenarioGrid.Campaigns;
+namespace ScenarioGrid.Engine.Loading;
 
 /// <summary>Reads correlations between markets: a list of {between: [a, b], correlation: 0.8}.</summary>
 internal sealed class CorrelationBinder(KeyReader keys)

@@ -1,6 +1,8 @@
 using System.Collections.Immutable;
+using ScenarioGrid.Engine.Diagnostics;
+using ScenarioGrid.Engine.Yaml;
 
-namespace ScenarioGrid.Campaigns;
+namespace ScenarioGrid.Engine.Loading;
 
 /// <summary>A recorded crisis or attack: which dials it turned, when and how far, by whose account.</summary>
 /// <param name="Name">Name in campaign files: "black-thursday-2020".</param>

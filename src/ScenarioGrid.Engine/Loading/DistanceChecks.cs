@@ -1,6 +1,8 @@
-using ScenarioGrid.Models.Kernel;
+using ScenarioGrid.Engine.Campaigns;
+using ScenarioGrid.Engine.Diagnostics;
+using ScenarioGrid.Kernel.Components;
 
-namespace ScenarioGrid.Campaigns;
+namespace ScenarioGrid.Engine.Loading;
 
 /// <summary>Warns of who lives on one chain and trades on another as if no bridge lay between them. Routers may: they
 /// know the chain of each of their venues.</summary>

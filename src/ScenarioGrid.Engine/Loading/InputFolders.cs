@@ -1,6 +1,8 @@
-using ScenarioGrid.Data;
+using ScenarioGrid.Engine.Diagnostics;
+using ScenarioGrid.Engine.MarketData;
+using ScenarioGrid.Engine.Yaml;
 
-namespace ScenarioGrid.Campaigns;
+namespace ScenarioGrid.Engine.Loading;
 
 /// <summary>The folders from which a campaign may read files.</summary>
 /// <remarks>A campaign may come from another person. It may read only files that lie below its own folder, or below a

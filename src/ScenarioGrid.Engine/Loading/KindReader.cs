@@ -1,7 +1,9 @@
 using System.Collections.ObjectModel;
-using ScenarioGrid.Models.Kernel;
+using ScenarioGrid.Engine.Diagnostics;
+using ScenarioGrid.Engine.Yaml;
+using ScenarioGrid.Kernel.Components;
 
-namespace ScenarioGrid.Campaigns;
+namespace ScenarioGrid.Engine.Loading;
 
 /// <summary>Reads what instances, shocks and attacks have in common: their kind, parameters and slots.</summary>
 internal sealed class KindReader(KeyReader keys, ValueReader values)

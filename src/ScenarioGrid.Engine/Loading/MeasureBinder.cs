@@ -1,7 +1,11 @@
-using ScenarioGrid.Measures;
-using ScenarioGrid.Models.Kernel;
+using ScenarioGrid.Engine.Campaigns;
+using ScenarioGrid.Engine.Diagnostics;
+using ScenarioGrid.Engine.Statistics;
+using ScenarioGrid.Engine.Yaml;
+using ScenarioGrid.Kernel.Components;
+using ScenarioGrid.Kernel.Units;
 
-namespace ScenarioGrid.Campaigns;
+namespace ScenarioGrid.Engine.Loading;
 
 /// <summary>Reads objectives and thresholds: expressions over the measures that the instances publish.</summary>
 internal sealed class MeasureBinder
@@ -102,7 +106,7 @@ internal sealed class MeasureBinder
                 $"with 'rare', paths must be a multiple of {RareSpec.Group} and at least {Least}"));
         }
 
-        foreach (var unfit in _statistics.Where(s => Measures.Statistics.Find(s) is not ILedStatistic))
+        foreach (var unfit in _statistics.Where(s => Statistics.Find(s) is not ILedStatistic))
         {
             _keys.Problems.Add(scalar, "RARE", $"{unfit} cannot be told of paths that are led to a rare event; "
                 + "leave out 'rare', or ask for mean, prob, p99 or es99");
@@ -192,17 +196,17 @@ internal sealed class MeasureBinder
     {
         var dot = text.LastIndexOf('.');
         var number = dot > 0 && char.IsDigit(text[^1]) ? text.LastIndexOf('.', dot - 1) : -1;
-        dot = number > 0 && Measures.Statistics.Find(text[(number + 1)..]) is not null ? number : dot;
+        dot = number > 0 && Statistics.Find(text[(number + 1)..]) is not null ? number : dot;
         if (FindMeasure(at, text[..Math.Max(0, dot)], text) is not { } measure)
         {
             return null;
         }
 
         var statistic = text[(dot + 1)..];
-        if (Measures.Statistics.Find(statistic) is null)
+        if (Statistics.Find(statistic) is null)
         {
             Report(at, "UNKNOWN_STATISTIC", $"there is no statistic {Problem.Quote(statistic)}",
-                statistic, Measures.Statistics.Names);
+                statistic, Statistics.Names);
             return null;
         }
 

@@ -1,6 +1,8 @@
-using ScenarioGrid.Models.Kernel;
+using ScenarioGrid.Engine.Campaigns;
+using ScenarioGrid.Engine.Diagnostics;
+using ScenarioGrid.Kernel.Units;
 
-namespace ScenarioGrid.Campaigns;
+namespace ScenarioGrid.Engine.Loading;
 
 /// <summary>Checks that every stress can strike within the horizon, in every world, and that attacks begin at one
 /// time.</summary>

@@ -1,7 +1,10 @@
-using ScenarioGrid.Data;
-using ScenarioGrid.Models.Records;
+using ScenarioGrid.Engine.Campaigns;
+using ScenarioGrid.Engine.Diagnostics;
+using ScenarioGrid.Engine.MarketData;
+using ScenarioGrid.Engine.Yaml;
+using ScenarioGrid.Kernel.MarketData;
 
-namespace ScenarioGrid.Campaigns;
+namespace ScenarioGrid.Engine.Loading;
 
 /// <summary>The binder of <c>series</c> values, which name a built-in series or refer to a table.</summary>
 /// <param name="keys">The reader that collects problems.</param>

@@ -1,8 +1,10 @@
-using ScenarioGrid.Data;
-using ScenarioGrid.Models.Kernel;
-using ScenarioGrid.Models.Records;
+using ScenarioGrid.Engine.Diagnostics;
+using ScenarioGrid.Engine.MarketData;
+using ScenarioGrid.Engine.Yaml;
+using ScenarioGrid.Kernel.Components;
+using ScenarioGrid.Kernel.MarketData;
 
-namespace ScenarioGrid.Campaigns;
+namespace ScenarioGrid.Engine.Loading;
 
 /// <summary>A table that replaces a file name in a campaign.</summary>
 /// <param name="Path">The path of the replaced value in the campaign's tree.</param>

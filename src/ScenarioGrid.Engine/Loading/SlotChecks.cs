@@ -1,6 +1,9 @@
-using ScenarioGrid.Models.Kernel;
+using ScenarioGrid.Engine.Campaigns;
+using ScenarioGrid.Engine.Diagnostics;
+using ScenarioGrid.Engine.Yaml;
+using ScenarioGrid.Kernel.Components;
 
-namespace ScenarioGrid.Campaigns;
+namespace ScenarioGrid.Engine.Loading;
 
 /// <summary>Checks whoever a cell or a world puts into a slot: each must fit there, alone and with those in the other
 /// slots; and what follows the slot must find there what it needs.</summary>

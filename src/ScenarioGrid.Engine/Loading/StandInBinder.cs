@@ -1,4 +1,7 @@
-namespace ScenarioGrid.Campaigns;
+using ScenarioGrid.Engine.Campaigns;
+using ScenarioGrid.Engine.Yaml;
+
+namespace ScenarioGrid.Engine.Loading;
 
 /// <summary>Reads who may come in the place of an instance: <c>eth: [eth-storms]</c> under <c>across</c>.</summary>
 /// <remarks>All are instances of the scenario. Who stands in is read, sold to, struck by shocks and correlated like the

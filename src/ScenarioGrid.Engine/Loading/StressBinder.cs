@@ -1,6 +1,10 @@
-using ScenarioGrid.Models.Kernel;
+using ScenarioGrid.Engine.Campaigns;
+using ScenarioGrid.Engine.Diagnostics;
+using ScenarioGrid.Engine.Yaml;
+using ScenarioGrid.Kernel.Components;
+using ScenarioGrid.Kernel.Units;
 
-namespace ScenarioGrid.Campaigns;
+namespace ScenarioGrid.Engine.Loading;
 
 /// <summary>Reads the stress calendar: shocks, attacks, crises, and who follows whom.</summary>
 internal sealed class StressBinder(

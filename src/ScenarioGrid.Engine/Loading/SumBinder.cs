@@ -1,6 +1,10 @@
-using ScenarioGrid.Models.Kernel;
+using ScenarioGrid.Engine.Campaigns;
+using ScenarioGrid.Engine.Diagnostics;
+using ScenarioGrid.Engine.Yaml;
+using ScenarioGrid.Kernel.Components;
+using ScenarioGrid.Kernel.Units;
 
-namespace ScenarioGrid.Campaigns;
+namespace ScenarioGrid.Engine.Loading;
 
 /// <summary>Reads sums of measures and of settings with a price, and the ledger, which is one of them.</summary>
 /// <param name="system">What is measured.</param>

@@ -1,8 +1,12 @@
 using System.Globalization;
-using ScenarioGrid.Models.Formulas.Probability;
-using ScenarioGrid.Models.Kernel;
+using ScenarioGrid.Engine.Campaigns;
+using ScenarioGrid.Engine.Diagnostics;
+using ScenarioGrid.Engine.Yaml;
+using ScenarioGrid.Kernel.Components;
+using ScenarioGrid.Kernel.Numerics;
+using ScenarioGrid.Kernel.Units;
 
-namespace ScenarioGrid.Campaigns;
+namespace ScenarioGrid.Engine.Loading;
 
 /// <summary>Reads the sweep: which settings, which levels, which design, and that the cells are not too many.</summary>
 internal sealed class SweepBinder(BoundSystem system, KeyReader keys, ValueReader values)

@@ -1,8 +1,11 @@
-using ScenarioGrid.Data;
-using ScenarioGrid.Models.Kernel;
-using ScenarioGrid.Models.Records;
+using ScenarioGrid.Engine.Campaigns;
+using ScenarioGrid.Engine.Diagnostics;
+using ScenarioGrid.Engine.MarketData;
+using ScenarioGrid.Engine.Yaml;
+using ScenarioGrid.Kernel.Components;
+using ScenarioGrid.Kernel.MarketData;
 
-namespace ScenarioGrid.Campaigns;
+namespace ScenarioGrid.Engine.Loading;
 
 /// <summary>The instances, shocks and correlations of a scenario as they are read.</summary>
 /// <param name="Instances">In tick order.</param>

@@ -1,7 +1,9 @@
 using System.Text;
-using ScenarioGrid.Data;
+using ScenarioGrid.Engine.Diagnostics;
+using ScenarioGrid.Engine.MarketData;
+using ScenarioGrid.Engine.Yaml;
 
-namespace ScenarioGrid.Campaigns;
+namespace ScenarioGrid.Engine.Loading;
 
 /// <summary>The search for <c>table:HASH</c> values in a campaign. These tables must be sent with the campaign.
 /// </summary>

@@ -1,7 +1,11 @@
 using System.Globalization;
-using ScenarioGrid.Models.Kernel;
+using ScenarioGrid.Engine.Campaigns;
+using ScenarioGrid.Engine.Diagnostics;
+using ScenarioGrid.Engine.Yaml;
+using ScenarioGrid.Kernel.Components;
+using ScenarioGrid.Kernel.Units;
 
-namespace ScenarioGrid.Campaigns;
+namespace ScenarioGrid.Engine.Loading;
 
 /// <summary>Reads the value of one parameter: its grammar, its unit, its range.</summary>
 internal sealed class ValueReader(Problems problems)
@@ -31,11 +35,11 @@ internal sealed class ValueReader(Problems problems)
             return NumberText.Boolean(scalar.Text).TryGet(scalar, problems, out var isOn) ? isOn ? 1 : 0 : null;
         }
 
-        if (parameter.Unit is { } unit && scalar.Text == Models.Kernel.Quantity.NoneText)
+        if (parameter.Unit is { } unit && scalar.Text == Quantity.NoneText)
         {
             if (parameter.AllowsNone)
             {
-                return Models.Kernel.Quantity.None;
+                return Quantity.None;
             }
 
             problems.Add(scalar, "RANGE", $"{parameter.Name} cannot be none; it needs {unit.Name} like {unit.Example}");

@@ -1,6 +1,9 @@
-using ScenarioGrid.Models.Kernel;
+using ScenarioGrid.Engine.Campaigns;
+using ScenarioGrid.Engine.Diagnostics;
+using ScenarioGrid.Engine.Yaml;
+using ScenarioGrid.Kernel.Components;
 
-namespace ScenarioGrid.Campaigns;
+namespace ScenarioGrid.Engine.Loading;
 
 /// <summary>
 /// Checks of names in slots that need all instances: unknown names, and orders that would run in a circle.

@@ -1,4 +1,4 @@
-namespace ScenarioGrid.Data;
+namespace ScenarioGrid.Engine.MarketData;
 
 /// <summary>The regular times at which the bars of a file begin.</summary>
 /// <param name="Step">The length of a bar in seconds.</param>

@@ -1,6 +1,6 @@
 using System.Text;
 
-namespace ScenarioGrid.Data;
+namespace ScenarioGrid.Engine.MarketData;
 
 /// <summary>The rows of a text file whose cells are separated by semicolons, tabs, commas or vertical bars.</summary>
 /// <remarks>The encoding is UTF-8 unless a byte order mark states otherwise. Blank lines are skipped, as are

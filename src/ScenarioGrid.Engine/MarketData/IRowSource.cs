@@ -1,4 +1,4 @@
-namespace ScenarioGrid.Data;
+namespace ScenarioGrid.Engine.MarketData;
 
 /// <summary>One row of a file.</summary>
 /// <param name="Number">The line or row number for messages.</param>

@@ -2,7 +2,7 @@ using System.Globalization;
 using Parquet;
 using Parquet.Schema;
 
-namespace ScenarioGrid.Data;
+namespace ScenarioGrid.Engine.MarketData;
 
 /// <summary>The rows of a Parquet file as text, preceded by the column names. Only requested columns are decoded.
 /// </summary>

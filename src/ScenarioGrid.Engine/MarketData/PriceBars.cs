@@ -1,7 +1,8 @@
 using System.Globalization;
-using ScenarioGrid.Models.Kernel;
+using ScenarioGrid.Kernel.MarketData;
+using ScenarioGrid.Kernel.Numerics;
 
-namespace ScenarioGrid.Data;
+namespace ScenarioGrid.Engine.MarketData;
 
 /// <summary>A row of a price file.</summary>
 /// <param name="Row">The row's number in the file.</param>

@@ -1,7 +1,7 @@
 using System.Globalization;
 using System.Text.RegularExpressions;
 
-namespace ScenarioGrid.Data;
+namespace ScenarioGrid.Engine.MarketData;
 
 /// <summary>The positions of the time, the prices and the symbol in the rows of a price file.</summary>
 /// <remarks>Messages quote column names only if the file has a time column. A campaign may come from another person

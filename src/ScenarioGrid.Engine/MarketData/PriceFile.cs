@@ -1,4 +1,4 @@
-namespace ScenarioGrid.Data;
+namespace ScenarioGrid.Engine.MarketData;
 
 /// <summary>The reader of CSV and Parquet price files in the layouts that exchanges and data vendors export.</summary>
 /// <remarks>A layout is detected only if exactly one interpretation fits. Otherwise the error names the option that

@@ -1,4 +1,4 @@
-namespace ScenarioGrid.Data;
+namespace ScenarioGrid.Engine.MarketData;
 
 /// <summary>One option for reading a price file, shared by campaign files and the <c>series</c> command.</summary>
 /// <param name="Key">The key in a campaign file.</param>

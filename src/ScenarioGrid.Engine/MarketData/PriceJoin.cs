@@ -1,6 +1,6 @@
-using ScenarioGrid.Models.Kernel;
+using ScenarioGrid.Kernel.Numerics;
 
-namespace ScenarioGrid.Data;
+namespace ScenarioGrid.Engine.MarketData;
 
 /// <summary>Evidence that the times of two files are shifted against each other.</summary>
 /// <param name="Early">The index of the file in which a price move has the earlier time.</param>

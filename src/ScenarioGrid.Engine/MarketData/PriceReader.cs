@@ -1,4 +1,4 @@
-namespace ScenarioGrid.Data;
+namespace ScenarioGrid.Engine.MarketData;
 
 /// <summary>The conversion of a file's rows to price bars.</summary>
 /// <remarks>The date format and the decimal mark are each detected in a pass that ends as soon as one candidate

@@ -1,4 +1,4 @@
-namespace ScenarioGrid.Data;
+namespace ScenarioGrid.Engine.MarketData;
 
 /// <summary>Resolution of symbolic links as the operating system performs it, like POSIX <c>realpath</c>.</summary>
 /// <remarks>

@@ -1,7 +1,8 @@
 using System.Runtime.CompilerServices;
-using ScenarioGrid.Models.Kernel;
+using ScenarioGrid.Kernel.Components;
+using ScenarioGrid.Kernel.MarketData;
 
-namespace ScenarioGrid.Data;
+namespace ScenarioGrid.Engine.MarketData;
 
 /// <summary>A price series with its start time, and its encoding as a <see cref="Table"/>.</summary>
 /// <remarks>

@@ -1,7 +1,7 @@
 using System.Buffers;
 using System.Security.Cryptography;
 
-namespace ScenarioGrid.Data;
+namespace ScenarioGrid.Engine.MarketData;
 
 /// <summary>Immutable input data that is stored beside a campaign and identified by the SHA-256 of its bytes.</summary>
 /// <remarks>

@@ -1,7 +1,7 @@
 using System.Globalization;
 using System.Text.RegularExpressions;
 
-namespace ScenarioGrid.Data;
+namespace ScenarioGrid.Engine.MarketData;
 
 /// <summary>A parsed time.</summary>
 /// <param name="Seconds">Seconds since 1970-01-01 00:00.</param>

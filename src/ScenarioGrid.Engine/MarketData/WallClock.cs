@@ -1,4 +1,4 @@
-namespace ScenarioGrid.Data;
+namespace ScenarioGrid.Engine.MarketData;
 
 /// <summary>The conversion of a file's times to UTC, row by row.</summary>
 /// <remarks>The hour that repeats at the end of daylight saving time is resolved from the order of the rows.</remarks>

@@ -1,7 +1,8 @@
 using System.Text.Json.Nodes;
-using ScenarioGrid.Models.Kernel;
+using ScenarioGrid.Engine.Loading;
+using ScenarioGrid.Kernel.Units;
 
-namespace ScenarioGrid.Campaigns;
+namespace ScenarioGrid.Engine.Schema;
 
 /// <content>What differs from cell to cell and from world to world.</content>
 public sealed partial class CampaignSchema

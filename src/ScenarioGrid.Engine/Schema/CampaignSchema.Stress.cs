@@ -1,7 +1,10 @@
 using System.Text.Json.Nodes;
-using ScenarioGrid.Models.Kernel;
+using ScenarioGrid.Engine.Campaigns;
+using ScenarioGrid.Engine.Loading;
+using ScenarioGrid.Kernel.Components;
+using ScenarioGrid.Kernel.Units;
 
-namespace ScenarioGrid.Campaigns;
+namespace ScenarioGrid.Engine.Schema;
 
 /// <content>The stress calendar: shocks, attacks and crises.</content>
 public sealed partial class CampaignSchema
@@ -66,13 +69,13 @@ public sealed partial class CampaignSchema
             {
                 "at" => Quantity(
                     Second.Info, "Onset, from the start of the scenario, or from the onset of what it is after."),
-                "severity" => Quantity(Models.Kernel.Number.Info, "1 is the shock as published, 0 none."),
+                "severity" => Quantity(Number.Info, "1 is the shock as published, 0 none."),
                 "wait" => Quantity(
                     Second.Info, "The onset of each path is later by an exponential time with this mean: 20yr is a "
                     + "crisis of 5 % a year, which most paths of a short scenario never meet."),
                 "jitter" => Quantity(
                     Second.Info, "The onset of each path is later by a uniform share of so much."),
-                _ => Quantity(Models.Kernel.Number.Info, "Stretches its times: 2 is half as fast."),
+                _ => Quantity(Number.Info, "Stretches its times: 2 is half as fast."),
             };
         }
     }

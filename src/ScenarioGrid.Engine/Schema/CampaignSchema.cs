@@ -2,10 +2,13 @@ using System.Text.Encodings.Web;
 using System.Text.Json;
 using System.Text.Json.Nodes;
 using System.Text.RegularExpressions;
-using ScenarioGrid.Models.Kernel;
+using ScenarioGrid.Engine.Campaigns;
+using ScenarioGrid.Engine.Loading;
+using ScenarioGrid.Kernel.Components;
+using ScenarioGrid.Kernel.Units;
 using MemberInfo = System.Reflection.MemberInfo;
 
-namespace ScenarioGrid.Campaigns;
+namespace ScenarioGrid.Engine.Schema;
 
 /// <summary>The JSON Schema (draft-07) of campaign files, made from the same catalog that reads them.</summary>
 /// <remarks>

@@ -1,8 +1,9 @@
 using System.Text.Json.Nodes;
-using ScenarioGrid.Data;
-using ScenarioGrid.Models.Records;
+using ScenarioGrid.Engine.Loading;
+using ScenarioGrid.Engine.MarketData;
+using ScenarioGrid.Kernel.MarketData;
 
-namespace ScenarioGrid.Campaigns;
+namespace ScenarioGrid.Engine.Schema;
 
 /// <summary>The JSON schema of the key <c>series</c>.</summary>
 internal static class SeriesSchema

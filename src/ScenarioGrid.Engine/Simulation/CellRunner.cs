@@ -1,7 +1,6 @@
-using ScenarioGrid.Instances;
-using ScenarioGrid.Measures;
+using ScenarioGrid.Engine.Statistics;
 
-namespace ScenarioGrid.Scenarios;
+namespace ScenarioGrid.Engine.Simulation;
 
 /// <summary>Runs cells one after another on instances that may be taken away and handed back between windows.</summary>
 /// <remarks>

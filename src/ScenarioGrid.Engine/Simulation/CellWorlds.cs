@@ -1,7 +1,7 @@
-using ScenarioGrid.Campaigns;
-using ScenarioGrid.Measures;
+using ScenarioGrid.Engine.Campaigns;
+using ScenarioGrid.Engine.Statistics;
 
-namespace ScenarioGrid.Scenarios;
+namespace ScenarioGrid.Engine.Simulation;
 
 /// <summary>The worlds that one cell meets, one after the other: the scenario as written, and, unless a threshold
 /// breaks there, what may come.</summary>

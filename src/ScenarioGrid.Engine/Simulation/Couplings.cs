@@ -1,7 +1,7 @@
 using System.Collections.Concurrent;
-using ScenarioGrid.Campaigns;
+using ScenarioGrid.Engine.Campaigns;
 
-namespace ScenarioGrid.Scenarios;
+namespace ScenarioGrid.Engine.Simulation;
 
 /// <summary>Who is coupled to whom in each cell and world: a sweep may put others into a slot, and in a world one
 /// instance may be in the place of another.</summary>

@@ -1,8 +1,7 @@
-using ScenarioGrid.Campaigns;
-using ScenarioGrid.Instances;
-using ScenarioGrid.Models.Kernel;
+using ScenarioGrid.Kernel.Components;
+using ScenarioGrid.Kernel.Numerics;
 
-namespace ScenarioGrid.Scenarios;
+namespace ScenarioGrid.Engine.Simulation;
 
 /// <summary>
 /// Fills the factor lanes: independent normals per instance, mixed by the Cholesky root of the correlation matrix.

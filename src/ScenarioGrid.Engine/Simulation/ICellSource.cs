@@ -1,6 +1,6 @@
-using ScenarioGrid.Measures;
+using ScenarioGrid.Engine.Statistics;
 
-namespace ScenarioGrid.Scenarios;
+namespace ScenarioGrid.Engine.Simulation;
 
 /// <summary>Something that runs cells: the grid in this process, or a cluster.</summary>
 public interface ICellSource

@@ -1,4 +1,4 @@
-namespace ScenarioGrid.Scenarios;
+namespace ScenarioGrid.Engine.Simulation;
 
 /// <summary>Keeps what each path of a cell came to, so that a run can take more paths without running these
 /// again.</summary>

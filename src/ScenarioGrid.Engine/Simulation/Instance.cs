@@ -1,8 +1,10 @@
 using System.Runtime.CompilerServices;
 using System.Runtime.InteropServices;
-using ScenarioGrid.Models.Kernel;
+using ScenarioGrid.Kernel.Components;
+using ScenarioGrid.Kernel.MarketData;
+using ScenarioGrid.Kernel.Numerics;
 
-namespace ScenarioGrid.Instances;
+namespace ScenarioGrid.Engine.Simulation;
 
 /// <summary>
 /// A component on a block of paths: its lanes have memory, and it can be stepped, saved and restored.

@@ -1,7 +1,7 @@
-using ScenarioGrid.Instances;
-using ScenarioGrid.Models.Kernel;
+using ScenarioGrid.Kernel.Components;
+using ScenarioGrid.Kernel.Numerics;
 
-namespace ScenarioGrid.Scenarios;
+namespace ScenarioGrid.Engine.Simulation;
 
 /// <summary>
 /// The double-entry check of one asset of one instance: what is held changes only by what enters and leaves.

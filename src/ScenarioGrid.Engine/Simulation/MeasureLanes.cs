@@ -1,7 +1,8 @@
 using System.Runtime.InteropServices;
-using ScenarioGrid.Models.Kernel;
+using ScenarioGrid.Kernel.Components;
+using ScenarioGrid.Kernel.Numerics;
 
-namespace ScenarioGrid.Scenarios;
+namespace ScenarioGrid.Engine.Simulation;
 
 /// <summary>
 /// One measure over the ticks of a block: the port's final, mean, largest, smallest or summed value on each path.

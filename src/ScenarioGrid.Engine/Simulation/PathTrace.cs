@@ -1,7 +1,6 @@
-using ScenarioGrid.Instances;
-using ScenarioGrid.Models.Kernel;
+using ScenarioGrid.Kernel.Numerics;
 
-namespace ScenarioGrid.Scenarios;
+namespace ScenarioGrid.Engine.Simulation;
 
 /// <summary>Runs single paths and single measures of a cell again: the same bits as in the run, since a path knows no
 /// other.</summary>

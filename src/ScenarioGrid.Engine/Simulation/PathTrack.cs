@@ -1,4 +1,4 @@
-namespace ScenarioGrid.Scenarios;
+namespace ScenarioGrid.Engine.Simulation;
 
 /// <summary>One number of one path over time: when it grew, when it was in a state, and how far it moved.</summary>
 /// <remarks>A long path is kept in points of several ticks: a flow as their sum, everything else as it was after the

@@ -1,7 +1,7 @@
-using ScenarioGrid.Measures;
-using ScenarioGrid.Models.Kernel;
+using ScenarioGrid.Engine.Statistics;
+using ScenarioGrid.Kernel.Numerics;
 
-namespace ScenarioGrid.Scenarios;
+namespace ScenarioGrid.Engine.Simulation;
 
 /// <summary>Runs cells of a run again, bare and in blocks of another size, and compares every bit with what was
 /// kept.</summary>

@@ -1,7 +1,7 @@
 using System.Runtime.InteropServices;
-using ScenarioGrid.Models.Kernel;
+using ScenarioGrid.Kernel.Numerics;
 
-namespace ScenarioGrid.Scenarios;
+namespace ScenarioGrid.Engine.Simulation;
 
 /// <summary>Sums of rows of one value per path.</summary>
 internal static class RowSums

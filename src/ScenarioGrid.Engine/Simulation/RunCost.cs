@@ -1,7 +1,7 @@
 using System.Diagnostics;
-using ScenarioGrid.Measures;
+using ScenarioGrid.Engine.Statistics;
 
-namespace ScenarioGrid.Scenarios;
+namespace ScenarioGrid.Engine.Simulation;
 
 /// <summary>What a campaign costs on this machine, measured on two blocks.</summary>
 /// <param name="SecondsPerPathTick">Seconds of one core for one tick of one path.</param>
@@ -39,7 +39,7 @@ public sealed record RunCost(double SecondsPerPathTick, double StatisticSeconds,
         return new RunCost((first + middle) / 2, TimeStatistics(plan), WorkerMemory.Of(plan));
     }
 
-    private static double Rate(ScenarioPlan plan, Instances.Instance[] instances, long cell)
+    private static double Rate(ScenarioPlan plan, Instance[] instances, long cell)
     {
         var clock = Stopwatch.StartNew();
         var block = ScenarioFactory.Block(plan, plan.Cells.Settings(cell), instances, 0, null);

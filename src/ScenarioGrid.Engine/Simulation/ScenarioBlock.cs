@@ -1,8 +1,8 @@
-using ScenarioGrid.Campaigns;
-using ScenarioGrid.Instances;
-using ScenarioGrid.Models.Kernel;
+using ScenarioGrid.Engine.Campaigns;
+using ScenarioGrid.Kernel.Components;
+using ScenarioGrid.Kernel.Units;
 
-namespace ScenarioGrid.Scenarios;
+namespace ScenarioGrid.Engine.Simulation;
 
 /// <summary>
 /// One cell on one block of paths: instances wired lane to lane, stepped tick by tick in one fused loop.

@@ -1,4 +1,4 @@
-namespace ScenarioGrid.Scenarios;
+namespace ScenarioGrid.Engine.Simulation;
 
 /// <summary>A broken invariant: it ends the cell and says where and with what numbers.</summary>
 /// <param name="code">"numeric-fault" or "conservation".</param>

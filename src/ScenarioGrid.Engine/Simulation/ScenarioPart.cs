@@ -1,8 +1,7 @@
-using ScenarioGrid.Campaigns;
-using ScenarioGrid.Instances;
-using ScenarioGrid.Models.Kernel;
+using ScenarioGrid.Engine.Campaigns;
+using ScenarioGrid.Kernel.Components;
 
-namespace ScenarioGrid.Scenarios;
+namespace ScenarioGrid.Engine.Simulation;
 
 /// <summary>
 /// One part of a scenario that is spread: it steps its own instances and keeps mirrors of the others.

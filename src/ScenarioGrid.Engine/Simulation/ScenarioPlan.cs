@@ -1,10 +1,9 @@
-using ScenarioGrid.Campaigns;
-using ScenarioGrid.Cells;
-using ScenarioGrid.Measures;
-using ScenarioGrid.Models.Formulas.Pricing;
-using ScenarioGrid.Models.Kernel;
+using ScenarioGrid.Engine.Campaigns;
+using ScenarioGrid.Engine.Statistics;
+using ScenarioGrid.Kernel.Components;
+using ScenarioGrid.Kernel.Numerics;
 
-namespace ScenarioGrid.Scenarios;
+namespace ScenarioGrid.Engine.Simulation;
 
 /// <summary>
 /// What all cells of a campaign share: wiring, random keys, factor root; and how a cell differs: its parameter values.

@@ -1,6 +1,4 @@
-using ScenarioGrid.Campaigns;
-
-namespace ScenarioGrid.Scenarios;
+namespace ScenarioGrid.Engine.Simulation;
 
 /// <summary>What a cell was on each of its paths.</summary>
 /// <param name="Ticks">The ticks kept.</param>

@@ -1,8 +1,8 @@
-using ScenarioGrid.Campaigns;
-using ScenarioGrid.Instances;
-using ScenarioGrid.Models.Kernel;
+using ScenarioGrid.Engine.Campaigns;
+using ScenarioGrid.Kernel.Components;
+using ScenarioGrid.Kernel.Numerics;
 
-namespace ScenarioGrid.Scenarios;
+namespace ScenarioGrid.Engine.Simulation;
 
 /// <summary>
 /// Turns the dials of a scenario: every tick, every dial that a shock strikes is the product or the sum of its shocks.

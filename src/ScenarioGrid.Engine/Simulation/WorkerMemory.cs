@@ -1,7 +1,8 @@
 using System.Globalization;
-using ScenarioGrid.Models.Kernel;
+using ScenarioGrid.Engine.Campaigns;
+using ScenarioGrid.Kernel.Numerics;
 
-namespace ScenarioGrid.Scenarios;
+namespace ScenarioGrid.Engine.Simulation;
 
 /// <summary>Memory that a worker needs for the cells of a campaign, known before one is run.</summary>
 /// <remarks>
@@ -45,7 +46,7 @@ public static class WorkerMemory
 
     private static long BytesOfPath(ScenarioPlan plan) => (plan.Campaign.Measures.Count + 1L) * sizeof(double);
 
-    private static long Lanes(ScenarioPlan plan, Func<Campaigns.Axis, double> setting)
+    private static long Lanes(ScenarioPlan plan, Func<Axis, double> setting)
     {
         double[] settings = [.. plan.Cells.Axes.Select(setting)];
         var instances = ScenarioFactory.Instances(plan);

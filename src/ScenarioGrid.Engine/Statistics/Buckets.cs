@@ -1,4 +1,4 @@
-namespace ScenarioGrid.Measures;
+namespace ScenarioGrid.Engine.Statistics;
 
 /// <summary>Integer counts over a contiguous range of bucket numbers that grows as needed.</summary>
 internal sealed class Buckets

@@ -1,7 +1,7 @@
 using System.Buffers.Binary;
 using System.Text;
 
-namespace ScenarioGrid.Measures;
+namespace ScenarioGrid.Engine.Statistics;
 
 /// <summary>What one cell came to: its estimates, or why it failed. Equal cells have equal bytes.</summary>
 /// <param name="Cell">Number of the cell.</param>

@@ -1,4 +1,4 @@
-namespace ScenarioGrid.Measures;
+namespace ScenarioGrid.Engine.Statistics;
 
 /// <summary>From the values of all measures on all paths of a cell to its result.</summary>
 public static class CellStatistics

@@ -1,6 +1,6 @@
-using ScenarioGrid.Models.Formulas.Probability;
+using ScenarioGrid.Kernel.Numerics;
 
-namespace ScenarioGrid.Measures;
+namespace ScenarioGrid.Engine.Statistics;
 
 /// <summary>A statistic of one measure in one cell, with its 95 % two-sided confidence interval.</summary>
 /// <param name="Value">The estimate, in the unit of the measure (a probability for <c>prob</c>); not-a-number

@@ -1,4 +1,4 @@
-namespace ScenarioGrid.Measures;
+namespace ScenarioGrid.Engine.Statistics;
 
 /// <summary>Mean of the worst paths, worst meaning highest: es95 is the mean of the highest 5 %.</summary>
 /// <remarks>

@@ -1,7 +1,6 @@
-using ScenarioGrid.Models.Formulas.Probability;
-using ScenarioGrid.Models.Kernel;
+using ScenarioGrid.Kernel.Numerics;
 
-namespace ScenarioGrid.Measures;
+namespace ScenarioGrid.Engine.Statistics;
 
 /// <summary>The values of a measure on paths that were led to a rare event, in groups that know nothing of each
 /// other.</summary>

@@ -1,4 +1,4 @@
-namespace ScenarioGrid.Measures;
+namespace ScenarioGrid.Engine.Statistics;
 
 /// <summary>Largest value over the simulated paths.</summary>
 /// <remarks>Exact for these paths; it says nothing of paths that were not run. For inference use a quantile.</remarks>

@@ -1,4 +1,4 @@
-namespace ScenarioGrid.Measures;
+namespace ScenarioGrid.Engine.Statistics;
 
 /// <summary>Count, mean and sum of squared deviations of a block, for merging blocks in block order.</summary>
 /// <remarks>

@@ -1,4 +1,4 @@
-namespace ScenarioGrid.Measures;
+namespace ScenarioGrid.Engine.Statistics;
 
 /// <summary>Mean difference of one measure between two cells that met the same shocks path by path.</summary>
 /// <remarks>

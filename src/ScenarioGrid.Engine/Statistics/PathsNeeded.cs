@@ -1,4 +1,4 @@
-namespace ScenarioGrid.Measures;
+namespace ScenarioGrid.Engine.Statistics;
 
 /// <summary>How many paths a threshold needs before its interval can be on the right side of the limit.</summary>
 /// <remarks>Found by judging paths that all are on the right side, so it follows from the interval of the statistic and

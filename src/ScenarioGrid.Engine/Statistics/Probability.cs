@@ -1,6 +1,6 @@
-using ScenarioGrid.Models.Formulas.Probability;
+using ScenarioGrid.Kernel.Numerics;
 
-namespace ScenarioGrid.Measures;
+namespace ScenarioGrid.Engine.Statistics;
 
 /// <summary>Share of the paths on which the measure is above 0, with its Clopper-Pearson interval.</summary>
 /// <remarks>

@@ -1,7 +1,7 @@
 using System.Numerics;
-using ScenarioGrid.Models.Formulas.Probability;
+using ScenarioGrid.Kernel.Numerics;
 
-namespace ScenarioGrid.Measures;
+namespace ScenarioGrid.Engine.Statistics;
 
 /// <summary>A quantile of the paths: p99 is the smallest value with at least 99 % of the paths at or below
 /// it.</summary>

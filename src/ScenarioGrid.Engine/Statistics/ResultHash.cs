@@ -1,6 +1,6 @@
 using System.Security.Cryptography;
 
-namespace ScenarioGrid.Measures;
+namespace ScenarioGrid.Engine.Statistics;
 
 /// <summary>
 /// SHA-256 over the canonical bytes of results added in cell order: one hash for a whole campaign.

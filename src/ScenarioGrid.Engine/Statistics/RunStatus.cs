@@ -1,6 +1,6 @@
 using System.Text.Json.Serialization;
 
-namespace ScenarioGrid.Assessment;
+namespace ScenarioGrid.Engine.Statistics;
 
 /// <summary>The verdict of a run. Exit codes, reports, lists and the HTTP API all show this one value.</summary>
 /// <remarks>

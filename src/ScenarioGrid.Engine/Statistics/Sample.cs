@@ -1,4 +1,4 @@
-namespace ScenarioGrid.Measures;
+namespace ScenarioGrid.Engine.Statistics;
 
 /// <summary>The values of one measure over all paths of a cell: sorted once, summed once in path order.</summary>
 /// <remarks>

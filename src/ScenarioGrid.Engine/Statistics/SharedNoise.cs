@@ -1,4 +1,4 @@
-namespace ScenarioGrid.Measures;
+namespace ScenarioGrid.Engine.Statistics;
 
 /// <summary>How the noise of an estimate spreads over groups of paths: enough to compare cells that met the same shocks
 /// as pairs, without keeping their paths.</summary>

@@ -1,4 +1,4 @@
-namespace ScenarioGrid.Measures;
+namespace ScenarioGrid.Engine.Statistics;
 
 /// <summary>Sample standard deviation with its asymptotic interval.</summary>
 /// <remarks>

@@ -1,4 +1,4 @@
-namespace ScenarioGrid.Measures;
+namespace ScenarioGrid.Engine.Statistics;
 
 /// <summary>Turns the values of one measure over all paths of a cell into one number with a confidence
 /// interval.</summary>

@@ -1,7 +1,7 @@
 using System.Globalization;
 using System.Reflection;
 
-namespace ScenarioGrid.Measures;
+namespace ScenarioGrid.Engine.Statistics;
 
 /// <summary>All statistics of this assembly, by name.</summary>
 public static class Statistics

@@ -1,4 +1,4 @@
-namespace ScenarioGrid.Measures;
+namespace ScenarioGrid.Engine.Statistics;
 
 /// <summary>Whether a threshold holds.</summary>
 public enum Verdict

@@ -1,7 +1,8 @@
 using System.Text;
 using System.Text.Json;
+using ScenarioGrid.Engine.Diagnostics;
 
-namespace ScenarioGrid.Campaigns;
+namespace ScenarioGrid.Engine.Yaml;
 
 /// <summary>
 /// What a campaign file says, whatever its comments, blank lines, quotes and way of writing lists and maps: two files

@@ -1,7 +1,8 @@
 using System.Globalization;
 using System.Text;
+using ScenarioGrid.Engine.Diagnostics;
 
-namespace ScenarioGrid.Campaigns;
+namespace ScenarioGrid.Engine.Yaml;
 
 /// <summary>Checks keys and ids: letters that look alike must not name two things, so only ASCII is allowed.</summary>
 public static class IdText

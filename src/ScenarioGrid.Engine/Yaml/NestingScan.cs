@@ -1,4 +1,6 @@
-namespace ScenarioGrid.Campaigns;
+using ScenarioGrid.Engine.Diagnostics;
+
+namespace ScenarioGrid.Engine.Yaml;
 
 /// <summary>
 /// Bounds the nesting of a text before the YAML parser sees it, in one pass over the characters, and finds tabs in

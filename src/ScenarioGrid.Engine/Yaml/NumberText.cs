@@ -1,6 +1,6 @@
 using System.Globalization;
 
-namespace ScenarioGrid.Campaigns;
+namespace ScenarioGrid.Engine.Yaml;
 
 /// <summary>Numbers and truth values of a campaign file, in one strict spelling.</summary>
 /// <remarks>

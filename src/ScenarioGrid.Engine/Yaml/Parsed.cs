@@ -1,4 +1,6 @@
-namespace ScenarioGrid.Campaigns;
+using ScenarioGrid.Engine.Diagnostics;
+
+namespace ScenarioGrid.Engine.Yaml;
 
 /// <summary>Why a text is not a value.</summary>
 /// <param name="Code">Stable name of the rule, such as <c>NUMBER_FORMAT</c>.</param>

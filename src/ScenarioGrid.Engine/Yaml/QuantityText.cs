@@ -1,4 +1,6 @@
-namespace ScenarioGrid.Campaigns;
+using ScenarioGrid.Engine.Diagnostics;
+
+namespace ScenarioGrid.Engine.Yaml;
 
 /// <summary>A quantity as it was written: a number and the symbol of its unit.</summary>
 /// <param name="Number">The number with k, M or B worked in; still in the written unit (83 for <c>83 %</c>).</param>

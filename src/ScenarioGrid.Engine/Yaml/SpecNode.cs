@@ -1,7 +1,7 @@
 using System.Diagnostics.CodeAnalysis;
 using System.Globalization;
 
-namespace ScenarioGrid.Campaigns;
+namespace ScenarioGrid.Engine.Yaml;
 
 /// <summary>A value of a campaign file with its place. The tree cannot be changed once it was read.</summary>
 public abstract class SpecNode

@@ -2,8 +2,9 @@ using System.Buffers;
 using System.Globalization;
 using System.Text;
 using System.Text.Unicode;
+using ScenarioGrid.Engine.Diagnostics;
 
-namespace ScenarioGrid.Campaigns;
+namespace ScenarioGrid.Engine.Yaml;
 
 /// <summary>Turns the bytes of a file into text that is safe to show and has line feeds only.</summary>
 public static class SpecText

@@ -1,7 +1,9 @@
 using Orleans.Concurrency;
-using ScenarioGrid.Checks;
+using ScenarioGrid.Client.Contracts;
+using ScenarioGrid.Grains.JobStore;
+using ScenarioGrid.ModelChecking;
 
-namespace ScenarioGrid.Grains;
+namespace ScenarioGrid.Grains.Contracts;
 
 /// <summary>The coordinator of one attempt of a model check. Key: <see cref="CheckRecord.Attempt"/>.</summary>
 /// <remarks>The grain writes the result to the store. It stops when the store shows that the check was cancelled. If

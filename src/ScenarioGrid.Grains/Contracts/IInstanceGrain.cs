@@ -1,6 +1,7 @@
 using Orleans.Concurrency;
+using ScenarioGrid.Client.Contracts;
 
-namespace ScenarioGrid.Grains;
+namespace ScenarioGrid.Grains.Contracts;
 
 /// <summary>
 /// Holds one instance: lends it to its conductor for a window, and between windows shows and saves it.

@@ -1,6 +1,7 @@
 using Orleans.Concurrency;
+using ScenarioGrid.Client.Contracts;
 
-namespace ScenarioGrid.Grains;
+namespace ScenarioGrid.Grains.Contracts;
 
 /// <summary>
 /// Conducts one coupled scenario after another on lent instances. Key: campaign / worker slot / attempt.

@@ -5,7 +5,7 @@ using Orleans.Serialization.Cloning;
 using Orleans.Serialization.Codecs;
 using Orleans.Serialization.WireProtocol;
 
-namespace ScenarioGrid.Grains;
+namespace ScenarioGrid.Grains.Contracts;
 
 /// <summary>
 /// The values of one lane with its address, sent between the parts of a spread scenario. Not changed once made.

@@ -3,9 +3,10 @@ using Orleans.Serialization.Buffers;
 using Orleans.Serialization.Cloning;
 using Orleans.Serialization.Codecs;
 using Orleans.Serialization.WireProtocol;
-using ScenarioGrid.Instances;
+using ScenarioGrid.Client.Contracts;
+using ScenarioGrid.Engine.Simulation;
 
-namespace ScenarioGrid.Grains;
+namespace ScenarioGrid.Grains.Contracts;
 
 /// <summary>
 /// An instance on loan. It never leaves its silo: its codec throws, its copier hands over the same object.

@@ -1,4 +1,4 @@
-namespace ScenarioGrid.Grains;
+namespace ScenarioGrid.Grains.Contracts;
 
 /// <summary>Cells handed to one worker.</summary>
 /// <param name="Campaign">Campaign id.</param>

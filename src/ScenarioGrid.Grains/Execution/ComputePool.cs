@@ -1,6 +1,6 @@
 using System.Diagnostics;
 
-namespace ScenarioGrid.Grains;
+namespace ScenarioGrid.Grains.Execution;
 
 /// <summary>
 /// The threads that compute: one per core, below normal priority, so that the silo's own scheduler stays responsive.

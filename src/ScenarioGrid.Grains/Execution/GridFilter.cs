@@ -1,6 +1,8 @@
-using ScenarioGrid.Scenarios;
+using ScenarioGrid.Client.Contracts;
+using ScenarioGrid.Engine.Simulation;
+using ScenarioGrid.Grains.JobStore;
 
-namespace ScenarioGrid.Grains;
+namespace ScenarioGrid.Grains.Execution;
 
 /// <summary>Turns every exception that would leave a grain into the one type that all sides can read.</summary>
 public sealed class GridFilter : IIncomingGrainCallFilter

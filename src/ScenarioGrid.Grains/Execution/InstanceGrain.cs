@@ -1,6 +1,8 @@
-using ScenarioGrid.Instances;
+using ScenarioGrid.Client.Contracts;
+using ScenarioGrid.Engine.Simulation;
+using ScenarioGrid.Grains.Contracts;
 
-namespace ScenarioGrid.Grains;
+namespace ScenarioGrid.Grains.Execution;
 
 /// <summary>
 /// The thin host that every family's grain is: it holds one instance, lends it, shows it and saves it.

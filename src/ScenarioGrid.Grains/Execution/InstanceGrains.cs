@@ -1,7 +1,7 @@
 using Orleans.GrainDirectory;
 using Orleans.Placement;
 
-namespace ScenarioGrid.Grains;
+namespace ScenarioGrid.Grains.Execution;
 
 /// <summary>Holds a protocol instance: a chain, an oracle, a lender, a market, an attacker.</summary>
 [PreferLocalPlacement]

@@ -1,9 +1,9 @@
 using System.Diagnostics.CodeAnalysis;
-using ScenarioGrid.Campaigns;
-using ScenarioGrid.Instances;
-using ScenarioGrid.Scenarios;
+using ScenarioGrid.Engine.Campaigns;
+using ScenarioGrid.Engine.Simulation;
+using ScenarioGrid.Grains.Contracts;
 
-namespace ScenarioGrid.Grains;
+namespace ScenarioGrid.Grains.Execution;
 
 /// <summary>
 /// The instance grains of one scenario grain: all are borrowed for a window under one fence, and given back.

@@ -1,8 +1,10 @@
-using ScenarioGrid.Models.Kernel;
-using ScenarioGrid.Campaigns;
-using ScenarioGrid.Scenarios;
+using ScenarioGrid.Client.Contracts;
+using ScenarioGrid.Engine.Campaigns;
+using ScenarioGrid.Engine.Simulation;
+using ScenarioGrid.Grains.Contracts;
+using ScenarioGrid.Kernel.Components;
 
-namespace ScenarioGrid.Grains;
+namespace ScenarioGrid.Grains.Execution;
 
 /// <inheritdoc cref="IPartGrain"/>
 public sealed class PartGrain(PlanCache plans, ComputePool compute) : Grain, IPartGrain

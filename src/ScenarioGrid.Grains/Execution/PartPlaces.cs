@@ -1,6 +1,8 @@
-using ScenarioGrid.Reports.Runs;
+using ScenarioGrid.Grains.JobStore;
+using ScenarioGrid.Grains.Liveness;
+using ScenarioGrid.Storage;
 
-namespace ScenarioGrid.Grains;
+namespace ScenarioGrid.Grains.Execution;
 
 /// <summary>Where parts of a spread scenario may be: on silos of the same engine that speak and stay.</summary>
 public sealed class PartPlaces(Neighbours neighbours, ISiloStatusOracle members, ILocalSiloDetails local)

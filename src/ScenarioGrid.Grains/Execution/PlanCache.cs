@@ -1,11 +1,14 @@
 using System.Collections.Concurrent;
 using System.Text;
-using ScenarioGrid.Assessment;
-using ScenarioGrid.Campaigns;
-using ScenarioGrid.Models.Kernel;
-using ScenarioGrid.Scenarios;
+using ScenarioGrid.Analysis.Assessment;
+using ScenarioGrid.Client.Contracts;
+using ScenarioGrid.Engine.Diagnostics;
+using ScenarioGrid.Engine.Loading;
+using ScenarioGrid.Engine.Simulation;
+using ScenarioGrid.Grains.JobStore;
+using ScenarioGrid.Kernel.Components;
 
-namespace ScenarioGrid.Grains;
+namespace ScenarioGrid.Grains.Execution;
 
 /// <summary>The plans of a silo: each campaign's text is read once per silo, and only where its cells are
 /// computed. Campaigns that have the same id one after the other are told apart by their content.</summary>

@@ -1,8 +1,10 @@
 using Orleans.GrainDirectory;
 using Orleans.Placement;
-using ScenarioGrid.Scenarios;
+using ScenarioGrid.Client.Contracts;
+using ScenarioGrid.Engine.Simulation;
+using ScenarioGrid.Grains.Contracts;
 
-namespace ScenarioGrid.Grains;
+namespace ScenarioGrid.Grains.Execution;
 
 /// <inheritdoc cref="IScenarioGrain"/>
 [PreferLocalPlacement]

@@ -1,7 +1,7 @@
 using System.Collections.Concurrent;
 using Orleans.GrainDirectory;
 
-namespace ScenarioGrid.Grains;
+namespace ScenarioGrid.Grains.Execution;
 
 /// <summary>
 /// The directory of grains that belong to a worker of one silo: their keys name it, so no other silo looks for them,

@@ -1,9 +1,11 @@
 using Orleans.Runtime.Placement;
-using ScenarioGrid.Campaigns;
-using ScenarioGrid.Measures;
-using ScenarioGrid.Scenarios;
+using ScenarioGrid.Client.Contracts;
+using ScenarioGrid.Engine.Campaigns;
+using ScenarioGrid.Engine.Simulation;
+using ScenarioGrid.Engine.Statistics;
+using ScenarioGrid.Grains.Contracts;
 
-namespace ScenarioGrid.Grains;
+namespace ScenarioGrid.Grains.Execution;
 
 /// <summary>
 /// Runs cells whose instances are spread over silos: each tick, stage by stage, the parts step and swap boundary lanes.

@@ -1,8 +1,9 @@
-using ScenarioGrid.Campaigns;
-using ScenarioGrid.Models.Kernel;
-using ScenarioGrid.Scenarios;
+using ScenarioGrid.Engine.Diagnostics;
+using ScenarioGrid.Engine.Loading;
+using ScenarioGrid.Engine.Simulation;
+using ScenarioGrid.Kernel.Components;
 
-namespace ScenarioGrid.Grains;
+namespace ScenarioGrid.Grains.Execution;
 
 /// <summary>Computes a small built-in campaign while a new silo has nothing to do.</summary>
 /// <remarks>

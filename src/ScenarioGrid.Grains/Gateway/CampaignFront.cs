@@ -1,9 +1,14 @@
 using Microsoft.Extensions.Logging;
-using ScenarioGrid.Campaigns;
-using ScenarioGrid.Reports.Runs;
-using ScenarioGrid.Scenarios;
+using ScenarioGrid.Client.Contracts;
+using ScenarioGrid.Engine.Diagnostics;
+using ScenarioGrid.Engine.Simulation;
+using ScenarioGrid.Grains.Execution;
+using ScenarioGrid.Grains.JobStore;
+using ScenarioGrid.Grains.Liveness;
+using ScenarioGrid.Grains.Scheduling;
+using ScenarioGrid.Storage;
 
-namespace ScenarioGrid.Grains;
+namespace ScenarioGrid.Grains.Gateway;
 
 /// <summary>Answers consoles from the store: the same on every silo, embedded or in a cluster.</summary>
 public sealed class CampaignFront(

@@ -1,4 +1,7 @@
-namespace ScenarioGrid.Grains;
+using ScenarioGrid.Client.Contracts;
+using ScenarioGrid.Grains.JobStore;
+
+namespace ScenarioGrid.Grains.Gateway;
 
 /// <summary>Ids of campaigns as their owners know them: nobody can find out which ids others have.</summary>
 /// <remarks>

@@ -1,7 +1,11 @@
 using Microsoft.Extensions.Logging;
-using ScenarioGrid.Reports.Runs;
+using ScenarioGrid.Client.Contracts;
+using ScenarioGrid.Grains.Contracts;
+using ScenarioGrid.Grains.Execution;
+using ScenarioGrid.Grains.JobStore;
+using ScenarioGrid.Storage;
 
-namespace ScenarioGrid.Grains;
+namespace ScenarioGrid.Grains.Gateway;
 
 /// <summary>The model-check operations of <see cref="CampaignFront"/>, which has already verified the caller's
 /// role.</summary>

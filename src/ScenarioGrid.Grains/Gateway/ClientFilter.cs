@@ -1,4 +1,6 @@
-namespace ScenarioGrid.Grains;
+using ScenarioGrid.Client.Contracts;
+
+namespace ScenarioGrid.Grains.Gateway;
 
 /// <summary>Lets clients of the cluster call the front grain and nothing else.</summary>
 /// <remarks>

@@ -1,6 +1,7 @@
 using Orleans.Concurrency;
+using ScenarioGrid.Client.Contracts;
 
-namespace ScenarioGrid.Grains;
+namespace ScenarioGrid.Grains.Gateway;
 
 /// <inheritdoc cref="IFrontGrain"/>
 /// <remarks>A client is answered by the silo that it is connected to: no other silo can hold it up.</remarks>

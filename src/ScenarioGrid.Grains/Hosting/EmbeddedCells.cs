@@ -1,8 +1,10 @@
-using ScenarioGrid.Measures;
-using ScenarioGrid.Models.Kernel;
-using ScenarioGrid.Scenarios;
+using ScenarioGrid.Client;
+using ScenarioGrid.Client.Contracts;
+using ScenarioGrid.Engine.Simulation;
+using ScenarioGrid.Engine.Statistics;
+using ScenarioGrid.Kernel.Components;
 
-namespace ScenarioGrid.Grains;
+namespace ScenarioGrid.Grains.Hosting;
 
 /// <summary>Runs cells on a silo inside this process.</summary>
 /// <param name="catalog">The kinds that instances may have.</param>

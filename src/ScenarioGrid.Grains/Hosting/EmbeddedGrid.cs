@@ -4,11 +4,14 @@ using Microsoft.Extensions.DependencyInjection;
 using Microsoft.Extensions.Hosting;
 using Microsoft.Extensions.Logging;
 using Orleans.Configuration;
-using ScenarioGrid.Measures;
-using ScenarioGrid.Models.Kernel;
-using ScenarioGrid.Scenarios;
+using ScenarioGrid.Client.Contracts;
+using ScenarioGrid.Engine.Simulation;
+using ScenarioGrid.Engine.Statistics;
+using ScenarioGrid.Grains.Contracts;
+using ScenarioGrid.Grains.JobStore;
+using ScenarioGrid.Kernel.Components;
 
-namespace ScenarioGrid.Grains;
+namespace ScenarioGrid.Grains.Hosting;
 
 /// <summary>
 /// One silo inside this process, for a campaign on this machine: same grains, no server, nothing to configure.

@@ -3,11 +3,18 @@ using Microsoft.Extensions.DependencyInjection.Extensions;
 using Microsoft.Extensions.Logging;
 using Orleans.Configuration;
 using Orleans.Runtime.Hosting;
-using ScenarioGrid.Models.Kernel;
-using ScenarioGrid.Reports.Runs;
-using ScenarioGrid.Scenarios;
+using ScenarioGrid.Client.Contracts;
+using ScenarioGrid.Engine.Simulation;
+using ScenarioGrid.Grains.Execution;
+using ScenarioGrid.Grains.Gateway;
+using ScenarioGrid.Grains.JobStore;
+using ScenarioGrid.Grains.Liveness;
+using ScenarioGrid.Grains.ModelChecking;
+using ScenarioGrid.Grains.Scheduling;
+using ScenarioGrid.Kernel.Components;
+using ScenarioGrid.Storage;
 
-namespace ScenarioGrid.Grains;
+namespace ScenarioGrid.Grains.Hosting;
 
 /// <summary>What every silo of ScenarioGrid has, embedded or in a cluster.</summary>
 public static class GridHosting

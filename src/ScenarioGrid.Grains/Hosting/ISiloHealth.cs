@@ -1,4 +1,4 @@
-namespace ScenarioGrid.Grains;
+namespace ScenarioGrid.Grains.Hosting;
 
 /// <summary>What a health check asks of a silo.</summary>
 public interface ISiloHealth

@@ -1,4 +1,7 @@
-namespace ScenarioGrid.Grains;
+using ScenarioGrid.Grains.Execution;
+using ScenarioGrid.Grains.Liveness;
+
+namespace ScenarioGrid.Grains.Hosting;
 
 /// <inheritdoc cref="ISiloHealth"/>
 public sealed class SiloHealth(SiloPulse pulse, ComputePool compute, WarmUp? warmUp = null) : ISiloHealth

@@ -1,4 +1,6 @@
-namespace ScenarioGrid.Grains;
+using ScenarioGrid.Client.Contracts;
+
+namespace ScenarioGrid.Grains.JobStore;
 
 /// <summary>Holds the work that a grid has against what it takes on.</summary>
 /// <param name="store">The store.</param>

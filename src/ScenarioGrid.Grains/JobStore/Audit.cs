@@ -1,7 +1,8 @@
-using ScenarioGrid.Assessment;
-using ScenarioGrid.Measures;
+using ScenarioGrid.Analysis.Assessment;
+using ScenarioGrid.Client.Contracts;
+using ScenarioGrid.Engine.Statistics;
 
-namespace ScenarioGrid.Grains;
+namespace ScenarioGrid.Grains.JobStore;
 
 /// <summary>
 /// The last look at a campaign: every cell's stored result against the hash in its shard's ledger. What the store lost,

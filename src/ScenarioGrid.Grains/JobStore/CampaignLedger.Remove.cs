@@ -1,6 +1,7 @@
 using System.Text;
+using ScenarioGrid.Client.Contracts;
 
-namespace ScenarioGrid.Grains;
+namespace ScenarioGrid.Grains.JobStore;
 
 /// <content>Removal: it may break off at any point and is repeated then, by several at once too.</content>
 public sealed partial class CampaignLedger

@@ -1,10 +1,10 @@
 using System.Text;
 using System.Text.Json;
-using ScenarioGrid.Assessment;
-using ScenarioGrid.Measures;
-using ScenarioGrid.Scenarios;
+using ScenarioGrid.Client.Contracts;
+using ScenarioGrid.Engine.Simulation;
+using ScenarioGrid.Engine.Statistics;
 
-namespace ScenarioGrid.Grains;
+namespace ScenarioGrid.Grains.JobStore;
 
 /// <summary>What the ledger keeps of a campaign, beside its text and its shards.</summary>
 /// <param name="Id">Id.</param>

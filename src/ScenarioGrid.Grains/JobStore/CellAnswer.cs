@@ -1,4 +1,4 @@
-namespace ScenarioGrid.Grains;
+namespace ScenarioGrid.Grains.JobStore;
 
 /// <summary>What became of one result.</summary>
 public enum CellAnswer

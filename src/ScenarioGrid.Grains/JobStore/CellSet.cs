@@ -1,6 +1,7 @@
 using System.Numerics;
+using ScenarioGrid.Client.Contracts;
 
-namespace ScenarioGrid.Grains;
+namespace ScenarioGrid.Grains.JobStore;
 
 /// <summary>A set of cells of one shard, by their place in it: 0 to 255.</summary>
 public sealed class CellSet

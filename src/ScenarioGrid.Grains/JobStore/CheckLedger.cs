@@ -1,8 +1,9 @@
 using System.Security.Cryptography;
 using System.Text;
 using System.Text.Json;
+using ScenarioGrid.Client.Contracts;
 
-namespace ScenarioGrid.Grains;
+namespace ScenarioGrid.Grains.JobStore;
 
 /// <summary>The model checks in the store. They pass the same admission as campaigns and share their quota.</summary>
 /// <param name="store">The store.</param>

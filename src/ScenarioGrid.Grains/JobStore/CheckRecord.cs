@@ -1,6 +1,7 @@
 using System.Text.Json;
+using ScenarioGrid.Client.Contracts;
 
-namespace ScenarioGrid.Grains;
+namespace ScenarioGrid.Grains.JobStore;
 
 /// <summary>The stored record of a model check. Its model and its result are stored under separate keys.</summary>
 /// <param name="Job">The check as clients see it, without progress or result.</param>

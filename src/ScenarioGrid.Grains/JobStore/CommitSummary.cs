@@ -1,4 +1,4 @@
-namespace ScenarioGrid.Grains;
+namespace ScenarioGrid.Grains.JobStore;
 
 /// <summary>What became of a batch of results.</summary>
 /// <param name="Stored">New results.</param>

@@ -1,4 +1,4 @@
-namespace ScenarioGrid.Grains;
+namespace ScenarioGrid.Grains.JobStore;
 
 /// <summary>
 /// What the ledger needs of a store: versioned records with compare-and-set, and small effects that happen together

@@ -1,6 +1,6 @@
 using System.Globalization;
 
-namespace ScenarioGrid.Grains;
+namespace ScenarioGrid.Grains.JobStore;
 
 /// <summary>Where the ledger keeps what in its store.</summary>
 public static class LedgerKeys

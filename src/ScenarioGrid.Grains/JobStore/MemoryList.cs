@@ -1,4 +1,4 @@
-namespace ScenarioGrid.Grains;
+namespace ScenarioGrid.Grains.JobStore;
 
 /// <summary>A list that forgets its oldest entries; the position of an entry never changes.</summary>
 internal sealed class MemoryList

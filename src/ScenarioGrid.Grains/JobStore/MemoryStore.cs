@@ -1,6 +1,6 @@
 using System.Runtime.InteropServices;
 
-namespace ScenarioGrid.Grains;
+namespace ScenarioGrid.Grains.JobStore;
 
 /// <summary>The ledger's store in the memory of one process: the embedded grid's, and the tests'.</summary>
 /// <remarks>Bytes are kept and handed out without a copy, so nobody may change them afterwards.</remarks>

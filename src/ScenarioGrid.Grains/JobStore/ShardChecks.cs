@@ -1,7 +1,8 @@
 using System.Globalization;
 using System.Text;
+using ScenarioGrid.Client.Contracts;
 
-namespace ScenarioGrid.Grains;
+namespace ScenarioGrid.Grains.JobStore;
 
 /// <summary>
 /// Who computed the cells of a shard, and which cells a second silo computes too. Where two differ, the next silo

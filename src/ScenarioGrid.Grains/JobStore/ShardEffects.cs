@@ -1,7 +1,8 @@
 using System.Globalization;
-using ScenarioGrid.Measures;
+using ScenarioGrid.Client.Contracts;
+using ScenarioGrid.Engine.Statistics;
 
-namespace ScenarioGrid.Grains;
+namespace ScenarioGrid.Grains.JobStore;
 
 /// <summary>What happens in the store together with a change of one shard's record.</summary>
 /// <param name="campaign">Id of the campaign.</param>

@@ -1,4 +1,4 @@
-namespace ScenarioGrid.Grains;
+namespace ScenarioGrid.Grains.JobStore;
 
 /// <summary>Cells of a shard in the hands of one worker.</summary>
 /// <param name="Token">Rises with every lease of the shard, and never repeats.</param>

@@ -1,6 +1,8 @@
-using ScenarioGrid.Measures;
+using ScenarioGrid.Client.Contracts;
+using ScenarioGrid.Engine.Statistics;
+using ScenarioGrid.Grains.Contracts;
 
-namespace ScenarioGrid.Grains;
+namespace ScenarioGrid.Grains.JobStore;
 
 /// <summary>One shard's ledger in the store, as one silo works with it: read, change, write if nobody else
 /// did.</summary>

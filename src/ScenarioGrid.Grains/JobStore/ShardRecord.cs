@@ -1,4 +1,4 @@
-namespace ScenarioGrid.Grains;
+namespace ScenarioGrid.Grains.JobStore;
 
 /// <summary>
 /// The ledger of one shard: which cells have results and which hash, who holds which lease, what went wrong with whom.

@@ -1,4 +1,4 @@
-namespace ScenarioGrid.Grains;
+namespace ScenarioGrid.Grains.JobStore;
 
 /// <content>The record as bytes.</content>
 public sealed partial class ShardRecord

@@ -1,6 +1,7 @@
 using System.Text.Json;
+using ScenarioGrid.Client.Contracts;
 
-namespace ScenarioGrid.Grains;
+namespace ScenarioGrid.Grains.JobStore;
 
 /// <summary>The state of one stored table.</summary>
 /// <param name="Length">The table's size in bytes. All of it counts against the quota from the first chunk on.</param>

@@ -1,7 +1,9 @@
 using System.Collections.Concurrent;
-using ScenarioGrid.Data;
+using ScenarioGrid.Client;
+using ScenarioGrid.Client.Contracts;
+using ScenarioGrid.Engine.MarketData;
 
-namespace ScenarioGrid.Grains;
+namespace ScenarioGrid.Grains.JobStore;
 
 /// <summary>The tables in the store, kept per owner and addressed by content hash.</summary>
 /// <remarks>

@@ -1,4 +1,6 @@
-namespace ScenarioGrid.Grains;
+using ScenarioGrid.Client.Contracts;
+
+namespace ScenarioGrid.Grains.Liveness;
 
 /// <summary>The memory budget for the states of all model checks on this silo.</summary>
 /// <remarks>One owner may use three quarters of the budget, so that a single user cannot block all other

@@ -1,4 +1,6 @@
-namespace ScenarioGrid.Grains;
+using ScenarioGrid.Grains.JobStore;
+
+namespace ScenarioGrid.Grains.Liveness;
 
 /// <summary>All silos as this one last saw them in the store.</summary>
 /// <remarks>

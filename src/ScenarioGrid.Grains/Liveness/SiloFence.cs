@@ -1,4 +1,4 @@
-namespace ScenarioGrid.Grains;
+namespace ScenarioGrid.Grains.Liveness;
 
 /// <summary>Keeps a silo from taking work when it may not: it lost its place in the cluster, or the store its
 /// data.</summary>

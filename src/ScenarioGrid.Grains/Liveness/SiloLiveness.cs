@@ -1,6 +1,7 @@
-using ScenarioGrid.Checks;
+using ScenarioGrid.Client.Contracts;
+using ScenarioGrid.ModelChecking;
 
-namespace ScenarioGrid.Grains;
+namespace ScenarioGrid.Grains.Liveness;
 
 /// <summary>Decides leads-to properties on the silo that coordinates a check, within its memory budget.</summary>
 public static class SiloLiveness

@@ -1,7 +1,9 @@
 using System.Text.Json;
 using Microsoft.Extensions.Logging;
+using ScenarioGrid.Grains.Hosting;
+using ScenarioGrid.Grains.JobStore;
 
-namespace ScenarioGrid.Grains;
+namespace ScenarioGrid.Grains.Liveness;
 
 /// <summary>
 /// The pulse of a silo: once a second it tells the store that it lives and what its workers do, reads the store's

@@ -1,6 +1,7 @@
 using Microsoft.Extensions.Logging;
+using ScenarioGrid.Grains.JobStore;
 
-namespace ScenarioGrid.Grains;
+namespace ScenarioGrid.Grains.Liveness;
 
 /// <summary>Fences a silo when others have found that it computes wrong (<see cref="ShardChecks"/>).</summary>
 /// <remarks>The silo stays up, so that nothing starts it again on the same machine.</remarks>

@@ -1,6 +1,8 @@
 using System.Text.Json;
+using ScenarioGrid.Client.Contracts;
+using ScenarioGrid.Grains.JobStore;
 
-namespace ScenarioGrid.Grains;
+namespace ScenarioGrid.Grains.Liveness;
 
 /// <summary>What the silos last said of themselves, and what follows for their leases.</summary>
 public sealed class Silos

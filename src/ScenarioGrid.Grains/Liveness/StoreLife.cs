@@ -1,6 +1,7 @@
 using Microsoft.Extensions.Logging;
+using ScenarioGrid.Grains.JobStore;
 
-namespace ScenarioGrid.Grains;
+namespace ScenarioGrid.Grains.Liveness;
 
 /// <summary>What a silo remembers of the store, so that it notices when the store has lost its data (another epoch), or
 /// is an older copy of itself, restored or taken over from a replica that lagged.</summary>

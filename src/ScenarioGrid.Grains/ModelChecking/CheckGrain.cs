@@ -1,6 +1,9 @@
-using ScenarioGrid.Checks;
+using ScenarioGrid.Client.Contracts;
+using ScenarioGrid.Grains.Contracts;
+using ScenarioGrid.Grains.JobStore;
+using ScenarioGrid.ModelChecking;
 
-namespace ScenarioGrid.Grains;
+namespace ScenarioGrid.Grains.ModelChecking;
 
 /// <inheritdoc cref="ICheckGrain"/>
 [CollectionAgeLimit(Minutes = 6)]

@@ -1,7 +1,10 @@
 using System.Diagnostics;
-using ScenarioGrid.Checks;
+using ScenarioGrid.Client.Contracts;
+using ScenarioGrid.Grains.Execution;
+using ScenarioGrid.Grains.Liveness;
+using ScenarioGrid.ModelChecking;
 
-namespace ScenarioGrid.Grains;
+namespace ScenarioGrid.Grains.ModelChecking;
 
 /// <summary>A part of a check on the compute threads of a silo.</summary>
 /// <param name="compute">The threads.</param>

@@ -1,8 +1,12 @@
 using System.Runtime.InteropServices;
 using Orleans.Concurrency;
-using ScenarioGrid.Checks;
+using ScenarioGrid.Client.Contracts;
+using ScenarioGrid.Grains.Contracts;
+using ScenarioGrid.Grains.Execution;
+using ScenarioGrid.Grains.Liveness;
+using ScenarioGrid.ModelChecking;
 
-namespace ScenarioGrid.Grains;
+namespace ScenarioGrid.Grains.ModelChecking;
 
 /// <inheritdoc cref="ICheckPartGrain"/>
 [Reentrant]

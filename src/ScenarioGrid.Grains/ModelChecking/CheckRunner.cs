@@ -1,8 +1,12 @@
 using Microsoft.Extensions.Logging;
-using ScenarioGrid.Checks;
-using ScenarioGrid.Reports.Runs;
+using ScenarioGrid.Client.Contracts;
+using ScenarioGrid.Grains.Execution;
+using ScenarioGrid.Grains.JobStore;
+using ScenarioGrid.Grains.Liveness;
+using ScenarioGrid.ModelChecking;
+using ScenarioGrid.Storage;
 
-namespace ScenarioGrid.Grains;
+namespace ScenarioGrid.Grains.ModelChecking;
 
 /// <summary>Runs admitted model checks on the silos of a cluster and stores how they ended.</summary>
 /// <param name="ledger">The stored checks.</param>

@@ -1,7 +1,9 @@
 using Orleans.Runtime.Placement;
-using ScenarioGrid.Checks;
+using ScenarioGrid.Client.Contracts;
+using ScenarioGrid.Grains.Contracts;
+using ScenarioGrid.ModelChecking;
 
-namespace ScenarioGrid.Grains;
+namespace ScenarioGrid.Grains.ModelChecking;
 
 /// <summary>Parts of a check that are on silos.</summary>
 /// <param name="grains">The way to them.</param>

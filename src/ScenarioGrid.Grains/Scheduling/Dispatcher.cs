@@ -1,6 +1,12 @@
 using Microsoft.Extensions.Logging;
+using ScenarioGrid.Client.Contracts;
+using ScenarioGrid.Grains.Execution;
+using ScenarioGrid.Grains.JobStore;
+using ScenarioGrid.Grains.Liveness;
+using ScenarioGrid.Grains.Telemetry;
+using ScenarioGrid.Storage;
 
-namespace ScenarioGrid.Grains;
+namespace ScenarioGrid.Grains.Scheduling;
 
 /// <summary>
 /// Finds work for the workers of one silo: which campaign, which shard, which cells. It asks the store and nobody else,
@@ -302,5 +308,5 @@ public sealed class Dispatcher(
     private bool IsOld() => HasChanged || Volatile.Read(ref _lookedAt) is var at
         && (at == long.MinValue || time.GetElapsedTime(at) > LookEvery);
 
-    private static string EngineVersion => Reports.Runs.RunFolder.EngineVersion;
+    private static string EngineVersion => RunFolder.EngineVersion;
 }

@@ -1,4 +1,7 @@
-namespace ScenarioGrid.Grains;
+using ScenarioGrid.Client.Contracts;
+using ScenarioGrid.Grains.JobStore;
+
+namespace ScenarioGrid.Grains.Scheduling;
 
 /// <summary>
 /// Whose turn it is: campaigns share the workers by priority, whatever the size of their cells (stride scheduling).

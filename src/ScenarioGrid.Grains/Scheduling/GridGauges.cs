@@ -1,6 +1,9 @@
 using System.Diagnostics.Metrics;
+using ScenarioGrid.Grains.Execution;
+using ScenarioGrid.Grains.Liveness;
+using ScenarioGrid.Grains.Telemetry;
 
-namespace ScenarioGrid.Grains;
+namespace ScenarioGrid.Grains.Scheduling;
 
 /// <summary>What a silo shows of itself and of the queue, as it was when last looked at.</summary>
 public sealed class GridGauges : IDisposable

@@ -1,6 +1,8 @@
-using ScenarioGrid.Measures;
+using ScenarioGrid.Engine.Statistics;
+using ScenarioGrid.Grains.Contracts;
+using ScenarioGrid.Grains.Telemetry;
 
-namespace ScenarioGrid.Grains;
+namespace ScenarioGrid.Grains.Scheduling;
 
 /// <summary>Results of a lease that are not stored yet.</summary>
 public sealed class KeptResults(Work work, TimeProvider time)

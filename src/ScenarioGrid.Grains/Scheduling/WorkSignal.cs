@@ -1,4 +1,4 @@
-namespace ScenarioGrid.Grains;
+namespace ScenarioGrid.Grains.Scheduling;
 
 /// <summary>Wakes idle workers of this silo when a campaign arrives here.</summary>
 public sealed class WorkSignal

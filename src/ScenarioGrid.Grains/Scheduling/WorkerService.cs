@@ -1,6 +1,10 @@
 using Microsoft.Extensions.Logging;
+using ScenarioGrid.Grains.Contracts;
+using ScenarioGrid.Grains.Execution;
+using ScenarioGrid.Grains.JobStore;
+using ScenarioGrid.Grains.Liveness;
 
-namespace ScenarioGrid.Grains;
+namespace ScenarioGrid.Grains.Scheduling;
 
 /// <summary>
 /// The workers of a silo and its pulse: they begin when the silo is active, and are the first to end.

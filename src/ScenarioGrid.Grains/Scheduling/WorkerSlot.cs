@@ -1,6 +1,12 @@
 using Microsoft.Extensions.Logging;
+using ScenarioGrid.Client.Contracts;
+using ScenarioGrid.Grains.Contracts;
+using ScenarioGrid.Grains.Execution;
+using ScenarioGrid.Grains.JobStore;
+using ScenarioGrid.Grains.Liveness;
+using ScenarioGrid.Grains.Telemetry;
 
-namespace ScenarioGrid.Grains;
+namespace ScenarioGrid.Grains.Scheduling;
 
 /// <summary>One worker: leases cells, runs them through its scenario grain window by window, and stores
 /// results.</summary>

@@ -1,6 +1,6 @@
 using System.Diagnostics.Metrics;
 
-namespace ScenarioGrid.Grains;
+namespace ScenarioGrid.Grains.Telemetry;
 
 /// <summary>The meter of a silo.</summary>
 public static class GridMeter

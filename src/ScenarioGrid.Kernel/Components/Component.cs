@@ -1,6 +1,8 @@
 using System.Runtime.CompilerServices;
+using ScenarioGrid.Kernel.Numerics;
+using ScenarioGrid.Kernel.Units;
 
-namespace ScenarioGrid.Models.Kernel;
+namespace ScenarioGrid.Kernel.Components;
 
 /// <summary>A model: parameters, lanes and one step. It knows no clock, file, logger or other component.</summary>
 public abstract class Component
@@ -86,8 +88,8 @@ public abstract class Attack : Component
     [Bounds(0, 1)] public Lane<Fraction> Engaged { get; } = Lane.Output<Fraction>(0, Over.Final);
 
     /// <summary>What stood in its way when it was last weighed: the number of an
-    /// <see cref="Kernel.Obstacle"/>.</summary>
-    [Bounds(0, (int)Kernel.Obstacle.Horizon)] public Lane<Count> Obstacle { get; } = Lane.Output<Count>(0, Over.Final);
+    /// <see cref="Obstacle"/>.</summary>
+    [Bounds(0, (int)Obstacle.Horizon)] public Lane<Count> Obstacle { get; } = Lane.Output<Count>(0, Over.Final);
 
     /// <summary>1 where the attacker has got what he came for: its mean is the probability of success. An attack that
     /// does not pay him may still cost its victim.</summary>

@@ -1,6 +1,6 @@
 using System.Reflection;
 
-namespace ScenarioGrid.Models.Kernel;
+namespace ScenarioGrid.Kernel.Components;
 
 /// <summary>Every component, attack and shock found by attribute in the assemblies named; nothing is registered by
 /// hand.</summary>

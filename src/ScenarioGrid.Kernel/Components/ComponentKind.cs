@@ -1,7 +1,9 @@
 using System.Linq.Expressions;
 using System.Reflection;
+using ScenarioGrid.Kernel.MarketData;
+using ScenarioGrid.Kernel.Units;
 
-namespace ScenarioGrid.Models.Kernel;
+namespace ScenarioGrid.Kernel.Components;
 
 /// <summary>Everything the engine knows of one component, shock or attack class.</summary>
 public sealed class ComponentKind

@@ -1,7 +1,8 @@
 using System.Linq.Expressions;
 using System.Reflection;
+using ScenarioGrid.Kernel.Units;
 
-namespace ScenarioGrid.Models.Kernel;
+namespace ScenarioGrid.Kernel.Components;
 
 /// <summary>A parameter of a kind: how it is written, bounded and set. Its value is one double (choices: the index;
 /// switches: 0 or 1).</summary>

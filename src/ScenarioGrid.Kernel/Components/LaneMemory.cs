@@ -1,7 +1,8 @@
 using System.Runtime.CompilerServices;
 using System.Runtime.InteropServices;
+using ScenarioGrid.Kernel.Numerics;
 
-namespace ScenarioGrid.Models.Kernel;
+namespace ScenarioGrid.Kernel.Components;
 
 /// <summary>Memory of lanes. It is pinned and aligned to vectors: a lane keeps a pointer into it, which a plain array
 /// that the collector moves would make one into nowhere.</summary>

@@ -1,4 +1,4 @@
-namespace ScenarioGrid.Models.Kernel;
+namespace ScenarioGrid.Kernel.Components;
 
 /// <summary>Names of measures and parameters as words.</summary>
 public static class NameWords

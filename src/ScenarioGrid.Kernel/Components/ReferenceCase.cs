@@ -1,6 +1,6 @@
 using System.Globalization;
 
-namespace ScenarioGrid.Models.References;
+namespace ScenarioGrid.Kernel.Components;
 
 /// <summary>One published or independently computed number that a model must reach, and how close it comes; a line of
 /// the tables beside this file. The tests hold it, <c>explain</c> and the model pages print it.</summary>

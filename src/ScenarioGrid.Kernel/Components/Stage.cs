@@ -1,4 +1,4 @@
-namespace ScenarioGrid.Models.Kernel;
+namespace ScenarioGrid.Kernel.Components;
 
 /// <summary>The order of a tick. An instance sees this tick's outputs of earlier stages, and last tick's of its own and
 /// later ones.</summary>

@@ -1,7 +1,8 @@
 using System.Numerics;
 using System.Runtime.CompilerServices;
+using ScenarioGrid.Kernel.Numerics;
 
-namespace ScenarioGrid.Models.Kernel;
+namespace ScenarioGrid.Kernel.Components;
 
 /// <summary>One step of one instance over one block of paths: its time, its paths and its random numbers.</summary>
 /// <remarks>

@@ -1,4 +1,6 @@
-namespace ScenarioGrid.Models.Records;
+using ScenarioGrid.Kernel.Numerics;
+
+namespace ScenarioGrid.Kernel.MarketData;
 
 /// <summary>A crisis whose price path is recorded.</summary>
 public enum CrisisShape

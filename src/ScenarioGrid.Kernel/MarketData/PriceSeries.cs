@@ -1,4 +1,7 @@
-namespace ScenarioGrid.Models.Kernel;
+using ScenarioGrid.Kernel.Components;
+using ScenarioGrid.Kernel.Numerics;
+
+namespace ScenarioGrid.Kernel.MarketData;
 
 /// <summary>Recorded prices in bars of equal length, as logs of the price over the close of the bar before.</summary>
 /// <remarks>A bar stands for itself: where it is put after another one, it moves the price from there.</remarks>

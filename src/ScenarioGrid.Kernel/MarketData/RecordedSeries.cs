@@ -1,4 +1,6 @@
-namespace ScenarioGrid.Models.Records;
+using ScenarioGrid.Kernel.Components;
+
+namespace ScenarioGrid.Kernel.MarketData;
 
 /// <summary>Series that need no file: the recorded falls of <see cref="CrisisShape"/>, in bars of their own
 /// length.</summary>

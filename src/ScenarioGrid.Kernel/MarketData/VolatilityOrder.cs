@@ -1,4 +1,6 @@
-namespace ScenarioGrid.Models.Kernel;
+using ScenarioGrid.Kernel.Numerics;
+
+namespace ScenarioGrid.Kernel.MarketData;
 
 /// <summary>The bars of a record in the order of the volatility that the market had just had.</summary>
 /// <remarks>

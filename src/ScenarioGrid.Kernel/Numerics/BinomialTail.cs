@@ -1,4 +1,4 @@
-namespace ScenarioGrid.Models.Formulas.Probability;
+namespace ScenarioGrid.Kernel.Numerics;
 
 /// <summary>Chance of at least k successes in n independent trials of probability p.</summary>
 /// <remarks>Terms are added from k away from the mean, so nothing cancels; relative error below 1e-13 down to

@@ -1,4 +1,4 @@
-namespace ScenarioGrid.Models.Kernel;
+namespace ScenarioGrid.Kernel.Numerics;
 
 /// <summary>A complex number with the same bits on every machine, for characteristic functions.</summary>
 /// <param name="Real">Real part.</param>

@@ -1,4 +1,4 @@
-namespace ScenarioGrid.Models.Formulas.Pricing;
+namespace ScenarioGrid.Kernel.Numerics;
 
 /// <summary>Correlation matrices: whether prices can have them, and the root that mixes independent normals.</summary>
 /// <remarks>

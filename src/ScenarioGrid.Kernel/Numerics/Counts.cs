@@ -1,6 +1,6 @@
 using System.Runtime.CompilerServices;
 
-namespace ScenarioGrid.Models.Kernel;
+namespace ScenarioGrid.Kernel.Numerics;
 
 /// <summary>Counts by inversion of their distribution function: one uniform, one count.</summary>
 public static class Counts

@@ -2,7 +2,7 @@ using System.Runtime.CompilerServices;
 using static System.Numerics.Vector;
 using Lanes = System.Numerics.Vector<double>;
 
-namespace ScenarioGrid.Models.Kernel;
+namespace ScenarioGrid.Kernel.Numerics;
 
 /// <summary>The standard normal distribution function and its inverse, a vector at a time.</summary>
 public static class Gaussian

@@ -1,4 +1,4 @@
-namespace ScenarioGrid.Models.Formulas.Probability;
+namespace ScenarioGrid.Kernel.Numerics;
 
 /// <summary>Regularised incomplete beta function I_x(a, b) and its inverse.</summary>
 /// <remarks>

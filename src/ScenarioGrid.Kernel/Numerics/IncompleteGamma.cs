@@ -1,4 +1,4 @@
-namespace ScenarioGrid.Models.Formulas.Probability;
+namespace ScenarioGrid.Kernel.Numerics;
 
 /// <summary>Regularised incomplete gamma functions P(a, x) and Q(a, x) = 1 - P(a, x).</summary>
 /// <remarks>

@@ -3,7 +3,7 @@ using System.Runtime.CompilerServices;
 using static System.Numerics.Vector;
 using Lanes = System.Numerics.Vector<double>;
 
-namespace ScenarioGrid.Models.Kernel;
+namespace ScenarioGrid.Kernel.Numerics;
 
 /// <summary>Elementary functions of some paths at once, with the same bits on every processor.</summary>
 /// <remarks>

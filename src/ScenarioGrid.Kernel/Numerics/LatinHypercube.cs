@@ -1,4 +1,4 @@
-namespace ScenarioGrid.Models.Formulas.Probability;
+namespace ScenarioGrid.Kernel.Numerics;
 
 /// <summary>A Latin hypercube: in every dimension each of the N slices of [0, 1) holds exactly one of the N
 /// points.</summary>

@@ -3,7 +3,7 @@ using System.Runtime.CompilerServices;
 using System.Runtime.Intrinsics;
 using System.Runtime.Intrinsics.X86;
 
-namespace ScenarioGrid.Models.Kernel;
+namespace ScenarioGrid.Kernel.Numerics;
 
 /// <summary>Philox4x32-10: a counter in, four random 32-bit words out. No state, so any path, tick and draw can be
 /// named directly.</summary>

@@ -1,4 +1,4 @@
-namespace ScenarioGrid.Models.Formulas.Probability;
+namespace ScenarioGrid.Kernel.Numerics;
 
 /// <summary>Confidence bounds for an unknown probability after x successes in n trials.</summary>
 public static class Proportion

@@ -1,7 +1,7 @@
 using System.Buffers.Binary;
 using System.Numerics;
 
-namespace ScenarioGrid.Models.Formulas.Probability;
+namespace ScenarioGrid.Kernel.Numerics;
 
 /// <summary>Sobol's sequence with Joe and Kuo's direction numbers, scrambled by a seed: evenly spread points in many
 /// dimensions.</summary>

@@ -1,4 +1,4 @@
-namespace ScenarioGrid.Models.Formulas.Probability;
+namespace ScenarioGrid.Kernel.Numerics;
 
 /// <summary>Gamma-function ratios in a form that does not cancel: Stirling's formula with its error, and
 /// deviances.</summary>

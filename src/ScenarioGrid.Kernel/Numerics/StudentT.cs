@@ -1,4 +1,4 @@
-namespace ScenarioGrid.Models.Formulas.Probability;
+namespace ScenarioGrid.Kernel.Numerics;
 
 /// <summary>Student's t distribution with real degrees of freedom.</summary>
 /// <remarks>Through the incomplete beta function: Abramowitz and Stegun 26.7.1; relative error below 1e-12.</remarks>

@@ -3,7 +3,7 @@ using System.Runtime.CompilerServices;
 using static System.Numerics.Vector;
 using Lanes = System.Numerics.Vector<double>;
 
-namespace ScenarioGrid.Models.Kernel;
+namespace ScenarioGrid.Kernel.Numerics;
 
 /// <summary>Sine and cosine, a vector at a time.</summary>
 public static class Trigonometry

@@ -2,7 +2,7 @@ using System.Numerics;
 using System.Runtime.CompilerServices;
 using System.Runtime.Intrinsics.X86;
 
-namespace ScenarioGrid.Models.Kernel;
+namespace ScenarioGrid.Kernel.Numerics;
 
 /// <summary>A vector of doubles, one per path, with the operators of a scalar: a loop body over <see cref="Vec"/> reads
 /// like the equation.</summary>

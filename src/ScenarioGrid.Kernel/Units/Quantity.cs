@@ -1,4 +1,6 @@
-namespace ScenarioGrid.Models.Kernel;
+using ScenarioGrid.Kernel.Numerics;
+
+namespace ScenarioGrid.Kernel.Units;
 
 /// <summary>The value of a limit that is not set. Campaign files write it as <c>none</c>.</summary>
 /// <remarks>Only parameters with <see cref="BoundsAttribute.AllowsNone"/> accept it. Zero always means zero.</remarks>

@@ -1,4 +1,6 @@
-namespace ScenarioGrid.Models.Kernel;
+using ScenarioGrid.Kernel.Components;
+
+namespace ScenarioGrid.Kernel.Units;
 
 /// <summary>A unit of measurement, carried by the type of every parameter and port.</summary>
 public interface IUnit

@@ -1,5 +1,3 @@
-using ScenarioGrid.Models.Formulas.Probability;
-
 namespace ScenarioGrid.Models.Attacks;
 
 /// <summary>A false claim on a rollup, or a false price, with block builders paid to leave the challenges
@@ -152,7 +150,7 @@ public sealed class ChallengeCensorship(ChallengeCensorship.Parameters p) : Atta
     {
         var isLate = TargetFinality[i] > (tick.Count - tick.Index) * tick.Seconds;
         var (pays, wouldPay) = (Pays(i, tick.Seconds, p.Budget), Pays(i, tick.Seconds, double.MaxValue));
-        var why = Vec.Where(!pays, Vec.Select(wouldPay, (int)Kernel.Obstacle.Means, (int)Kernel.Obstacle.Cost));
+        var why = Vec.Where(!pays, Vec.Select(wouldPay, (int)Obstacle.Means, (int)Obstacle.Cost));
         Obstacle[i] = Vec.Select(waits, why, Obstacle[i]);
         ExpectedCost[i] = Vec.Select(waits, Window(i, tick.Seconds) * BlockPrice(i), ExpectedCost[i]);
         Winnable[i] = Vec.Select(waits, Vec.Min(p.Claim, TargetValue[i]), Winnable[i]);

@@ -162,11 +162,11 @@ public sealed class DoubleSpend(DoubleSpend.Parameters p) : Attack
         var gain = Odds[i] * (p.Kept * value + besides);
         var most = Odds[i] * (p.Kept * (Prize[i] + p.OtherDeposits) + earned);
 
-        var why = Vec.Where(gain <= cost, (int)Kernel.Obstacle.Means);
-        why = Vec.Select(most > cost, Vec.Select(cost < Cash[i], why, (int)Kernel.Obstacle.Means),
-            (int)Kernel.Obstacle.Cost);
-        why = Vec.Select(Odds[i] > 0, why, (int)Kernel.Obstacle.Reach);
-        why = Vec.Select(Prize[i] > 0, why, (int)Kernel.Obstacle.Occasion);
+        var why = Vec.Where(gain <= cost, (int)Obstacle.Means);
+        why = Vec.Select(most > cost, Vec.Select(cost < Cash[i], why, (int)Obstacle.Means),
+            (int)Obstacle.Cost);
+        why = Vec.Select(Odds[i] > 0, why, (int)Obstacle.Reach);
+        why = Vec.Select(Prize[i] > 0, why, (int)Obstacle.Occasion);
         Obstacle[i] = Vec.Where(Success[i] <= 0, Vec.Select(waits, why, Obstacle[i]));
         ExpectedCost[i] = Vec.Select(waits, cost, ExpectedCost[i]);
         Winnable[i] = Vec.Select(waits, gain, Winnable[i]);

@@ -157,6 +157,6 @@ public sealed class LootSale(LootSale.Parameters p) : Attack
         StolenBefore[i] = TargetStolen[i];
         FirstTheftTick[i] = Vec.Select(Engaged[i] > 0, FirstTheftTick[i], tick.Index);
         Engaged[i] = Vec.Select(Taken[i] > 0, 1, Engaged[i]);
-        Obstacle[i] = Vec.Where(!(Engaged[i] > 0), (int)Kernel.Obstacle.Occasion);
+        Obstacle[i] = Vec.Where(!(Engaged[i] > 0), (int)Obstacle.Occasion);
     }
 }

@@ -192,7 +192,7 @@ public sealed class StalePriceBorrow(StalePriceBorrow.Parameters p) : Attack
         Capital[i] = Vec.Max(p.Budget - Cash[i], 0);
         Borrowed[i] = UnpaidLoan.Owed[i];
         Success[i] = ((Engaged[i] > 0) & (Profit[i] > 0)).AsOne();
-        Obstacle[i] = Vec.Where(!(Engaged[i] > 0), (int)Kernel.Obstacle.Occasion);
+        Obstacle[i] = Vec.Where(!(Engaged[i] > 0), (int)Obstacle.Occasion);
     }
 
     /// <summary>The market's price; without a market the spot.</summary>

@@ -70,8 +70,8 @@ public sealed class ValidatorBribery(ValidatorBribery.Parameters p) : Attack
         }
 
         Vec cost = TargetCost[i] * (1 + p.Margin), gain = Prize[i] * p.Kept;
-        var why = Vec.Where(cost > p.Budget, (int)Kernel.Obstacle.Means);
-        why = Vec.Select(gain > cost, why, (int)Kernel.Obstacle.Cost);
+        var why = Vec.Where(cost > p.Budget, (int)Obstacle.Means);
+        why = Vec.Select(gain > cost, why, (int)Obstacle.Cost);
         Obstacle[i] = Vec.Select(waits, why, Obstacle[i]);
         ExpectedCost[i] = Vec.Select(waits, cost, ExpectedCost[i]);
         Winnable[i] = Vec.Select(waits, gain, Winnable[i]);

@@ -1,4 +1,5 @@
-using ScenarioGrid.Models.Formulas.Pricing;
+using ScenarioGrid.Models.Formulas.Amm;
+using ScenarioGrid.Models.Formulas.Routing;
 using ScenarioGrid.Models.Parts.Trading;
 
 namespace ScenarioGrid.Models.Attacks;
@@ -235,9 +236,9 @@ public sealed class VoteBuying(VoteBuying.Parameters p) : Attack
         }
 
         var gain = PassChance[i] * p.Kept * Prize[i];
-        var why = Vec.Where(capital > Trader.Cash[i], (int)Kernel.Obstacle.Means);
-        why = Vec.Select(gain > cost, why, (int)Kernel.Obstacle.Cost);
-        why = Vec.Select(counts > 0.5, why, (int)Kernel.Obstacle.Reach);
+        var why = Vec.Where(capital > Trader.Cash[i], (int)Obstacle.Means);
+        why = Vec.Select(gain > cost, why, (int)Obstacle.Cost);
+        why = Vec.Select(counts > 0.5, why, (int)Obstacle.Reach);
         Obstacle[i] = Vec.Select(waits, why, Obstacle[i]);
         ExpectedCost[i] = Vec.Select(waits, cost, ExpectedCost[i]);
         Winnable[i] = Vec.Select(waits, gain, Winnable[i]);

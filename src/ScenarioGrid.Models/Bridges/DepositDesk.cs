@@ -1,4 +1,3 @@
-using ScenarioGrid.Models.Formulas.Pricing;
 using ScenarioGrid.Models.Formulas.Probability;
 using ScenarioGrid.Models.Parts.Claims;
 

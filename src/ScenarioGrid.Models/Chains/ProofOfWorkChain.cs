@@ -1,4 +1,4 @@
-using ScenarioGrid.Models.Formulas.Pricing;
+using ScenarioGrid.Models.Formulas.Fees;
 using ScenarioGrid.Models.Formulas.Probability;
 using ScenarioGrid.Models.Parts.Blocks;
 

@@ -1,4 +1,4 @@
-using ScenarioGrid.Models.Formulas.Pricing;
+using ScenarioGrid.Models.Formulas.Security;
 using ScenarioGrid.Models.Parts.Trading;
 
 namespace ScenarioGrid.Models.Cryptography;

@@ -1,4 +1,5 @@
-using ScenarioGrid.Models.Formulas.Pricing;
+using ScenarioGrid.Models.Formulas.Amm;
+using ScenarioGrid.Models.Formulas.Risk;
 using ScenarioGrid.Models.Parts.Credit;
 using ScenarioGrid.Models.Parts.Prices;
 using ScenarioGrid.Models.Parts.Trading;

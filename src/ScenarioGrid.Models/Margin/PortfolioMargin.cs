@@ -1,4 +1,3 @@
-using ScenarioGrid.Models.Formulas.Pricing;
 using ScenarioGrid.Models.Parts.Credit;
 using ScenarioGrid.Models.Parts.Options;
 using ScenarioGrid.Models.Parts.Prices;

@@ -1,3 +1,4 @@
+using ScenarioGrid.Kernel.MarketData;
 using ScenarioGrid.Models.Parts.Prices;
 
 namespace ScenarioGrid.Models.Markets;

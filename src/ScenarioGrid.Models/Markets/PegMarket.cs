@@ -1,5 +1,5 @@
-using ScenarioGrid.Models.Formulas.Pricing;
 using ScenarioGrid.Models.Formulas.Probability;
+using ScenarioGrid.Models.Formulas.Risk;
 using ScenarioGrid.Models.Parts.Prices;
 
 namespace ScenarioGrid.Models.Markets;

@@ -1,4 +1,3 @@
-using ScenarioGrid.Models.Formulas.Pricing;
 using ScenarioGrid.Models.Parts.Options;
 
 namespace ScenarioGrid.Models.Options;

@@ -1,4 +1,4 @@
-using ScenarioGrid.Models.Formulas.Pricing;
+using ScenarioGrid.Models.Formulas.Options;
 using ScenarioGrid.Models.Parts.Credit;
 using ScenarioGrid.Models.Parts.Options;
 using ScenarioGrid.Models.Parts.Prices;

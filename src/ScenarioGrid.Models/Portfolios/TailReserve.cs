@@ -1,5 +1,5 @@
-using ScenarioGrid.Models.Formulas.Pricing;
 using ScenarioGrid.Models.Formulas.Probability;
+using ScenarioGrid.Models.Formulas.Risk;
 
 namespace ScenarioGrid.Models.Portfolios;
 

@@ -7,7 +7,7 @@ namespace ScenarioGrid.Models.Rollups;
 /// that people can step in.</summary>
 /// <remarks>
 /// <para>Per path and tick of h seconds; false blocks and what freezes them: <see
-/// cref="Parts.Claims.Forgeries"/>:</para>
+/// cref="Forgeries"/>:</para>
 /// <code>
 /// roots       as often as the prover has a proof, while the chain is up and (sequencer up or inclusion forced)
 /// stolen      claimShare of all value for a false block, unless frozen within the execution delay

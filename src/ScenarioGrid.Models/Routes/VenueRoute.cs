@@ -1,5 +1,6 @@
 using System.Runtime.CompilerServices;
-using ScenarioGrid.Models.Formulas.Pricing;
+using ScenarioGrid.Models.Formulas.OrderBooks;
+using ScenarioGrid.Models.Formulas.Routing;
 using ScenarioGrid.Models.Parts.Trading;
 
 namespace ScenarioGrid.Models.Routes;

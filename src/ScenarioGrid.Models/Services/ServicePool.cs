@@ -1,4 +1,4 @@
-using ScenarioGrid.Models.Formulas.Pricing;
+using ScenarioGrid.Models.Formulas.OrderBooks;
 using ScenarioGrid.Models.Parts.Services;
 
 namespace ScenarioGrid.Models.Services;

@@ -1,5 +1,5 @@
+using ScenarioGrid.Kernel.MarketData;
 using ScenarioGrid.Models.Parts.Time;
-using ScenarioGrid.Models.Records;
 
 namespace ScenarioGrid.Models.Shocks;
 

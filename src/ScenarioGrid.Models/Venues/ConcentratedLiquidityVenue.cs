@@ -1,4 +1,5 @@
-using ScenarioGrid.Models.Formulas.Pricing;
+using ScenarioGrid.Models.Formulas.Amm;
+using ScenarioGrid.Models.Formulas.Routing;
 using ScenarioGrid.Models.Parts.Trading;
 
 namespace ScenarioGrid.Models.Venues;

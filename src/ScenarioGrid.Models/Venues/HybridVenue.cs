@@ -1,4 +1,4 @@
-using ScenarioGrid.Models.Formulas.Pricing;
+using ScenarioGrid.Models.Formulas.Amm;
 using ScenarioGrid.Models.Parts.Trading;
 
 namespace ScenarioGrid.Models.Venues;
@@ -24,7 +24,7 @@ namespace ScenarioGrid.Models.Venues;
 /// passed.</para>
 /// <para>Fees go to the providers and do not stay in the pool, so k only moves by their flight (and rises in a
 /// batch).</para>
-/// <para>Source: see <see cref="Parts.Trading.OrderBook"/>; loss versus rebalancing: Milionis et al. (2022).</para>
+/// <para>Source: see <see cref="OrderBook"/>; loss versus rebalancing: Milionis et al. (2022).</para>
 /// </remarks>
 [Component("hybrid-venue")]
 public sealed class HybridVenue : Venue

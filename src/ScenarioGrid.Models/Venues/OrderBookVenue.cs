@@ -11,7 +11,7 @@ namespace ScenarioGrid.Models.Venues;
 /// </code>
 /// <para>Shapes: every lane is [paths], Asks and Bids [levels x paths]. This is the hybrid venue without its pool; the
 /// reserves are what stands behind the quotes.</para>
-/// <para>Source: see <see cref="Parts.Trading.OrderBook"/>.</para>
+/// <para>Source: see <see cref="OrderBook"/>.</para>
 /// </remarks>
 [Component("order-book-venue")]
 public sealed class OrderBookVenue : Venue

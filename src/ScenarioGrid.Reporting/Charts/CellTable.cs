@@ -1,7 +1,9 @@
 using System.Globalization;
-using ScenarioGrid.Frontiers;
+using ScenarioGrid.Analysis.Pareto;
+using ScenarioGrid.Reporting.Formatting;
+using ScenarioGrid.Reporting.Summary;
 
-namespace ScenarioGrid.Reports.Charts;
+namespace ScenarioGrid.Reporting.Charts;
 
 /// <summary>A column of settings. With few distinct levels, rows hold the position in <see cref="Labels"/>.</summary>
 public sealed record SettingColumn(string Name, string Unit, IReadOnlyList<string>? Labels);

@@ -1,4 +1,4 @@
-namespace ScenarioGrid.Reports.Charts;
+namespace ScenarioGrid.Reporting.Charts;
 
 /// <summary>A choice above a chart. Pickers of one group on different charts move together.</summary>
 /// <param name="Name">What is chosen: "Across".</param>

@@ -1,6 +1,6 @@
 using System.Text.Json;
 
-namespace ScenarioGrid.Reports;
+namespace ScenarioGrid.Reporting.Charts;
 
 /// <summary>How report objects become JSON: every &lt;, &gt; and &amp; escaped, so that a page can hold it.</summary>
 public static class ChartJson

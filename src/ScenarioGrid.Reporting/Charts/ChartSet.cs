@@ -1,4 +1,6 @@
-namespace ScenarioGrid.Reports.Charts;
+using ScenarioGrid.Reporting.Summary;
+
+namespace ScenarioGrid.Reporting.Charts;
 
 /// <summary>Every chart of an outcome with the cells they draw: what a page embeds as JSON.</summary>
 /// <param name="Cells">The cells drawn.</param>

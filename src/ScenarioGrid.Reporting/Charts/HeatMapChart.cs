@@ -1,6 +1,9 @@
-using ScenarioGrid.Models.Kernel;
+using ScenarioGrid.Engine.Campaigns;
+using ScenarioGrid.Kernel.Numerics;
+using ScenarioGrid.Reporting.Formatting;
+using ScenarioGrid.Reporting.Summary;
 
-namespace ScenarioGrid.Reports.Charts;
+namespace ScenarioGrid.Reporting.Charts;
 
 /// <summary>One statistic over two settings, the others as in the recommended cell.</summary>
 public static class HeatMapChart
@@ -224,5 +227,5 @@ public static class HeatMapChart
            select new { name = named.Name, value = new[] { x, y } },
     ];
 
-    private static string Short(double value) => Campaigns.QuantityFormat.Number(value);
+    private static string Short(double value) => QuantityFormat.Number(value);
 }

@@ -1,4 +1,6 @@
-namespace ScenarioGrid.Reports.Charts;
+using ScenarioGrid.Reporting.Summary;
+
+namespace ScenarioGrid.Reporting.Charts;
 
 /// <summary>Every cell as a line through its settings and objectives.</summary>
 public static class ParallelChart

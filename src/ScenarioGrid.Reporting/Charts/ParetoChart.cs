@@ -1,4 +1,6 @@
-namespace ScenarioGrid.Reports.Charts;
+using ScenarioGrid.Reporting.Summary;
+
+namespace ScenarioGrid.Reporting.Charts;
 
 /// <summary>Every cell as a point over two objectives; the frontier stands out, the choice is a diamond.</summary>
 public static class ParetoChart

@@ -1,6 +1,6 @@
 using System.Globalization;
 
-namespace ScenarioGrid.Reports.Charts;
+namespace ScenarioGrid.Reporting.Charts;
 
 /// <summary>Pieces of ECharts options that every chart shares.</summary>
 internal static class Parts

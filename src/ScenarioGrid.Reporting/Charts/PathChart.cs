@@ -1,6 +1,8 @@
-using ScenarioGrid.Models.Kernel;
+using ScenarioGrid.Kernel.Units;
+using ScenarioGrid.Reporting.Formatting;
+using ScenarioGrid.Reporting.Tracing;
 
-namespace ScenarioGrid.Reports.Charts;
+namespace ScenarioGrid.Reporting.Charts;
 
 /// <summary>The main price of one path over time, and below it what was lost until then, with the lines of its story
 /// marked.</summary>

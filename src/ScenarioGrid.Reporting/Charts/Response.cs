@@ -1,7 +1,8 @@
-using ScenarioGrid.Campaigns;
-using ScenarioGrid.Models.Kernel;
+using ScenarioGrid.Engine.Campaigns;
+using ScenarioGrid.Kernel.Units;
+using ScenarioGrid.Reporting.Summary;
 
-namespace ScenarioGrid.Reports.Charts;
+namespace ScenarioGrid.Reporting.Charts;
 
 /// <summary>A statistic that a chart can show over the settings.</summary>
 internal sealed record Response(int Measure, string Statistic, string Name, UnitInfo Unit)

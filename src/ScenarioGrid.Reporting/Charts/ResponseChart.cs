@@ -1,4 +1,8 @@
-namespace ScenarioGrid.Reports.Charts;
+using ScenarioGrid.Engine.Campaigns;
+using ScenarioGrid.Reporting.Formatting;
+using ScenarioGrid.Reporting.Summary;
+
+namespace ScenarioGrid.Reporting.Charts;
 
 /// <summary>What stands in for the heat map: a line over one setting, or coloured points for sampled designs.</summary>
 public static class ResponseChart
@@ -188,7 +192,7 @@ public static class ResponseChart
             visualMap = new
             {
                 dimension = column, min = low, max = high > low ? high : low + 1,
-                text = new[] { high, low }.Select(v => $"{Campaigns.QuantityFormat.Number(v)} {unit.Name}").ToArray(),
+                text = new[] { high, low }.Select(v => $"{QuantityFormat.Number(v)} {unit.Name}").ToArray(),
             },
             series = new[] { new { encode }, new { encode }, new { encode } },
         };

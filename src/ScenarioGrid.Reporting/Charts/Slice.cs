@@ -1,4 +1,6 @@
-namespace ScenarioGrid.Reports.Charts;
+using ScenarioGrid.Reporting.Summary;
+
+namespace ScenarioGrid.Reporting.Charts;
 
 /// <summary>The cells of a full grid along one or two axes, all other settings as in the cell judged, or as near to it
 /// as the grid has them.</summary>

@@ -1,6 +1,7 @@
-using ScenarioGrid.Measures;
+using ScenarioGrid.Engine.Statistics;
+using ScenarioGrid.Reporting.Summary;
 
-namespace ScenarioGrid.Reports.Charts;
+namespace ScenarioGrid.Reporting.Charts;
 
 /// <summary>How many designs pass, are undecided or fail at each level of a setting.</summary>
 public static class VerdictChart

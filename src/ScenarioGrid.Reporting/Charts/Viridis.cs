@@ -1,4 +1,4 @@
-namespace ScenarioGrid.Reports.Charts;
+namespace ScenarioGrid.Reporting.Charts;
 
 /// <summary>The viridis colour scale: even in lightness, readable in grey and with colour blindness.</summary>
 /// <remarks>Stops at ninths of the table of S. van der Walt and N. Smith (matplotlib, CC0).</remarks>

@@ -1,6 +1,7 @@
-using ScenarioGrid.Campaigns;
+using ScenarioGrid.Engine.Campaigns;
+using ScenarioGrid.Reporting.Formatting;
 
-namespace ScenarioGrid.Reports;
+namespace ScenarioGrid.Reporting.Comparison;
 
 /// <summary>What two campaigns say differently: what they set, vary, want and limit, whatever the order or the layout
 /// of their files.</summary>

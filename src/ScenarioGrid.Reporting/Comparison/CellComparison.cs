@@ -1,9 +1,14 @@
-using ScenarioGrid.Campaigns;
-using ScenarioGrid.Frontiers;
-using ScenarioGrid.Measures;
-using ScenarioGrid.Models.Kernel;
+using ScenarioGrid.Analysis.Pareto;
+using ScenarioGrid.Analysis.Selection;
+using ScenarioGrid.Engine.Campaigns;
+using ScenarioGrid.Engine.Diagnostics;
+using ScenarioGrid.Engine.Loading;
+using ScenarioGrid.Engine.Statistics;
+using ScenarioGrid.Engine.Yaml;
+using ScenarioGrid.Kernel.Units;
+using ScenarioGrid.Reporting.Formatting;
 
-namespace ScenarioGrid.Reports;
+namespace ScenarioGrid.Reporting.Comparison;
 
 /// <summary>Two cells, of one run or of two: what is set differently, and what that changes.</summary>
 /// <param name="Settings">Settings that differ; null where one of the cells has no such setting.</param>
@@ -74,9 +79,9 @@ public sealed record ComparedMeasure(
             b.Estimate, isPaired ? b.Noise : null, a.Estimate, isPaired ? a.Noise : null);
         var highest = to.Campaign.HighestOf(to.Campaign.IndexOfMeasure(measure), statistic);
         Change? change = !new Difference(b.Estimate, a.Estimate, difference, highest).Matters
-            ? Frontiers.Change.WithinNoise
+            ? Change.WithinNoise
             : IsLowerBetter(to.Campaign, measure, statistic) is not { } isLower ? null
-            : difference.Value < 0 == isLower ? Frontiers.Change.Better : Frontiers.Change.Worse;
+            : difference.Value < 0 == isLower ? Change.Better : Change.Worse;
         return new ComparedMeasure(measure, statistic,
             MeasureWords.Of(to.Campaign, to.Campaign.IndexOfMeasure(measure), statistic), b.Unit,
             a.Estimate, b.Estimate, difference, change);
@@ -95,9 +100,9 @@ public sealed record ComparedMeasure(
         : double.IsInfinity(Difference.StandardError) ? "too few paths"
         : Change switch
         {
-            Frontiers.Change.Better => "better",
-            Frontiers.Change.Worse => "worse",
-            Frontiers.Change.WithinNoise => "within noise",
+            Change.Better => "better",
+            Change.Worse => "worse",
+            Change.WithinNoise => "within noise",
             _ => "differs",
         };
 

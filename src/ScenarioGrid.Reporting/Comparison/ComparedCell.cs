@@ -1,11 +1,13 @@
-using ScenarioGrid.Campaigns;
-using ScenarioGrid.Cells;
-using ScenarioGrid.Frontiers;
-using ScenarioGrid.Measures;
-using ScenarioGrid.Models.Kernel;
-using ScenarioGrid.Reports.Runs;
+using ScenarioGrid.Analysis.Selection;
+using ScenarioGrid.Engine.Campaigns;
+using ScenarioGrid.Engine.Statistics;
+using ScenarioGrid.Kernel.Components;
+using ScenarioGrid.Kernel.Units;
+using ScenarioGrid.Reporting.Formatting;
+using ScenarioGrid.Reporting.Summary;
+using ScenarioGrid.Storage;
 
-namespace ScenarioGrid.Reports;
+namespace ScenarioGrid.Reporting.Comparison;
 
 /// <summary>A cell of a run that is held against another.</summary>
 /// <param name="Campaign">Its campaign.</param>

@@ -1,8 +1,9 @@
 using System.Text.Json;
 using System.Text.Json.Nodes;
-using ScenarioGrid.Assessment;
+using ScenarioGrid.Analysis.Assessment;
+using ScenarioGrid.Engine.Statistics;
 
-namespace ScenarioGrid.Reports;
+namespace ScenarioGrid.Reporting.Formats;
 
 /// <summary>Writes a <see cref="RunAssessment"/> as JSON. <c>docs/verdicts.md</c> describes the fields.</summary>
 public static class AssessmentJson

@@ -1,9 +1,10 @@
 using System.Globalization;
 using System.Text;
-using ScenarioGrid.Assessment;
-using ScenarioGrid.Measures;
+using ScenarioGrid.Analysis.Assessment;
+using ScenarioGrid.Engine.Statistics;
+using ScenarioGrid.Reporting.Summary;
 
-namespace ScenarioGrid.Reports;
+namespace ScenarioGrid.Reporting.Formats;
 
 /// <summary>One row per cell, one column per number: for spreadsheets and scripts.</summary>
 /// <remarks>

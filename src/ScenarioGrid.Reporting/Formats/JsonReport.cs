@@ -1,10 +1,14 @@
 using System.Text.Json;
 using System.Text.Json.Nodes;
-using ScenarioGrid.Campaigns;
-using ScenarioGrid.Frontiers;
-using ScenarioGrid.Measures;
+using ScenarioGrid.Analysis.Assessment;
+using ScenarioGrid.Analysis.Attribution;
+using ScenarioGrid.Analysis.Selection;
+using ScenarioGrid.Engine.Campaigns;
+using ScenarioGrid.Engine.Statistics;
+using ScenarioGrid.Reporting.Charts;
+using ScenarioGrid.Reporting.Summary;
 
-namespace ScenarioGrid.Reports;
+namespace ScenarioGrid.Reporting.Formats;
 
 /// <summary>The outcome as JSON for programs: numbers in base units, null where a number is not finite.</summary>
 [ReportFormat("json")]

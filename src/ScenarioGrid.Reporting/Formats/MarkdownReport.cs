@@ -1,7 +1,9 @@
 using System.Globalization;
 using System.Text;
+using ScenarioGrid.Analysis.Assessment;
+using ScenarioGrid.Reporting.Summary;
 
-namespace ScenarioGrid.Reports;
+namespace ScenarioGrid.Reporting.Formats;
 
 /// <summary>A short summary for a forum post: verdict, thresholds, choice and where the numbers come from.</summary>
 [ReportFormat("md")]

@@ -1,6 +1,7 @@
 using System.Reflection;
+using ScenarioGrid.Analysis.Assessment;
 
-namespace ScenarioGrid.Reports;
+namespace ScenarioGrid.Reporting.Formats;
 
 /// <summary>Registers a report format under the name that a user asks for: "html".</summary>
 /// <param name="name">Name of the format.</param>

@@ -1,7 +1,9 @@
 using System.Text.Json;
 using Parquet.Schema;
+using ScenarioGrid.Analysis.Assessment;
+using ScenarioGrid.Storage;
 
-namespace ScenarioGrid.Reports.Runs;
+namespace ScenarioGrid.Reporting.Formats;
 
 /// <summary>
 /// Writes what a finished run is made of beside its cells: series, loops, checks, and the report in

@@ -1,19 +1,19 @@
-using ScenarioGrid.Campaigns;
-using ScenarioGrid.Models.Kernel;
+using ScenarioGrid.Engine.Campaigns;
+using ScenarioGrid.Kernel.Units;
 
-namespace ScenarioGrid.Reports;
+namespace ScenarioGrid.Reporting.Formatting;
 
 /// <summary>Settings and measures as rows show them.</summary>
 public static class CellValues
 {
     /// <summary>A limit that is not set.</summary>
-    public static Shown None { get; } = new(Models.Kernel.Quantity.NoneText, Models.Kernel.Quantity.NoneText);
+    public static Shown None { get; } = new(Quantity.NoneText, Quantity.NoneText);
 
     /// <summary>A setting: in base units for programs, as it was written for people; choices and switches by
     /// name.</summary>
     public static Shown Setting(Axis axis, double value)
     {
-        if (value is Models.Kernel.Quantity.None)
+        if (value is Quantity.None)
         {
             return None;
         }

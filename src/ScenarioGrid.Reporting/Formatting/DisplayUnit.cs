@@ -1,8 +1,8 @@
 using System.Globalization;
-using ScenarioGrid.Campaigns;
-using ScenarioGrid.Models.Kernel;
+using ScenarioGrid.Engine.Campaigns;
+using ScenarioGrid.Kernel.Units;
 
-namespace ScenarioGrid.Reports;
+namespace ScenarioGrid.Reporting.Formatting;
 
 /// <summary>The unit in which a chart or a column shows a quantity: base units / <see cref="Factor"/>.</summary>
 /// <param name="Factor">Base units in one unit shown.</param>

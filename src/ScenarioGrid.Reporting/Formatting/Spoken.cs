@@ -1,8 +1,8 @@
 using System.Globalization;
-using ScenarioGrid.Campaigns;
-using ScenarioGrid.Models.Kernel;
+using ScenarioGrid.Engine.Campaigns;
+using ScenarioGrid.Kernel.Units;
 
-namespace ScenarioGrid.Reports;
+namespace ScenarioGrid.Reporting.Formatting;
 
 /// <summary>Quantities as a person says them: rounded, and times in words.</summary>
 public static class Spoken

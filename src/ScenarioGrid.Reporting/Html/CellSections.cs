@@ -1,9 +1,11 @@
-using ScenarioGrid.Frontiers;
-using ScenarioGrid.Measures;
-using ScenarioGrid.Models.Kernel;
-using ScenarioGrid.Reports.Charts;
+using ScenarioGrid.Analysis.Pareto;
+using ScenarioGrid.Engine.Statistics;
+using ScenarioGrid.Kernel.Units;
+using ScenarioGrid.Reporting.Charts;
+using ScenarioGrid.Reporting.Formatting;
+using ScenarioGrid.Reporting.Summary;
 
-namespace ScenarioGrid.Reports.Sections;
+namespace ScenarioGrid.Reporting.Html;
 
 /// <summary>Tables of cells: the worst, the failed, and all.</summary>
 internal static class CellSections
@@ -90,7 +92,7 @@ internal static class CellSections
 
     private static Markup Verdict(MeasuredCell cell)
     {
-        var passed = cell.Thresholds.Count(t => t.Verdict == Measures.Verdict.Pass);
+        var passed = cell.Thresholds.Count(t => t.Verdict == Verdict.Pass);
         var verdict = cell.Verdict;
         var words = cell.Passes
             ? ReportData.Words(verdict)

@@ -1,6 +1,7 @@
-using ScenarioGrid.Reports.Charts;
+using ScenarioGrid.Reporting.Charts;
+using ScenarioGrid.Reporting.Summary;
 
-namespace ScenarioGrid.Reports.Sections;
+namespace ScenarioGrid.Reporting.Html;
 
 /// <summary>Sections that are mostly charts; where a chart is missing they say why.</summary>
 internal static class ChartSections

@@ -1,8 +1,10 @@
-using ScenarioGrid.Frontiers;
-using ScenarioGrid.Measures;
-using ScenarioGrid.Reports.Charts;
+using ScenarioGrid.Analysis.Pareto;
+using ScenarioGrid.Analysis.Selection;
+using ScenarioGrid.Engine.Statistics;
+using ScenarioGrid.Reporting.Charts;
+using ScenarioGrid.Reporting.Summary;
 
-namespace ScenarioGrid.Reports.Sections;
+namespace ScenarioGrid.Reporting.Html;
 
 /// <summary>The efficient cells, the one to choose, and what the others would change.</summary>
 internal static class ChoiceSections

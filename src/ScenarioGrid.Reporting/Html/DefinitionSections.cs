@@ -1,10 +1,15 @@
 using System.Globalization;
-using ScenarioGrid.Campaigns;
-using ScenarioGrid.Measures;
-using ScenarioGrid.Models.Kernel;
-using ScenarioGrid.Reports.Charts;
+using ScenarioGrid.Analysis.Selection;
+using ScenarioGrid.Engine.Campaigns;
+using ScenarioGrid.Engine.Statistics;
+using ScenarioGrid.Kernel.Components;
+using ScenarioGrid.Kernel.Units;
+using ScenarioGrid.Reporting.Charts;
+using ScenarioGrid.Reporting.Formatting;
+using ScenarioGrid.Reporting.Reference;
+using ScenarioGrid.Reporting.Summary;
 
-namespace ScenarioGrid.Reports.Sections;
+namespace ScenarioGrid.Reporting.Html;
 
 /// <summary>What every number means, what was assumed, and where the numbers come from.</summary>
 internal static class DefinitionSections
@@ -41,13 +46,13 @@ internal static class DefinitionSections
                 "Intervals are 95 %, two-sided, for sampling error only: they do not cover an error of the model.",
                 "An instance sees this tick's outputs of earlier stages and last tick's outputs of its own and later"
                     + " stages.",
-                data.Cells.Count <= Frontiers.Frontier.MembershipCellsMax
+                data.Cells.Count <= Frontier.MembershipCellsMax
                     ? "Probability of being on the frontier: share of draws of all estimates from their standard errors"
                         + " in which no cell dominates."
-                    : string.Create(CultureInfo.InvariantCulture, $"Above {Frontiers.Frontier.MembershipCellsMax:N0}")
+                    : string.Create(CultureInfo.InvariantCulture, $"Above {Frontier.MembershipCellsMax:N0}")
                         + " cells no probability of being on the frontier is drawn: a cell is on it (100 %) or not"
                         + " (0 %).",
-                data.Campaign.Sweep.Design == Campaigns.Design.Saltelli
+                data.Campaign.Sweep.Design == Design.Saltelli
                     ? "Effects are estimated from pairs of cells that differ in one setting alone, with their"
                         + " interactions and 95 % intervals."
                     : !data.Outcome.Grid.IsFullGrid

@@ -3,7 +3,7 @@ using System.Net;
 using System.Text;
 using System.Text.RegularExpressions;
 
-namespace ScenarioGrid.Reports;
+namespace ScenarioGrid.Reporting.Html;
 
 /// <summary>Text that is markup already.</summary>
 internal readonly record struct Markup(string Text);

@@ -1,10 +1,14 @@
 using System.Globalization;
 using System.Security.Cryptography;
 using System.Text;
-using ScenarioGrid.Reports.Charts;
-using ScenarioGrid.Reports.Sections;
+using ScenarioGrid.Analysis.Assessment;
+using ScenarioGrid.Kernel.Units;
+using ScenarioGrid.Reporting.Charts;
+using ScenarioGrid.Reporting.Formats;
+using ScenarioGrid.Reporting.Formatting;
+using ScenarioGrid.Reporting.Summary;
 
-namespace ScenarioGrid.Reports;
+namespace ScenarioGrid.Reporting.Html;
 
 /// <summary>One page that asks the network for nothing: charts, tables and definitions in one file.</summary>
 /// <remarks>
@@ -48,7 +52,7 @@ public sealed class HtmlReport : ReportFormat
     {
         var campaign = data.Campaign;
         var count = data.Outcome.Grid.Count;
-        var horizon = DisplayUnit.Text(campaign.Ticks * campaign.TickSeconds, Models.Kernel.Second.Info);
+        var horizon = DisplayUnit.Text(campaign.Ticks * campaign.TickSeconds, Second.Info);
         html.Add($"<header><div><h1>{campaign.Name}</h1>");
         if (campaign.About.Length > 0)
         {

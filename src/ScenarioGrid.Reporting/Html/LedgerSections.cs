@@ -1,9 +1,14 @@
-using ScenarioGrid.Campaigns;
-using ScenarioGrid.Measures;
-using ScenarioGrid.Models.Kernel;
-using ScenarioGrid.Reports.Charts;
+using ScenarioGrid.Analysis.Attribution;
+using ScenarioGrid.Analysis.Selection;
+using ScenarioGrid.Engine.Campaigns;
+using ScenarioGrid.Engine.Statistics;
+using ScenarioGrid.Kernel.Components;
+using ScenarioGrid.Kernel.Units;
+using ScenarioGrid.Reporting.Charts;
+using ScenarioGrid.Reporting.Formatting;
+using ScenarioGrid.Reporting.Summary;
 
-namespace ScenarioGrid.Reports.Sections;
+namespace ScenarioGrid.Reporting.Html;
 
 /// <summary>Whether the change from today's settings pays, by cause, and what each part of it brings alone.</summary>
 internal static class LedgerSections
@@ -26,7 +31,7 @@ internal static class LedgerSections
             html.Add($"<p>{Sentence(data, all)}</p>");
             const string Sure = "95 % confidence interval";
             html.Table([$"cost in {Horizon(data)}, on average", "today", data.ChoiceName, "difference", Sure],
-                all.Lines.Select(l => new Row([Frontiers.Wording.Capital(l.Cause), Money(l.From), Money(l.To),
+                all.Lines.Select(l => new Row([Wording.Capital(l.Cause), Money(l.From), Money(l.To),
                     Signed(l.More.Value), Interval(l.More)])), 1, 2, 3, 4);
             if (alone.Count > 0)
             {

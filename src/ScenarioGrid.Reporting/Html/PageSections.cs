@@ -1,7 +1,10 @@
-using ScenarioGrid.Campaigns;
-using ScenarioGrid.Reports.Charts;
+using ScenarioGrid.Engine.Campaigns;
+using ScenarioGrid.Engine.Statistics;
+using ScenarioGrid.Reporting.Charts;
+using ScenarioGrid.Reporting.Reference;
+using ScenarioGrid.Reporting.Summary;
 
-namespace ScenarioGrid.Reports.Sections;
+namespace ScenarioGrid.Reporting.Html;
 
 /// <summary>The sections of the page in their order.</summary>
 internal static class PageSections
@@ -61,7 +64,7 @@ internal static class PageSections
     public static Markup Badge(string text, string kind) =>
         new($"<span class=\"badge {kind}\">{Html.Encode(text)}</span>");
 
-    public static Markup Badge(Measures.Verdict verdict) =>
+    public static Markup Badge(Verdict verdict) =>
         Badge(ReportData.Words(verdict), verdict.ToString().ToLowerInvariant());
 
     public static Markup Standing(ReportData data, long cell)

@@ -1,6 +1,7 @@
-using ScenarioGrid.Reports.Charts;
+using ScenarioGrid.Reporting.Charts;
+using ScenarioGrid.Reporting.Summary;
 
-namespace ScenarioGrid.Reports.Sections;
+namespace ScenarioGrid.Reporting.Html;
 
 /// <summary>How much of the damage is the doing of forced sales themselves.</summary>
 internal static class SpiralSections

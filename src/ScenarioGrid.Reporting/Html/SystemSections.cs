@@ -1,8 +1,13 @@
-using ScenarioGrid.Campaigns;
-using ScenarioGrid.Models.Kernel;
-using ScenarioGrid.Reports.Charts;
+using ScenarioGrid.Engine.Campaigns;
+using ScenarioGrid.Engine.Loading;
+using ScenarioGrid.Kernel.Components;
+using ScenarioGrid.Kernel.Units;
+using ScenarioGrid.Reporting.Charts;
+using ScenarioGrid.Reporting.Formatting;
+using ScenarioGrid.Reporting.Reference;
+using ScenarioGrid.Reporting.Summary;
 
-namespace ScenarioGrid.Reports.Sections;
+namespace ScenarioGrid.Reporting.Html;
 
 /// <summary>The system as it was run: what varied, what was fixed, and the stress it met.</summary>
 internal static class SystemSections

@@ -1,8 +1,11 @@
-using ScenarioGrid.Frontiers;
-using ScenarioGrid.Models.Kernel;
-using ScenarioGrid.Reports.Charts;
+using ScenarioGrid.Analysis.Selection;
+using ScenarioGrid.Engine.Campaigns;
+using ScenarioGrid.Kernel.Units;
+using ScenarioGrid.Reporting.Charts;
+using ScenarioGrid.Reporting.Formatting;
+using ScenarioGrid.Reporting.Summary;
 
-namespace ScenarioGrid.Reports.Sections;
+namespace ScenarioGrid.Reporting.Html;
 
 /// <summary>What one unit of a setting costs and brings, what each limit costs, what else would be chosen.</summary>
 internal static class TradeOffSections
@@ -62,9 +65,9 @@ internal static class TradeOffSections
     /// <summary>"5 points", "0.5 /yr", "240k USD".</summary>
     private static string Amount(double value, UnitInfo unit, UnitSuffix suffix)
     {
-        var rounded = Campaigns.QuantityFormat.Rounded(value, 2);
+        var rounded = QuantityFormat.Rounded(value, 2);
         return unit.Fits(Fraction.Info) || suffix.Suffix is null or "" ? DisplayUnit.Difference(rounded, unit)
-            : Campaigns.QuantityFormat.Text(rounded, unit, suffix);
+            : QuantityFormat.Text(rounded, unit, suffix);
     }
 
     /// <summary>What would be chosen if something were otherwise.</summary>
@@ -75,7 +78,7 @@ internal static class TradeOffSections
             return [];
         }
 
-        var offs = Frontiers.TradeOffs.Of(data.Campaign, data.Frontier);
+        var offs = TradeOffs.Of(data.Campaign, data.Frontier);
         var told = offs.WithoutLimit.Select(o => (o.Cell,
                 Why: $"Without the limit {data.Campaign.Thresholds[o.Threshold].Text} another would be chosen."))
             .Concat(offs.CountingTwice.Select(o => (o.Cell,

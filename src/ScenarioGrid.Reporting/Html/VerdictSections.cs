@@ -1,8 +1,10 @@
-using ScenarioGrid.Assessment;
-using ScenarioGrid.Frontiers;
-using ScenarioGrid.Reports.Charts;
+using ScenarioGrid.Analysis.Pareto;
+using ScenarioGrid.Engine.Statistics;
+using ScenarioGrid.Reporting.Charts;
+using ScenarioGrid.Reporting.Formatting;
+using ScenarioGrid.Reporting.Summary;
 
-namespace ScenarioGrid.Reports.Sections;
+namespace ScenarioGrid.Reporting.Html;
 
 /// <summary>Did it pass, what is recommended, and each threshold.</summary>
 internal static class VerdictSections
@@ -66,7 +68,7 @@ internal static class VerdictSections
             }
 
             var limits = data.CellsWithLimitTables.SelectMany(cell => cell.Thresholds);
-            if (limits.Any(limit => limit.Verdict == Measures.Verdict.Undecided))
+            if (limits.Any(limit => limit.Verdict == Verdict.Undecided))
             {
                 html.Add($"<p class=\"note\">Undecided means that the interval contains the limit, so that");
                 html.Add($"more paths would decide it, or that there is no data.</p>");

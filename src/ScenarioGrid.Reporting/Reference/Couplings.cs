@@ -1,7 +1,7 @@
-using ScenarioGrid.Campaigns;
-using ScenarioGrid.Models.Kernel;
+using ScenarioGrid.Engine.Campaigns;
+using ScenarioGrid.Kernel.Components;
 
-namespace ScenarioGrid.Reports.Explanations;
+namespace ScenarioGrid.Reporting.Reference;
 
 /// <summary>Which kinds go together: who fits a slot, and whose slots a kind fits.</summary>
 public static class Couplings

@@ -1,10 +1,10 @@
 using System.Collections.Concurrent;
 using System.Reflection;
 using System.Xml.Linq;
-using ScenarioGrid.Campaigns;
-using ScenarioGrid.Models.Kernel;
+using ScenarioGrid.Engine.Schema;
+using ScenarioGrid.Kernel.Components;
 
-namespace ScenarioGrid.Reports;
+namespace ScenarioGrid.Reporting.Reference;
 
 /// <summary>The documentation comments of types and properties, from the XML files beside their assemblies.</summary>
 /// <remarks>Everything is empty where an assembly was shipped without its XML file.</remarks>

@@ -1,4 +1,6 @@
-namespace ScenarioGrid.Reports.Explanations;
+using ScenarioGrid.Reporting.Formatting;
+
+namespace ScenarioGrid.Reporting.Reference;
 
 /// <summary>What there is to say of one thing: a kind, a parameter, a port, a statistic, a unit.</summary>
 /// <param name="Subject">Its full name: "twap-oracle.window".</param>

@@ -1,4 +1,4 @@
-namespace ScenarioGrid.Reports.Explanations;
+namespace ScenarioGrid.Reporting.Reference;
 
 /// <summary>The words that a campaign file is written with.</summary>
 public static class FileWords

@@ -1,9 +1,13 @@
 using System.Globalization;
-using ScenarioGrid.Campaigns;
-using ScenarioGrid.Measures;
-using ScenarioGrid.Models.Kernel;
+using ScenarioGrid.Engine.Diagnostics;
+using ScenarioGrid.Engine.Loading;
+using ScenarioGrid.Engine.Statistics;
+using ScenarioGrid.Kernel.Components;
+using ScenarioGrid.Kernel.Units;
+using ScenarioGrid.Reporting.Formats;
+using ScenarioGrid.Reporting.Formatting;
 
-namespace ScenarioGrid.Reports.Explanations;
+namespace ScenarioGrid.Reporting.Reference;
 
 /// <summary>Finds what a name stands for: kind, part of a kind, statistic, unit.</summary>
 public sealed class Glossary(ComponentCatalog catalog)

@@ -1,9 +1,12 @@
 using System.Globalization;
-using ScenarioGrid.Campaigns;
-using ScenarioGrid.Models.Kernel;
-using ScenarioGrid.Models.References;
+using ScenarioGrid.Engine.Campaigns;
+using ScenarioGrid.Engine.Loading;
+using ScenarioGrid.Engine.Yaml;
+using ScenarioGrid.Kernel.Components;
+using ScenarioGrid.Kernel.Units;
+using ScenarioGrid.Reporting.Formatting;
 
-namespace ScenarioGrid.Reports.Explanations;
+namespace ScenarioGrid.Reporting.Reference;
 
 /// <summary>Pages of kinds, their parameters, ports and slots, made of the catalog and the documentation of the
 /// code.</summary>

@@ -1,7 +1,7 @@
 using System.Text;
-using ScenarioGrid.Models.Kernel;
+using ScenarioGrid.Kernel.Components;
 
-namespace ScenarioGrid.Reports.Explanations;
+namespace ScenarioGrid.Reporting.Reference;
 
 /// <summary>The pages of all components as Markdown: the same text that explain prints.</summary>
 public static class MarkdownPages

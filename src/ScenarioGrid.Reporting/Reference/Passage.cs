@@ -2,7 +2,7 @@ using System.Text;
 using System.Text.RegularExpressions;
 using System.Xml.Linq;
 
-namespace ScenarioGrid.Reports;
+namespace ScenarioGrid.Reporting.Reference;
 
 /// <summary>A paragraph of a documentation comment, or the lines of an equation.</summary>
 /// <param name="Text">Plain text: references by their short name, code as it stands.</param>

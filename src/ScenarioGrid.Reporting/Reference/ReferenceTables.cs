@@ -1,8 +1,7 @@
 using System.Collections.Immutable;
-using ScenarioGrid.Models.Kernel;
-using ScenarioGrid.Models.References;
+using ScenarioGrid.Kernel.Components;
 
-namespace ScenarioGrid.Reports;
+namespace ScenarioGrid.Reporting.Reference;
 
 /// <summary>The reference cases that ship with the models.</summary>
 public static class ReferenceTables

@@ -1,8 +1,9 @@
-using ScenarioGrid.Assessment;
-using ScenarioGrid.Campaigns;
-using ScenarioGrid.Models.Kernel;
+using ScenarioGrid.Analysis.Assessment;
+using ScenarioGrid.Engine.Campaigns;
+using ScenarioGrid.Kernel.Units;
+using ScenarioGrid.Reporting.Formatting;
 
-namespace ScenarioGrid.Reports;
+namespace ScenarioGrid.Reporting.Summary;
 
 /// <summary>Explains why an attack never started or could not succeed, and how to test it.</summary>
 internal static class BlockedAttackText

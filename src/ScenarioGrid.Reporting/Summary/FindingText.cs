@@ -1,9 +1,10 @@
-using ScenarioGrid.Assessment;
-using ScenarioGrid.Campaigns;
-using ScenarioGrid.Frontiers;
-using ScenarioGrid.Models.Kernel;
+using ScenarioGrid.Analysis.Assessment;
+using ScenarioGrid.Analysis.Selection;
+using ScenarioGrid.Engine.Campaigns;
+using ScenarioGrid.Kernel.Units;
+using ScenarioGrid.Reporting.Formatting;
 
-namespace ScenarioGrid.Reports;
+namespace ScenarioGrid.Reporting.Summary;
 
 /// <summary>Writes the caveats among a run's findings as sentences.</summary>
 /// <remarks>Findings about the status, limits and stress cases are covered by the headline and the tables.</remarks>

@@ -1,10 +1,13 @@
-using ScenarioGrid.Assessment;
-using ScenarioGrid.Campaigns;
-using ScenarioGrid.Frontiers;
-using ScenarioGrid.Measures;
-using ScenarioGrid.Models.Kernel;
+using ScenarioGrid.Analysis.Assessment;
+using ScenarioGrid.Analysis.Pareto;
+using ScenarioGrid.Analysis.Selection;
+using ScenarioGrid.Engine.Campaigns;
+using ScenarioGrid.Engine.Statistics;
+using ScenarioGrid.Kernel.Components;
+using ScenarioGrid.Kernel.Units;
+using ScenarioGrid.Reporting.Formatting;
 
-namespace ScenarioGrid.Reports;
+namespace ScenarioGrid.Reporting.Summary;
 
 /// <summary>An outcome with what every section and chart asks for: units, labels, the cell judged.</summary>
 public sealed class ReportData

@@ -1,9 +1,11 @@
 using System.Globalization;
 using System.Text.Json;
-using ScenarioGrid.Assessment;
-using ScenarioGrid.Models.Kernel;
+using ScenarioGrid.Engine.Diagnostics;
+using ScenarioGrid.Engine.Statistics;
+using ScenarioGrid.Kernel.Components;
+using ScenarioGrid.Storage;
 
-namespace ScenarioGrid.Reports.Runs;
+namespace ScenarioGrid.Reporting.Summary;
 
 /// <summary>A run as lists show it.</summary>
 /// <param name="Id">Name of its folder.</param>

@@ -1,7 +1,9 @@
-using ScenarioGrid.Frontiers;
-using ScenarioGrid.Models.Kernel;
+using ScenarioGrid.Analysis.Attribution;
+using ScenarioGrid.Analysis.Selection;
+using ScenarioGrid.Kernel.Units;
+using ScenarioGrid.Reporting.Formatting;
 
-namespace ScenarioGrid.Reports;
+namespace ScenarioGrid.Reporting.Summary;
 
 /// <summary>Says whose forced sales feed on themselves, and how much of the damage is their own doing. Those that add
 /// nothing are not named.</summary>

@@ -1,9 +1,11 @@
 using System.Globalization;
-using ScenarioGrid.Assessment;
-using ScenarioGrid.Frontiers;
-using ScenarioGrid.Measures;
+using ScenarioGrid.Analysis.Assessment;
+using ScenarioGrid.Analysis.Pareto;
+using ScenarioGrid.Analysis.Selection;
+using ScenarioGrid.Engine.Statistics;
+using ScenarioGrid.Reporting.Formatting;
 
-namespace ScenarioGrid.Reports;
+namespace ScenarioGrid.Reporting.Summary;
 
 /// <summary>A threshold as tables show it.</summary>
 /// <param name="Text">As written.</param>

@@ -1,8 +1,8 @@
 using System.Globalization;
-using ScenarioGrid.Campaigns;
-using ScenarioGrid.Scenarios;
+using ScenarioGrid.Engine.Campaigns;
+using ScenarioGrid.Engine.Simulation;
 
-namespace ScenarioGrid.Reports;
+namespace ScenarioGrid.Reporting.Tracing;
 
 /// <summary>The path of a cell that is looked at.</summary>
 /// <param name="Path">Its number.</param>

@@ -1,11 +1,10 @@
-using ScenarioGrid.Campaigns;
-using ScenarioGrid.Cells;
-using ScenarioGrid.Frontiers;
-using ScenarioGrid.Models.Kernel;
-using ScenarioGrid.Reports.Runs;
-using ScenarioGrid.Scenarios;
+using ScenarioGrid.Analysis.Selection;
+using ScenarioGrid.Engine.Campaigns;
+using ScenarioGrid.Engine.Simulation;
+using ScenarioGrid.Kernel.Components;
+using ScenarioGrid.Storage;
 
-namespace ScenarioGrid.Reports;
+namespace ScenarioGrid.Reporting.Tracing;
 
 /// <summary>One path of a cell as pages show it: its story, and prices, losses and states at a few hundred
 /// times.</summary>

@@ -1,7 +1,8 @@
-using ScenarioGrid.Campaigns;
-using ScenarioGrid.Measures;
+using ScenarioGrid.Engine.Campaigns;
+using ScenarioGrid.Engine.Statistics;
+using ScenarioGrid.Reporting.Formatting;
 
-namespace ScenarioGrid.Reports;
+namespace ScenarioGrid.Reporting.Tracing;
 
 /// <summary>What the measures that a campaign judges came to on one path.</summary>
 internal static class PathOutcome

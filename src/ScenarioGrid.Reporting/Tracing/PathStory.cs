@@ -1,10 +1,12 @@
 using System.Globalization;
-using ScenarioGrid.Campaigns;
-using ScenarioGrid.Frontiers;
-using ScenarioGrid.Models.Kernel;
-using ScenarioGrid.Scenarios;
+using ScenarioGrid.Analysis.Selection;
+using ScenarioGrid.Engine.Campaigns;
+using ScenarioGrid.Engine.Simulation;
+using ScenarioGrid.Kernel.Components;
+using ScenarioGrid.Kernel.Units;
+using ScenarioGrid.Reporting.Formatting;
 
-namespace ScenarioGrid.Reports;
+namespace ScenarioGrid.Reporting.Tracing;
 
 /// <summary>What happened on one path in a few lines, in the order of time: shocks, attacks, losses, closed parts of
 /// the system, and prices.</summary>

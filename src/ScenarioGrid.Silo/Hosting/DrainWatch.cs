@@ -1,8 +1,9 @@
 using Microsoft.Extensions.Hosting;
 using Microsoft.Extensions.Logging;
-using ScenarioGrid.Grains;
+using ScenarioGrid.Grains.JobStore;
+using ScenarioGrid.Grains.Liveness;
 
-namespace ScenarioGrid.Silo;
+namespace ScenarioGrid.Silo.Hosting;
 
 /// <summary>Ends the silo in order, as SIGTERM does, when an operator has asked for it through any silo.</summary>
 public sealed class DrainWatch(

@@ -1,6 +1,7 @@
 using Orleans.Runtime;
+using ScenarioGrid.Silo.Settings;
 
-namespace ScenarioGrid.Silo;
+namespace ScenarioGrid.Silo.Hosting;
 
 /// <summary>
 /// Ends a silo that Orleans gives up, such as one that the others have declared dead: with its own exit code and one

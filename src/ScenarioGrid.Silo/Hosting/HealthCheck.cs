@@ -1,6 +1,7 @@
 using System.Net;
+using ScenarioGrid.Silo.Settings;
 
-namespace ScenarioGrid.Silo;
+namespace ScenarioGrid.Silo.Hosting;
 
 /// <summary>Asks a health address, for container engines whose images hold no other program that could.</summary>
 public static class HealthCheck

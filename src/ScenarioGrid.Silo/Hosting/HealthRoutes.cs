@@ -2,9 +2,12 @@ using Microsoft.AspNetCore.Builder;
 using Microsoft.AspNetCore.Http;
 using Microsoft.AspNetCore.RateLimiting;
 using Microsoft.AspNetCore.Routing;
-using ScenarioGrid.Grains;
+using ScenarioGrid.Client.Contracts;
+using ScenarioGrid.Grains.Hosting;
+using ScenarioGrid.Grains.Liveness;
+using ScenarioGrid.Web.Security;
 
-namespace ScenarioGrid.Silo;
+namespace ScenarioGrid.Silo.Hosting;
 
 /// <summary>Whether the silo can take work, and whether it must be started again.</summary>
 /// <remarks>Open to everybody: probes carry no token, and the answer tells nothing of the work.</remarks>

@@ -2,9 +2,11 @@ using Microsoft.Extensions.Hosting;
 using Microsoft.Extensions.Logging;
 using Orleans;
 using Orleans.Runtime;
-using ScenarioGrid.Grains;
+using ScenarioGrid.Client.Redis;
+using ScenarioGrid.Grains.Liveness;
+using ScenarioGrid.Silo.Settings;
 
-namespace ScenarioGrid.Silo;
+namespace ScenarioGrid.Silo.Hosting;
 
 /// <summary>Watches the silo's own row in the membership table.</summary>
 /// <remarks>

@@ -5,7 +5,7 @@ using Microsoft.Extensions.Hosting;
 using Microsoft.Extensions.Logging;
 using Orleans.Runtime;
 
-namespace ScenarioGrid.Silo;
+namespace ScenarioGrid.Silo.Hosting;
 
 /// <summary>Tells the operator which silo was given up, and which two silos do not hear each other: one line when it
 /// begins and one when it ends.</summary>

@@ -1,8 +1,10 @@
 using Microsoft.Extensions.Hosting;
 using Microsoft.Extensions.Logging;
+using ScenarioGrid.Client.Redis;
+using ScenarioGrid.Silo.Store;
 using StackExchange.Redis;
 
-namespace ScenarioGrid.Silo;
+namespace ScenarioGrid.Silo.Hosting;
 
 /// <summary>Says when the settings of Redis are changed so that it may lose what it answered.</summary>
 /// <param name="redis">The ledger's connection.</param>

@@ -1,7 +1,8 @@
 using Microsoft.Extensions.Hosting;
 using Microsoft.Extensions.Logging;
+using ScenarioGrid.Silo.Settings;
 
-namespace ScenarioGrid.Silo;
+namespace ScenarioGrid.Silo.Hosting;
 
 /// <summary>Ends the silo from within, with an exit code that says why, and sees to it that an end does end.</summary>
 public sealed class SiloEnd

@@ -11,11 +11,20 @@ using Orleans.Dashboard;
 using Orleans.Hosting;
 using Orleans.Runtime;
 using Orleans.Storage;
-using ScenarioGrid.Grains;
-using ScenarioGrid.Models.Kernel;
+using ScenarioGrid.Grains.Execution;
+using ScenarioGrid.Grains.Gateway;
+using ScenarioGrid.Grains.Hosting;
+using ScenarioGrid.Grains.JobStore;
+using ScenarioGrid.Grains.Telemetry;
+using ScenarioGrid.Kernel.Components;
+using ScenarioGrid.Silo.Logging;
+using ScenarioGrid.Silo.Retention;
+using ScenarioGrid.Silo.Settings;
+using ScenarioGrid.Silo.Store;
+using ScenarioGrid.Web.Hosting;
 using StackExchange.Redis;
 
-namespace ScenarioGrid.Silo;
+namespace ScenarioGrid.Silo.Hosting;
 
 /// <summary>Puts a silo together: Orleans on Redis, the grid, and the way in over HTTP.</summary>
 public static class SiloHost

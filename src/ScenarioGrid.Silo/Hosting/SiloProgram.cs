@@ -1,9 +1,13 @@
 using Microsoft.Extensions.DependencyInjection;
 using Microsoft.Extensions.Hosting;
 using Microsoft.Extensions.Logging;
-using ScenarioGrid.Models.Kernel;
+using ScenarioGrid.Client.Redis;
+using ScenarioGrid.Kernel.Components;
+using ScenarioGrid.Silo.Settings;
+using ScenarioGrid.Silo.Store;
+using ScenarioGrid.Web.Hosting;
 
-namespace ScenarioGrid.Silo;
+namespace ScenarioGrid.Silo.Hosting;
 
 /// <summary>The program of a silo: reads its settings, waits for Redis, joins the cluster and works until told to stop.
 /// </summary>

@@ -1,4 +1,4 @@
-namespace ScenarioGrid.Silo;
+namespace ScenarioGrid.Silo.Hosting;
 
 /// <summary>Says in one line why a silo did not start.</summary>
 public static class StartProblem

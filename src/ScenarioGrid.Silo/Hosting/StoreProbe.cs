@@ -1,7 +1,7 @@
 using Microsoft.Extensions.Hosting;
-using ScenarioGrid.Grains;
+using ScenarioGrid.Grains.JobStore;
 
-namespace ScenarioGrid.Silo;
+namespace ScenarioGrid.Silo.Hosting;
 
 /// <summary>Asks the store for its clock every few seconds, so that a health probe need not wait for it.</summary>
 public sealed class StoreProbe(ILedgerStore store, TimeProvider time) : BackgroundService

@@ -1,7 +1,8 @@
 using Microsoft.Extensions.Hosting;
-using ScenarioGrid.Grains;
+using ScenarioGrid.Grains.Execution;
+using ScenarioGrid.Grains.Liveness;
 
-namespace ScenarioGrid.Silo;
+namespace ScenarioGrid.Silo.Hosting;
 
 /// <summary>Warms the silo on a compute thread while it joins its cluster.</summary>
 public sealed class WarmUpService(WarmUp warmUp, ComputePool compute, SiloPulse pulse) : BackgroundService

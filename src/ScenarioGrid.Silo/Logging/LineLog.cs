@@ -1,7 +1,7 @@
 using System.Globalization;
 using Microsoft.Extensions.Logging;
 
-namespace ScenarioGrid.Silo;
+namespace ScenarioGrid.Silo.Logging;
 
 /// <summary>Writes one line per event: UTC time, level, category, message.</summary>
 /// <remarks>A line cannot be forged from outside: control characters of a message become spaces.</remarks>

@@ -1,6 +1,7 @@
 using Microsoft.Extensions.Logging;
+using ScenarioGrid.Web.Security;
 
-namespace ScenarioGrid.Silo;
+namespace ScenarioGrid.Silo.Logging;
 
 /// <summary>What a silo logs: its own events, and only the trouble of the libraries under it.</summary>
 public static class LogLines

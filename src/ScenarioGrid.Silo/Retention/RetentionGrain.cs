@@ -1,9 +1,10 @@
 using Microsoft.Extensions.Logging;
 using Orleans;
 using Orleans.Runtime;
-using ScenarioGrid.Grains;
+using ScenarioGrid.Client.Contracts;
+using ScenarioGrid.Grains.JobStore;
 
-namespace ScenarioGrid.Silo;
+namespace ScenarioGrid.Silo.Retention;
 
 /// <summary>
 /// Forgets campaigns that ended long ago, so that Redis does not fill. One grain, key 0, woken by a reminder once an

@@ -1,8 +1,9 @@
 using Microsoft.Extensions.Hosting;
 using Microsoft.Extensions.Logging;
 using Orleans;
+using ScenarioGrid.Silo.Settings;
 
-namespace ScenarioGrid.Silo;
+namespace ScenarioGrid.Silo.Retention;
 
 /// <summary>Tells the retention how long results are kept, once the silo is up.</summary>
 /// <param name="grains">The way to the retention.</param>

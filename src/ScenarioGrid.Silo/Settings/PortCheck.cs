@@ -1,7 +1,7 @@
 using System.Net;
 using System.Net.Sockets;
 
-namespace ScenarioGrid.Silo;
+namespace ScenarioGrid.Silo.Settings;
 
 /// <summary>Looks whether somebody has the silo's ports already.</summary>
 /// <remarks>

@@ -1,4 +1,4 @@
-namespace ScenarioGrid.Silo;
+namespace ScenarioGrid.Silo.Settings;
 
 /// <summary>A setting of the silo: one name in three spellings.</summary>
 /// <param name="Flag">Name of the flag without dashes, as <c>redis-user</c>.</param>

@@ -1,6 +1,7 @@
-using ScenarioGrid.Campaigns;
+using ScenarioGrid.Engine.Diagnostics;
+using ScenarioGrid.Engine.Yaml;
 
-namespace ScenarioGrid.Silo;
+namespace ScenarioGrid.Silo.Settings;
 
 /// <summary>A value and where it comes from.</summary>
 /// <param name="Setting">The setting.</param>

@@ -1,4 +1,4 @@
-namespace ScenarioGrid.Silo;
+namespace ScenarioGrid.Silo.Settings;
 
 /// <summary>Settings as people read them.</summary>
 public static class SettingTable

@@ -1,4 +1,4 @@
-namespace ScenarioGrid.Silo;
+namespace ScenarioGrid.Silo.Settings;
 
 /// <summary>Exit codes of a silo.</summary>
 public static class SiloExit

@@ -2,10 +2,12 @@ using System.Globalization;
 using System.Net;
 using System.Net.NetworkInformation;
 using System.Net.Sockets;
-using ScenarioGrid.Campaigns;
-using ScenarioGrid.Grains;
+using ScenarioGrid.Client.Security;
+using ScenarioGrid.Engine.Diagnostics;
+using ScenarioGrid.Grains.JobStore;
+using ScenarioGrid.Web.Security;
 
-namespace ScenarioGrid.Silo;
+namespace ScenarioGrid.Silo.Settings;
 
 /// <summary>The settings of a silo, checked.</summary>
 public sealed record SiloSettings

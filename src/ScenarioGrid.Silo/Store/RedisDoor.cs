@@ -1,6 +1,7 @@
+using ScenarioGrid.Client.Redis;
 using StackExchange.Redis;
 
-namespace ScenarioGrid.Silo;
+namespace ScenarioGrid.Silo.Store;
 
 /// <summary>Tells whether Redis refuses the user or password. The client often names only how its last connection
 /// ended, so a new one is tried.</summary>

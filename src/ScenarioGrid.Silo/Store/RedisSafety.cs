@@ -1,6 +1,7 @@
+using ScenarioGrid.Client.Redis;
 using StackExchange.Redis;
 
-namespace ScenarioGrid.Silo;
+namespace ScenarioGrid.Silo.Store;
 
 /// <summary>Whether Redis keeps what it answered: it must delete nothing when it is full, and sync a log before it
 /// answers.</summary>

@@ -1,4 +1,4 @@
-namespace ScenarioGrid.Silo;
+namespace ScenarioGrid.Silo.Store;
 
 /// <summary>What the ledger does in Redis in one step each, as Lua scripts.</summary>
 /// <remarks>

@@ -1,10 +1,12 @@
 using System.Buffers.Text;
 using System.Diagnostics;
-using ScenarioGrid.Grains;
+using ScenarioGrid.Client.Redis;
+using ScenarioGrid.Grains.JobStore;
+using ScenarioGrid.Grains.Telemetry;
 using StackExchange.Redis;
 using StackExchange.Redis.KeyspaceIsolation;
 
-namespace ScenarioGrid.Silo;
+namespace ScenarioGrid.Silo.Store;
 
 /// <summary>The ledger's store of a cluster, in Redis.</summary>
 /// <remarks>

@@ -2,9 +2,10 @@ using Microsoft.AspNetCore.Builder;
 using Microsoft.AspNetCore.Http;
 using Microsoft.AspNetCore.Mvc;
 using Microsoft.AspNetCore.Routing;
-using ScenarioGrid.Grains;
+using ScenarioGrid.Client.Contracts;
+using ScenarioGrid.Web.Security;
 
-namespace ScenarioGrid.Silo;
+namespace ScenarioGrid.Web.Api;
 
 /// <summary>The routes for submitting, polling, listing and cancelling model checks.</summary>
 public static class CheckRoutes

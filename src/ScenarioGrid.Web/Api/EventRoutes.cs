@@ -5,9 +5,11 @@ using Microsoft.AspNetCore.Builder;
 using Microsoft.AspNetCore.Http;
 using Microsoft.AspNetCore.Routing;
 using Microsoft.Extensions.Hosting;
-using ScenarioGrid.Grains;
+using ScenarioGrid.Client.Contracts;
+using ScenarioGrid.Web.Http;
+using ScenarioGrid.Web.Security;
 
-namespace ScenarioGrid.Silo;
+namespace ScenarioGrid.Web.Api;
 
 /// <summary>Progress of a campaign as server-sent events.</summary>
 /// <remarks>

@@ -1,9 +1,10 @@
 using Microsoft.AspNetCore.Builder;
 using Microsoft.AspNetCore.Http;
 using Microsoft.AspNetCore.Routing;
-using ScenarioGrid.Grains;
+using ScenarioGrid.Client.Contracts;
+using ScenarioGrid.Web.Security;
 
-namespace ScenarioGrid.Silo;
+namespace ScenarioGrid.Web.Api;
 
 /// <summary>The answer to an uploaded chunk.</summary>
 /// <param name="Stored">The number of bytes of the table that are stored, which is the next chunk's offset.</param>

@@ -2,10 +2,12 @@ using Microsoft.AspNetCore.Builder;
 using Microsoft.AspNetCore.Http;
 using Microsoft.AspNetCore.Routing;
 using Microsoft.Extensions.DependencyInjection;
-using ScenarioGrid.Grains;
-using ScenarioGrid.Reports.Pages;
+using ScenarioGrid.Client.Contracts;
+using ScenarioGrid.Web.Http;
+using ScenarioGrid.Web.Pages;
+using ScenarioGrid.Web.Security;
 
-namespace ScenarioGrid.Silo;
+namespace ScenarioGrid.Web.Endpoints;
 
 /// <summary>The silos and what they work on, for operators.</summary>
 internal static class ClusterPageRoutes

@@ -1,10 +1,13 @@
 using System.Globalization;
-using ScenarioGrid.Data;
-using ScenarioGrid.Grains;
-using ScenarioGrid.Reports.Runs;
-using ScenarioGrid.Scenarios;
+using ScenarioGrid.Client;
+using ScenarioGrid.Client.Contracts;
+using ScenarioGrid.Engine.MarketData;
+using ScenarioGrid.Engine.Simulation;
+using ScenarioGrid.Grains.JobStore;
+using ScenarioGrid.Reporting.Summary;
+using ScenarioGrid.Storage;
 
-namespace ScenarioGrid.Silo;
+namespace ScenarioGrid.Web.Endpoints;
 
 /// <summary>The campaigns of a cluster, as the source of the pages.</summary>
 /// <remarks>Results are fetched into memory and never written to disk, because a silo has little temporary space and

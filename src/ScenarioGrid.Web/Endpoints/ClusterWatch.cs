@@ -1,6 +1,6 @@
-using ScenarioGrid.Grains;
+using ScenarioGrid.Client.Contracts;
 
-namespace ScenarioGrid.Silo;
+namespace ScenarioGrid.Web.Endpoints;
 
 /// <summary>Asks a cluster how it is, once a second at most however many look.</summary>
 /// <param name="board">Where the cluster is, and the clock.</param>

@@ -1,10 +1,11 @@
 using Microsoft.AspNetCore.Builder;
 using Microsoft.AspNetCore.Http;
 using Microsoft.AspNetCore.Routing;
-using ScenarioGrid.Reports.Pages;
-using ScenarioGrid.Reports.Runs;
+using ScenarioGrid.Storage;
+using ScenarioGrid.Web.Pages;
+using ScenarioGrid.Web.Security;
 
-namespace ScenarioGrid.Silo;
+namespace ScenarioGrid.Web.Endpoints;
 
 /// <summary>The page that holds two runs against each other.</summary>
 internal static class CompareRoutes

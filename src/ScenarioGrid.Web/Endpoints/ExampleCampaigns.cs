@@ -1,7 +1,7 @@
 using System.Text;
 using System.Text.RegularExpressions;
 
-namespace ScenarioGrid.Silo;
+namespace ScenarioGrid.Web.Endpoints;
 
 /// <summary>The campaigns that come with the program.</summary>
 public static partial class ExampleCampaigns

@@ -1,8 +1,9 @@
-using ScenarioGrid.Data;
-using ScenarioGrid.Grains;
-using ScenarioGrid.Reports.Runs;
+using ScenarioGrid.Client.Contracts;
+using ScenarioGrid.Engine.MarketData;
+using ScenarioGrid.Reporting.Summary;
+using ScenarioGrid.Storage;
 
-namespace ScenarioGrid.Silo;
+namespace ScenarioGrid.Web.Endpoints;
 
 /// <summary>Runs that the pages show and begin: those of a folder, or of a cluster.</summary>
 public interface IRunSource

@@ -5,11 +5,13 @@ using Microsoft.AspNetCore.Http;
 using Microsoft.AspNetCore.Routing;
 using Microsoft.Extensions.DependencyInjection;
 using Microsoft.Extensions.Hosting;
-using ScenarioGrid.Grains;
-using ScenarioGrid.Reports.Pages;
-using ScenarioGrid.Reports.Runs;
+using ScenarioGrid.Client.Contracts;
+using ScenarioGrid.Storage;
+using ScenarioGrid.Web.Http;
+using ScenarioGrid.Web.Pages;
+using ScenarioGrid.Web.Security;
 
-namespace ScenarioGrid.Silo;
+namespace ScenarioGrid.Web.Endpoints;
 
 /// <summary>On routes that people visit: who is not let in is asked to log in.</summary>
 public sealed record PageMark;

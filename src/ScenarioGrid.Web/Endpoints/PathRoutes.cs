@@ -1,10 +1,11 @@
 using System.Globalization;
 using Microsoft.AspNetCore.Http;
 using Microsoft.AspNetCore.Routing;
-using ScenarioGrid.Reports;
-using ScenarioGrid.Reports.Pages;
+using ScenarioGrid.Reporting.Tracing;
+using ScenarioGrid.Web.Pages;
+using ScenarioGrid.Web.Security;
 
-namespace ScenarioGrid.Silo;
+namespace ScenarioGrid.Web.Endpoints;
 
 /// <summary>Pages of one path of a run: what happened on it, and where in the system.</summary>
 internal static class PathRoutes

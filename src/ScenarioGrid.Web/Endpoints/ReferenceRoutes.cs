@@ -1,9 +1,9 @@
 using Microsoft.AspNetCore.Builder;
 using Microsoft.AspNetCore.Http;
 using Microsoft.AspNetCore.Routing;
-using ScenarioGrid.Reports.Pages;
+using ScenarioGrid.Web.Pages;
 
-namespace ScenarioGrid.Silo;
+namespace ScenarioGrid.Web.Endpoints;
 
 /// <summary>What campaigns are made of: a list that is searched, and a page for each entry.</summary>
 internal static class ReferenceRoutes

@@ -1,10 +1,13 @@
 using System.Collections.Concurrent;
-using ScenarioGrid.Grains;
-using ScenarioGrid.Reports;
-using ScenarioGrid.Reports.Pages;
-using ScenarioGrid.Reports.Runs;
+using ScenarioGrid.Client.Contracts;
+using ScenarioGrid.Engine.Diagnostics;
+using ScenarioGrid.Reporting;
+using ScenarioGrid.Reporting.Formats;
+using ScenarioGrid.Storage;
+using ScenarioGrid.Web.Pages;
+using ScenarioGrid.Web.Security;
 
-namespace ScenarioGrid.Silo;
+namespace ScenarioGrid.Web.Endpoints;
 
 /// <summary>What the pages show of runs: read and worked out once per change, however many look.</summary>
 /// <param name="source">The runs.</param>

@@ -1,16 +1,19 @@
 using System.Collections.Concurrent;
 using System.Globalization;
 using System.Text;
-using ScenarioGrid.Campaigns;
-using ScenarioGrid.Cli.Commands;
-using ScenarioGrid.Data;
-using ScenarioGrid.Grains;
-using ScenarioGrid.Models.Kernel;
-using ScenarioGrid.Reports.Runs;
-using ScenarioGrid.Scenarios;
-using ScenarioGrid.Silo;
+using ScenarioGrid.Cli.Arguments;
+using ScenarioGrid.Cli.Commands.Runs;
+using ScenarioGrid.Client.Contracts;
+using ScenarioGrid.Engine.Diagnostics;
+using ScenarioGrid.Engine.Loading;
+using ScenarioGrid.Engine.MarketData;
+using ScenarioGrid.Engine.Simulation;
+using ScenarioGrid.Kernel.Components;
+using ScenarioGrid.Reporting.Summary;
+using ScenarioGrid.Storage;
+using ScenarioGrid.Web.Endpoints;
 
-namespace ScenarioGrid.Cli.Pages;
+namespace ScenarioGrid.Web.Hosting;
 
 /// <summary>The runs of a folder; new ones are computed by this process, one after the other.</summary>
 /// <param name="root">Folder of runs.</param>

@@ -12,9 +12,14 @@ using Microsoft.Extensions.DependencyInjection.Extensions;
 using Microsoft.Extensions.Hosting;
 using Microsoft.Extensions.Logging;
 using OpenTelemetry.Metrics;
-using ScenarioGrid.Grains;
+using ScenarioGrid.Client.Contracts;
+using ScenarioGrid.Silo.Hosting;
+using ScenarioGrid.Web.Api;
+using ScenarioGrid.Web.Endpoints;
+using ScenarioGrid.Web.Http;
+using ScenarioGrid.Web.Security;
 
-namespace ScenarioGrid.Silo;
+namespace ScenarioGrid.Web.Hosting;
 
 /// <summary>The way in from outside the trust zone: HTTP with tokens, over the same front that clients inside use.
 /// </summary>

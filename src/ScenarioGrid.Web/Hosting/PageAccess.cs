@@ -3,10 +3,10 @@ using System.Security.Cryptography;
 using System.Text;
 using Microsoft.AspNetCore.Http;
 using Microsoft.AspNetCore.Http.Extensions;
-using ScenarioGrid.Grains;
-using ScenarioGrid.Silo;
+using ScenarioGrid.Client.Contracts;
+using ScenarioGrid.Web.Security;
 
-namespace ScenarioGrid.Cli.Pages;
+namespace ScenarioGrid.Web.Hosting;
 
 /// <summary>Access control for the pages of <c>scenariogrid ui</c>, which act with the rights of the user who started
 /// it.</summary>

@@ -3,10 +3,11 @@ using Microsoft.AspNetCore.Builder;
 using Microsoft.AspNetCore.Hosting;
 using Microsoft.Extensions.DependencyInjection;
 using Microsoft.Extensions.Hosting;
-using ScenarioGrid.Campaigns;
-using ScenarioGrid.Silo;
+using ScenarioGrid.Engine.Yaml;
+using ScenarioGrid.Web.Endpoints;
+using ScenarioGrid.Web.Security;
 
-namespace ScenarioGrid.Cli.Pages;
+namespace ScenarioGrid.Web.Hosting;
 
 /// <summary>The web server of <c>scenariogrid ui</c>, which listens on the loopback address.</summary>
 public static class PageServer

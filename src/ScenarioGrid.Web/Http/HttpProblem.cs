@@ -1,8 +1,9 @@
 using System.Globalization;
 using Microsoft.AspNetCore.Http;
-using ScenarioGrid.Grains;
+using ScenarioGrid.Client.Contracts;
+using ScenarioGrid.Grains.JobStore;
 
-namespace ScenarioGrid.Silo;
+namespace ScenarioGrid.Web.Http;
 
 /// <summary>The body of every refusal (RFC 9457).</summary>
 /// <param name="Code">For programs.</param>

@@ -1,9 +1,10 @@
 using System.Globalization;
-using ScenarioGrid.Models.Kernel;
-using ScenarioGrid.Reports.Runs;
-using ScenarioGrid.Reports.Sections;
+using ScenarioGrid.Kernel.Units;
+using ScenarioGrid.Reporting.Formatting;
+using ScenarioGrid.Reporting.Html;
+using ScenarioGrid.Reporting.Summary;
 
-namespace ScenarioGrid.Reports.Pages;
+namespace ScenarioGrid.Web.Pages;
 
 /// <summary>The silos of a cluster, and the campaigns that they work on.</summary>
 /// <remarks>Whole without scripts; its script asks anew every two seconds while somebody looks.</remarks>

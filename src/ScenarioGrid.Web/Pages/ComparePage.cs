@@ -1,8 +1,12 @@
-using ScenarioGrid.Campaigns;
-using ScenarioGrid.Measures;
-using ScenarioGrid.Reports.Sections;
+using ScenarioGrid.Analysis.Selection;
+using ScenarioGrid.Engine.Campaigns;
+using ScenarioGrid.Engine.Statistics;
+using ScenarioGrid.Reporting.Comparison;
+using ScenarioGrid.Reporting.Formatting;
+using ScenarioGrid.Reporting.Html;
+using ScenarioGrid.Reporting.Summary;
 
-namespace ScenarioGrid.Reports.Pages;
+namespace ScenarioGrid.Web.Pages;
 
 /// <summary>Two runs side by side: what each recommends, what that comes to, and what their campaigns say
 /// differently.</summary>
@@ -54,7 +58,7 @@ public static class ComparePage
 
         html.Cards(["setting", a.Run, b.Run], names.Select(axis => new Row(
         [
-            Frontiers.Wording.Capital(DesignNumbers.Words(axis)), Value(a, axis), Value(b, axis),
+            Wording.Capital(DesignNumbers.Words(axis)), Value(a, axis), Value(b, axis),
         ])));
     }
 
@@ -88,7 +92,7 @@ public static class ComparePage
         html.Add($"interval. Better and worse are said of {b.Run}.</p>");
         html.Cards(["measure", a.Run, b.Run, "difference"], comparison.Measures.Select(m => new Row(
         [
-            Frontiers.Wording.Capital(m.Words), Outcome(a, m, m.From), Outcome(b, m, m.To), Difference(m),
+            Wording.Capital(m.Words), Outcome(a, m, m.From), Outcome(b, m, m.To), Difference(m),
         ])));
     }
 

@@ -1,7 +1,10 @@
-using ScenarioGrid.Frontiers;
-using ScenarioGrid.Reports.Runs;
+using ScenarioGrid.Analysis.Pareto;
+using ScenarioGrid.Engine.Campaigns;
+using ScenarioGrid.Reporting.Comparison;
+using ScenarioGrid.Reporting.Summary;
+using ScenarioGrid.Storage;
 
-namespace ScenarioGrid.Reports.Pages;
+namespace ScenarioGrid.Web.Pages;
 
 /// <summary>A run as it is held against another: what it recommends, and what that comes to.</summary>
 /// <param name="Run">Id of the run.</param>
@@ -10,7 +13,7 @@ namespace ScenarioGrid.Reports.Pages;
 public sealed record ComparedRun(string Run, string Sentence, ComparedCell? Cell)
 {
     /// <summary>The campaign.</summary>
-    public required Campaigns.Campaign Campaign { get; init; }
+    public required Campaign Campaign { get; init; }
 
     /// <summary>The cell with what its thresholds came to.</summary>
     internal MeasuredCell? Choice { get; private init; }

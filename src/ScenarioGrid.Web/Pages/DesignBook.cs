@@ -1,10 +1,13 @@
-using ScenarioGrid.Campaigns;
-using ScenarioGrid.Frontiers;
-using ScenarioGrid.Measures;
-using ScenarioGrid.Reports.Charts;
-using ScenarioGrid.Reports.Runs;
+using ScenarioGrid.Analysis.Assessment;
+using ScenarioGrid.Analysis.Pareto;
+using ScenarioGrid.Analysis.Selection;
+using ScenarioGrid.Engine.Statistics;
+using ScenarioGrid.Reporting.Charts;
+using ScenarioGrid.Reporting.Formatting;
+using ScenarioGrid.Reporting.Summary;
+using ScenarioGrid.Storage;
 
-namespace ScenarioGrid.Reports.Pages;
+namespace ScenarioGrid.Web.Pages;
 
 /// <summary>All designs of a run, as its explorer asks for them: numbers of all for the chart, and any one in
 /// full.</summary>

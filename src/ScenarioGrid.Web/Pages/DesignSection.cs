@@ -1,9 +1,12 @@
-using ScenarioGrid.Campaigns;
-using ScenarioGrid.Frontiers;
-using ScenarioGrid.Measures;
-using ScenarioGrid.Reports.Sections;
+using ScenarioGrid.Analysis.Pareto;
+using ScenarioGrid.Analysis.Selection;
+using ScenarioGrid.Engine.Campaigns;
+using ScenarioGrid.Engine.Statistics;
+using ScenarioGrid.Reporting.Formatting;
+using ScenarioGrid.Reporting.Html;
+using ScenarioGrid.Reporting.Summary;
 
-namespace ScenarioGrid.Reports.Pages;
+namespace ScenarioGrid.Web.Pages;
 
 /// <summary>One design in full: its settings, what it comes to, and what other designs would change.</summary>
 internal static class DesignSection

@@ -1,6 +1,7 @@
-using ScenarioGrid.Reports.Runs;
+using ScenarioGrid.Reporting.Html;
+using ScenarioGrid.Reporting.Summary;
 
-namespace ScenarioGrid.Reports.Pages;
+namespace ScenarioGrid.Web.Pages;
 
 /// <summary>All designs of a run as points, to look for another balance than the one that the report names.</summary>
 public static class ExplorePage

@@ -1,4 +1,6 @@
-namespace ScenarioGrid.Reports.Pages;
+using ScenarioGrid.Reporting.Html;
+
+namespace ScenarioGrid.Web.Pages;
 
 /// <summary>Asks for the token of who comes with a browser.</summary>
 public static class LoginPage

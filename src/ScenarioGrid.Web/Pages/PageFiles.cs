@@ -1,7 +1,8 @@
 using System.Security.Cryptography;
 using System.Text;
+using ScenarioGrid.Reporting.Html;
 
-namespace ScenarioGrid.Reports.Pages;
+namespace ScenarioGrid.Web.Pages;
 
 /// <summary>Scripts and styles that the pages ask for.</summary>
 public static class PageFiles

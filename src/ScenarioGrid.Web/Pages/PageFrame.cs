@@ -1,4 +1,6 @@
-namespace ScenarioGrid.Reports.Pages;
+using ScenarioGrid.Reporting.Html;
+
+namespace ScenarioGrid.Web.Pages;
 
 /// <summary>What all pages have: their head, and the ways to the others.</summary>
 internal static class PageFrame

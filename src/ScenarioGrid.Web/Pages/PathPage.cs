@@ -1,7 +1,8 @@
-using ScenarioGrid.Reports.Charts;
-using ScenarioGrid.Reports.Sections;
+using ScenarioGrid.Reporting.Charts;
+using ScenarioGrid.Reporting.Html;
+using ScenarioGrid.Reporting.Tracing;
 
-namespace ScenarioGrid.Reports.Pages;
+namespace ScenarioGrid.Web.Pages;
 
 /// <summary>What happened on one path of a run: told in the order of time, and drawn.</summary>
 public static class PathPage

@@ -1,4 +1,9 @@
-namespace ScenarioGrid.Reports.Pages;
+using ScenarioGrid.Analysis.Selection;
+using ScenarioGrid.Reporting.Html;
+using ScenarioGrid.Reporting.Summary;
+using ScenarioGrid.Reporting.Tracing;
+
+namespace ScenarioGrid.Web.Pages;
 
 /// <summary>The path that a page shows, and the way to others: all of it is in the address.</summary>
 internal static class PathPicker
@@ -71,7 +76,7 @@ internal static class PathPicker
 
         if (designs.Campaign.Rare is not null)
         {
-            html.Add($"<p class=\"note\">{Frontiers.Wording.Capital(PathChoice.NotLed)}.</p>");
+            html.Add($"<p class=\"note\">{Wording.Capital(PathChoice.NotLed)}.</p>");
         }
     }
 }

@@ -1,9 +1,11 @@
 using System.Text.RegularExpressions;
-using ScenarioGrid.Frontiers;
-using ScenarioGrid.Models.Kernel;
-using ScenarioGrid.Reports.Explanations;
+using ScenarioGrid.Analysis.Selection;
+using ScenarioGrid.Kernel.Components;
+using ScenarioGrid.Reporting.Formatting;
+using ScenarioGrid.Reporting.Html;
+using ScenarioGrid.Reporting.Reference;
 
-namespace ScenarioGrid.Reports.Pages;
+namespace ScenarioGrid.Web.Pages;
 
 /// <summary>What there is to say of one kind, crisis, statistic or unit: the same that explain prints, with links.
 /// </summary>

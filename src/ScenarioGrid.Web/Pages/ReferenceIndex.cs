@@ -1,7 +1,7 @@
-using ScenarioGrid.Models.Kernel;
-using ScenarioGrid.Reports.Explanations;
+using ScenarioGrid.Kernel.Components;
+using ScenarioGrid.Reporting.Reference;
 
-namespace ScenarioGrid.Reports.Pages;
+namespace ScenarioGrid.Web.Pages;
 
 /// <summary>Everything that the reference lists, in groups, and how it is searched.</summary>
 internal static class ReferenceIndex

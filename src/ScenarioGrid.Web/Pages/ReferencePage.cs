@@ -1,4 +1,6 @@
-namespace ScenarioGrid.Reports.Pages;
+using ScenarioGrid.Reporting.Html;
+
+namespace ScenarioGrid.Web.Pages;
 
 /// <summary>The list of everything that campaigns are made of; each has a page of its own.</summary>
 public static class ReferencePage

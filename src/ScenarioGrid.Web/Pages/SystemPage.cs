@@ -1,8 +1,10 @@
-using ScenarioGrid.Campaigns;
-using ScenarioGrid.Models.Kernel;
-using ScenarioGrid.Reports.Sections;
+using ScenarioGrid.Engine.Campaigns;
+using ScenarioGrid.Kernel.Components;
+using ScenarioGrid.Reporting.Charts;
+using ScenarioGrid.Reporting.Html;
+using ScenarioGrid.Reporting.Tracing;
 
-namespace ScenarioGrid.Reports.Pages;
+namespace ScenarioGrid.Web.Pages;
 
 /// <summary>The instances of a campaign, who reads whom, where the money is lost, and how a path runs through
 /// them.</summary>

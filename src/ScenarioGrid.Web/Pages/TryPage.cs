@@ -1,4 +1,6 @@
-namespace ScenarioGrid.Reports.Pages;
+using ScenarioGrid.Reporting.Html;
+
+namespace ScenarioGrid.Web.Pages;
 
 /// <summary>A campaign file in an editor: checked as one writes, and run from there.</summary>
 /// <remarks>Without scripts it is a form that says what is wrong after it is sent.</remarks>

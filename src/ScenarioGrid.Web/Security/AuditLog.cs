@@ -1,9 +1,10 @@
 using System.Security.Cryptography;
 using Microsoft.AspNetCore.Http;
 using Microsoft.Extensions.Logging;
-using ScenarioGrid.Grains;
+using ScenarioGrid.Client.Contracts;
+using ScenarioGrid.Silo.Logging;
 
-namespace ScenarioGrid.Silo;
+namespace ScenarioGrid.Web.Security;
 
 /// <summary>One line per submission, end of a campaign, and denial: who, what, from where.</summary>
 /// <remarks>What the grid was asked to change it changes, also when the caller does not wait for the answer. So the

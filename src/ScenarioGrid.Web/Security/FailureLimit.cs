@@ -1,7 +1,7 @@
 using System.Net;
 using System.Net.Sockets;
 
-namespace ScenarioGrid.Silo;
+namespace ScenarioGrid.Web.Security;
 
 /// <summary>Counts refused tokens by address.</summary>
 /// <param name="most">Refusals in a minute that are still answered as such.</param>

@@ -1,8 +1,9 @@
 using System.Net;
 using Microsoft.AspNetCore.Builder;
 using Microsoft.AspNetCore.Http;
+using ScenarioGrid.Web.Http;
 
-namespace ScenarioGrid.Silo;
+namespace ScenarioGrid.Web.Security;
 
 /// <summary>Refuses requests that a browser was tricked into: a host that is not ours, or a page of another origin.
 /// </summary>

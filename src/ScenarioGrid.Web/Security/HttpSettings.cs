@@ -1,7 +1,8 @@
 using System.Net;
-using ScenarioGrid.Grains;
+using ScenarioGrid.Grains.Hosting;
+using ScenarioGrid.Silo.Settings;
 
-namespace ScenarioGrid.Silo;
+namespace ScenarioGrid.Web.Security;
 
 /// <summary>Where HTTP listens and whom it serves.</summary>
 /// <param name="Address">One address of this machine, or all of them.</param>

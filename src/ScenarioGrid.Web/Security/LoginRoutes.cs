@@ -4,9 +4,10 @@ using Microsoft.AspNetCore.Http;
 using Microsoft.AspNetCore.Http.Extensions;
 using Microsoft.AspNetCore.Http.HttpResults;
 using Microsoft.AspNetCore.Routing;
-using ScenarioGrid.Reports.Pages;
+using ScenarioGrid.Web.Endpoints;
+using ScenarioGrid.Web.Pages;
 
-namespace ScenarioGrid.Silo;
+namespace ScenarioGrid.Web.Security;
 
 /// <summary>The login for browsers, which exchanges a token for a session cookie (<see cref="LoginSessions"/>).
 /// </summary>

@@ -4,8 +4,9 @@ using Microsoft.AspNetCore.OpenApi;
 using Microsoft.AspNetCore.Routing;
 using Microsoft.Extensions.DependencyInjection;
 using Microsoft.OpenApi;
+using ScenarioGrid.Web.Http;
 
-namespace ScenarioGrid.Silo;
+namespace ScenarioGrid.Web.Security;
 
 /// <summary>The description of the API that programs read.</summary>
 public static class OpenApi

@@ -1,13 +1,15 @@
 using System.Threading.RateLimiting;
 using Microsoft.AspNetCore.Http;
 using Microsoft.AspNetCore.RateLimiting;
+using ScenarioGrid.Grains.JobStore;
+using ScenarioGrid.Web.Http;
 
-namespace ScenarioGrid.Silo;
+namespace ScenarioGrid.Web.Security;
 
 /// <summary>How often one token may ask this silo.</summary>
 /// <remarks>
 /// They keep one silo answering, so each counts for itself: a shared count would cost a store operation a request.
-/// What an owner may have over the cluster is in <see cref="Grains.AdmissionLimits"/>. The one caller of a silo without
+/// What an owner may have over the cluster is in <see cref="AdmissionLimits"/>. The one caller of a silo without
 /// tokens owns the machine and is not limited.
 /// </remarks>
 public static class RequestLimits

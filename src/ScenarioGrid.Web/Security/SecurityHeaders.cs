@@ -1,6 +1,6 @@
 using Microsoft.AspNetCore.Builder;
 
-namespace ScenarioGrid.Silo;
+namespace ScenarioGrid.Web.Security;
 
 /// <summary>What every answer tells a browser not to do.</summary>
 public static class SecurityHeaders

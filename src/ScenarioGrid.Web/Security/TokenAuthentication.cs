@@ -4,9 +4,11 @@ using Microsoft.AspNetCore.Authentication;
 using Microsoft.AspNetCore.Http;
 using Microsoft.Extensions.Logging;
 using Microsoft.Extensions.Options;
-using ScenarioGrid.Grains;
+using ScenarioGrid.Client.Contracts;
+using ScenarioGrid.Web.Endpoints;
+using ScenarioGrid.Web.Http;
 
-namespace ScenarioGrid.Silo;
+namespace ScenarioGrid.Web.Security;
 
 /// <summary>The tokens of this silo; none when everybody on this machine is the operator.</summary>
 /// <param name="Tokens">The file, or null.</param>
@@ -34,7 +36,7 @@ public sealed class TokenAuthentication(
         {
             // HTTP listens on loopback then, so the peer is checked only in case that ever fails.
             return Context.Connection.RemoteIpAddress is { } peer && IPAddress.IsLoopback(peer)
-                ? Ticket(Grains.Caller.Local, Callers.LocalId)
+                ? Ticket(Caller.Local, Callers.LocalId)
                 : AuthenticateResult.NoResult();
         }
 

@@ -2,10 +2,11 @@ using System.Buffers.Text;
 using System.Globalization;
 using System.Security.Cryptography;
 using System.Text;
-using ScenarioGrid.Campaigns;
-using ScenarioGrid.Grains;
+using ScenarioGrid.Client.Contracts;
+using ScenarioGrid.Client.Security;
+using ScenarioGrid.Engine.Diagnostics;
 
-namespace ScenarioGrid.Silo;
+namespace ScenarioGrid.Web.Security;
 
 /// <summary>A token as the file knows it: never the token, only its hash.</summary>
 /// <param name="Name">Owner of what it submits.</param>

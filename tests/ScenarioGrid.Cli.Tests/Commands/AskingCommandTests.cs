@@ -1,8 +1,9 @@
 using System.Text.Json;
-using ScenarioGrid.Campaigns;
-using ScenarioGrid.Cli.Commands;
-using ScenarioGrid.Models.Kernel;
-using ScenarioGrid.Scenarios;
+using ScenarioGrid.Cli.Output;
+using ScenarioGrid.Engine.Diagnostics;
+using ScenarioGrid.Engine.Loading;
+using ScenarioGrid.Engine.Simulation;
+using ScenarioGrid.Kernel.Components;
 
 namespace ScenarioGrid.Cli.Tests.Commands;
 

@@ -1,5 +1,6 @@
 using System.Text.Json;
-using ScenarioGrid.Cli.Tests.Cluster;
+using ScenarioGrid.Cli.Output;
+using ScenarioGrid.Cli.Tests.Connection;
 
 namespace ScenarioGrid.Cli.Tests.Commands;
 

@@ -1,13 +1,17 @@
 using System.Text;
 using System.Text.Json;
-using ScenarioGrid.Campaigns;
-using ScenarioGrid.Cli.Commands;
-using ScenarioGrid.Cli.Tests.Cluster;
-using ScenarioGrid.Grains;
-using ScenarioGrid.Measures;
-using ScenarioGrid.Models.Kernel;
-using ScenarioGrid.Reports.Runs;
-using ScenarioGrid.Scenarios;
+using ScenarioGrid.Cli.Commands.Runs;
+using ScenarioGrid.Cli.Output;
+using ScenarioGrid.Cli.Search;
+using ScenarioGrid.Cli.Tests.Connection;
+using ScenarioGrid.Client;
+using ScenarioGrid.Client.Contracts;
+using ScenarioGrid.Engine.Diagnostics;
+using ScenarioGrid.Engine.Loading;
+using ScenarioGrid.Engine.Simulation;
+using ScenarioGrid.Engine.Statistics;
+using ScenarioGrid.Kernel.Components;
+using ScenarioGrid.Storage;
 
 namespace ScenarioGrid.Cli.Tests.Commands;
 

@@ -1,12 +1,14 @@
 using System.Globalization;
 using System.Text;
-using ScenarioGrid.Campaigns;
-using ScenarioGrid.Cells;
-using ScenarioGrid.Cli.Tests.Cluster;
-using ScenarioGrid.Grains;
-using ScenarioGrid.Measures;
-using ScenarioGrid.Models.Kernel;
-using ScenarioGrid.Reports.Runs;
+using ScenarioGrid.Cli.Output;
+using ScenarioGrid.Cli.Tests.Connection;
+using ScenarioGrid.Client.Contracts;
+using ScenarioGrid.Engine.Campaigns;
+using ScenarioGrid.Engine.Diagnostics;
+using ScenarioGrid.Engine.Loading;
+using ScenarioGrid.Engine.Statistics;
+using ScenarioGrid.Kernel.Components;
+using ScenarioGrid.Storage;
 
 namespace ScenarioGrid.Cli.Tests.Commands;
 

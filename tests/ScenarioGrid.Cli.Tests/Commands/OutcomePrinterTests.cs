@@ -1,6 +1,8 @@
-using ScenarioGrid.Models.Kernel;
-using ScenarioGrid.Reports;
-using ScenarioGrid.Reports.Runs;
+using ScenarioGrid.Analysis.Assessment;
+using ScenarioGrid.Cli.Output;
+using ScenarioGrid.Kernel.Components;
+using ScenarioGrid.Reporting;
+using ScenarioGrid.Storage;
 
 namespace ScenarioGrid.Cli.Tests.Commands;
 

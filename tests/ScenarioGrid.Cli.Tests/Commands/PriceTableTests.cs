@@ -1,11 +1,16 @@
-using ScenarioGrid.Cli.Tests.Cluster;
+using ScenarioGrid.Cli.Output;
+using ScenarioGrid.Cli.Tests.Connection;
 using ScenarioGrid.Cli.Tests.Pages;
-using ScenarioGrid.Data;
-using ScenarioGrid.Grains;
-using ScenarioGrid.Models.Kernel;
-using ScenarioGrid.Reports.Pages;
-using ScenarioGrid.Reports.Runs;
-using ScenarioGrid.Silo;
+using ScenarioGrid.Client;
+using ScenarioGrid.Client.Contracts;
+using ScenarioGrid.Engine.MarketData;
+using ScenarioGrid.Grains.Hosting;
+using ScenarioGrid.Grains.JobStore;
+using ScenarioGrid.Kernel.Components;
+using ScenarioGrid.Storage;
+using ScenarioGrid.Web.Endpoints;
+using ScenarioGrid.Web.Hosting;
+using ScenarioGrid.Web.Pages;
 
 namespace ScenarioGrid.Cli.Tests.Commands;
 
@@ -63,7 +68,7 @@ public sealed class PriceTableTests : IDisposable
         (await ConsoleRun.Of(["trace", .. run, "--cell", "0"])).Expect(Exit.Ok);
         (await ConsoleRun.Of(["report", .. run])).Expect(Exit.Ok);
         (await ConsoleRun.Of(["resume", .. run, "--paths", "32"])).Expect(Exit.Ok);
-        await AssertPagesAsync(new Cli.Pages.FolderRuns(_folder["runs"]), "small");
+        await AssertPagesAsync(new FolderRuns(_folder["runs"]), "small");
 
         var table = Directory.GetFiles(_folder["runs/small/tables"])[0];
         await File.AppendAllTextAsync(table, "x");

@@ -1,7 +1,8 @@
 using System.Text.Json;
-using ScenarioGrid.Assessment;
-using ScenarioGrid.Cli.Tests.Cluster;
-using ScenarioGrid.Grains;
+using ScenarioGrid.Cli.Output;
+using ScenarioGrid.Cli.Tests.Connection;
+using ScenarioGrid.Client.Contracts;
+using ScenarioGrid.Engine.Statistics;
 
 namespace ScenarioGrid.Cli.Tests.Commands;
 

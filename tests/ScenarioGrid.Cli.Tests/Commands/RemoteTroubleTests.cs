@@ -1,5 +1,6 @@
-using ScenarioGrid.Cli.Tests.Cluster;
-using ScenarioGrid.Grains;
+using ScenarioGrid.Cli.Output;
+using ScenarioGrid.Cli.Tests.Connection;
+using ScenarioGrid.Client.Contracts;
 
 namespace ScenarioGrid.Cli.Tests.Commands;
 

@@ -2,7 +2,9 @@ using System.Security.Cryptography;
 using System.Text;
 using System.Text.Json;
 using System.Text.Json.Nodes;
-using ScenarioGrid.Reports.Runs;
+using ScenarioGrid.Cli.Output;
+using ScenarioGrid.Kernel.Components;
+using ScenarioGrid.Storage;
 
 namespace ScenarioGrid.Cli.Tests.Commands;
 
@@ -39,7 +41,7 @@ public class ResumeCommandTests(SmallRun run)
     public async Task A_run_that_is_being_computed_is_left_alone()
     {
         using var copy = Copy();
-        using var held = await RunFolder.Open(copy["done"], Models.Kernel.ComponentCatalog.Default);
+        using var held = await RunFolder.Open(copy["done"], ComponentCatalog.Default);
         held.Resume(DateTime.UnixEpoch);
         var ended = (await ConsoleRun.Of("resume", "done", "--runs", copy.Path)).Expect(Exit.NotFound);
         Assert.Equal("done is being computed by another process right now", Assert.Single(ended.ErrorLines));

@@ -1,4 +1,5 @@
-using ScenarioGrid.Reports.Runs;
+using ScenarioGrid.Cli.Output;
+using ScenarioGrid.Storage;
 
 namespace ScenarioGrid.Cli.Tests.Commands;
 

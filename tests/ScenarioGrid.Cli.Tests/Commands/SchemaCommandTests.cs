@@ -1,7 +1,9 @@
 using System.Text.Json.Nodes;
-using ScenarioGrid.Campaigns;
-using ScenarioGrid.Reports;
-using ScenarioGrid.Silo;
+using ScenarioGrid.Cli.Output;
+using ScenarioGrid.Engine.Diagnostics;
+using ScenarioGrid.Engine.Yaml;
+using ScenarioGrid.Reporting.Reference;
+using ScenarioGrid.Web.Endpoints;
 
 namespace ScenarioGrid.Cli.Tests.Commands;
 

@@ -1,4 +1,5 @@
 using System.Text.Json;
+using ScenarioGrid.Cli.Output;
 
 namespace ScenarioGrid.Cli.Tests.Commands;
 

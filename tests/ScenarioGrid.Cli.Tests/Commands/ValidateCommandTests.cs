@@ -1,7 +1,9 @@
 using System.Diagnostics;
 using System.Text.Json;
-using ScenarioGrid.Campaigns;
-using ScenarioGrid.Models.Kernel;
+using ScenarioGrid.Cli.Output;
+using ScenarioGrid.Engine.Diagnostics;
+using ScenarioGrid.Engine.Loading;
+using ScenarioGrid.Kernel.Components;
 using ScenarioGrid.Tests;
 
 namespace ScenarioGrid.Cli.Tests.Commands;

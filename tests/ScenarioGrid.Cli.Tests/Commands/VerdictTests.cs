@@ -1,9 +1,12 @@
 using System.Text.Json;
-using ScenarioGrid.Assessment;
-using ScenarioGrid.Cli.Tests.Cluster;
-using ScenarioGrid.Grains;
-using ScenarioGrid.Models.Kernel;
-using ScenarioGrid.Reports.Runs;
+using ScenarioGrid.Cli.Output;
+using ScenarioGrid.Cli.Tests.Connection;
+using ScenarioGrid.Client.Contracts;
+using ScenarioGrid.Engine.Statistics;
+using ScenarioGrid.Grains.Hosting;
+using ScenarioGrid.Kernel.Components;
+using ScenarioGrid.Storage;
+using ScenarioGrid.Web.Api;
 
 namespace ScenarioGrid.Cli.Tests.Commands;
 
@@ -175,7 +178,7 @@ public sealed class VerdictTests(SmallRun small) : IDisposable
 
         Assert.Equal(expected.Status, await GetListedStatusAsync("--cluster", cluster.Address));
         using var http = new HttpClient();
-        var document = await http.GetStringAsync(new Uri(new Uri(cluster.Address), $"{Silo.CampaignRoutes.Path}/{Id}"));
+        var document = await http.GetStringAsync(new Uri(new Uri(cluster.Address), $"{CampaignRoutes.Path}/{Id}"));
         Assert.Equal(expected.Status, GetStatus(Parse(document)));
     }
 
@@ -202,7 +205,7 @@ public sealed class VerdictTests(SmallRun small) : IDisposable
 
         // Runs that are too large for a report are summarised by this class instead.
         using var folder = await RunFolder.Open(Path.Combine(Runs, Id), ComponentCatalog.Default);
-        Assert.Equal(expected.Status, Reports.RunTally.Compute(folder).Assessment.Status.ToCode());
+        Assert.Equal(expected.Status, RunTally.Compute(folder).Assessment.Status.ToCode());
     }
 
     private sealed record ExpectedVerdict(string Status, int ExitCode, string Label, string? Finding);

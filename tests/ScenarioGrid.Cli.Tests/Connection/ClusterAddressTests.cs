@@ -1,4 +1,7 @@
-namespace ScenarioGrid.Cli.Tests.Cluster;
+using ScenarioGrid.Cli.Output;
+using ScenarioGrid.Client;
+
+namespace ScenarioGrid.Cli.Tests.Connection;
 
 public class ClusterAddressTests
 {

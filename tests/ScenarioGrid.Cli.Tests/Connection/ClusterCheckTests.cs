@@ -1,6 +1,9 @@
-using ScenarioGrid.Grains;
+using ScenarioGrid.Cli.Connection;
+using ScenarioGrid.Cli.Output;
+using ScenarioGrid.Client;
+using ScenarioGrid.Client.Contracts;
 
-namespace ScenarioGrid.Cli.Tests.Cluster;
+namespace ScenarioGrid.Cli.Tests.Connection;
 
 [Collection(SmallRun.Collection)]
 public class ClusterCheckTests

@@ -1,10 +1,15 @@
 using System.Net;
 using Microsoft.AspNetCore.Builder;
 using Microsoft.Extensions.DependencyInjection;
-using ScenarioGrid.Grains;
-using ScenarioGrid.Silo;
+using ScenarioGrid.Client.Contracts;
+using ScenarioGrid.Grains.Hosting;
+using ScenarioGrid.Grains.JobStore;
+using ScenarioGrid.Grains.Liveness;
+using ScenarioGrid.Silo.Hosting;
+using ScenarioGrid.Web.Hosting;
+using ScenarioGrid.Web.Security;
 
-namespace ScenarioGrid.Cli.Tests.Cluster;
+namespace ScenarioGrid.Cli.Tests.Connection;
 
 /// <summary>The HTTP front of a silo on loopback, before a fake grid.</summary>
 internal sealed class FakeCluster : IAsyncDisposable

@@ -1,15 +1,16 @@
 using System.Collections.Concurrent;
-using ScenarioGrid.Assessment;
-using ScenarioGrid.Campaigns;
-using ScenarioGrid.Cells;
-using ScenarioGrid.Checks;
-using ScenarioGrid.Grains;
-using ScenarioGrid.Measures;
-using ScenarioGrid.Models.Kernel;
-using ScenarioGrid.Reports.Runs;
-using SiloStatus = ScenarioGrid.Grains.SiloStatus;
+using ScenarioGrid.Analysis.Assessment;
+using ScenarioGrid.Client.Contracts;
+using ScenarioGrid.Engine.Campaigns;
+using ScenarioGrid.Engine.Diagnostics;
+using ScenarioGrid.Engine.Loading;
+using ScenarioGrid.Engine.Statistics;
+using ScenarioGrid.Kernel.Components;
+using ScenarioGrid.ModelChecking;
+using ScenarioGrid.Storage;
+using SiloStatus = ScenarioGrid.Client.Contracts.SiloStatus;
 
-namespace ScenarioGrid.Cli.Tests.Cluster;
+namespace ScenarioGrid.Cli.Tests.Connection;
 
 /// <summary>A grid that computes nothing: campaigns whose states and results a test sets.</summary>
 internal sealed class FakeFront : ICampaignFront

@@ -1,8 +1,11 @@
 using System.Net;
 using System.Net.Sockets;
-using ScenarioGrid.Grains;
+using ScenarioGrid.Cli.Connection;
+using ScenarioGrid.Cli.Output;
+using ScenarioGrid.Client;
+using ScenarioGrid.Client.Contracts;
 
-namespace ScenarioGrid.Cli.Tests.Cluster;
+namespace ScenarioGrid.Cli.Tests.Connection;
 
 [Collection(SmallRun.Collection)]
 public class PatientFrontTests

@@ -1,8 +1,9 @@
-using ScenarioGrid.Grains;
-using ScenarioGrid.Measures;
-using ScenarioGrid.Reports.Runs;
+using ScenarioGrid.Client.Contracts;
+using ScenarioGrid.Engine.Statistics;
+using ScenarioGrid.Kernel.Components;
+using ScenarioGrid.Storage;
 
-namespace ScenarioGrid.Cli.Tests.Cluster;
+namespace ScenarioGrid.Cli.Tests.Connection;
 
 /// <summary>The small campaign as a cluster has it: what was submitted, and the results of a run of it.</summary>
 internal sealed record SmallCampaign(CampaignSubmission Submission, IReadOnlyList<CellResult> Results)
@@ -10,7 +11,7 @@ internal sealed record SmallCampaign(CampaignSubmission Submission, IReadOnlyLis
     /// <summary>From a finished run.</summary>
     public static async Task<SmallCampaign> Of(SmallRun run)
     {
-        using var folder = await RunFolder.Open(run.Run, Models.Kernel.ComponentCatalog.Default);
+        using var folder = await RunFolder.Open(run.Run, ComponentCatalog.Default);
         return new SmallCampaign(
             new CampaignSubmission(folder.Campaign.Text, folder.Manifest.BlockPaths), folder.Results);
     }

@@ -1,4 +1,9 @@
-namespace ScenarioGrid.Cli.Tests.Cluster;
+using ScenarioGrid.Cli.Connection;
+using ScenarioGrid.Cli.DevCluster;
+using ScenarioGrid.Cli.Output;
+using ScenarioGrid.Client;
+
+namespace ScenarioGrid.Cli.Tests.Connection;
 
 /// <summary>What a console says of a cluster that it does not reach.</summary>
 public class UnreachableClusterTests

@@ -1,4 +1,7 @@
-namespace ScenarioGrid.Cli.Tests.LocalCluster;
+using ScenarioGrid.Cli.DevCluster;
+using ScenarioGrid.Cli.Output;
+
+namespace ScenarioGrid.Cli.Tests.DevCluster;
 
 /// <summary>A cluster on this machine that is not there, or not whole.</summary>
 [Collection(SmallRun.Collection)]

@@ -1,6 +1,7 @@
 using System.Diagnostics;
+using ScenarioGrid.Cli.DevCluster;
 
-namespace ScenarioGrid.Cli.Tests.LocalCluster;
+namespace ScenarioGrid.Cli.Tests.DevCluster;
 
 public class ProcessStampTests
 {

@@ -1,6 +1,8 @@
 using System.Text.Json;
+using ScenarioGrid.Cli.DevCluster;
+using ScenarioGrid.Cli.Output;
 
-namespace ScenarioGrid.Cli.Tests.LocalCluster;
+namespace ScenarioGrid.Cli.Tests.DevCluster;
 
 /// <summary>A cluster on this machine, with real processes; other tests go on beside them.</summary>
 public class ReadmeWalkTests

@@ -1,8 +1,8 @@
 using System.Text;
-using ScenarioGrid.Cli.Tests.Cluster;
-using ScenarioGrid.Grains;
-using ScenarioGrid.Silo;
-using ScenarioGrid.Tests.Reports;
+using ScenarioGrid.Cli.Tests.Connection;
+using ScenarioGrid.Client.Contracts;
+using ScenarioGrid.Tests.Reporting;
+using ScenarioGrid.Web.Endpoints;
 
 namespace ScenarioGrid.Cli.Tests.Pages;
 

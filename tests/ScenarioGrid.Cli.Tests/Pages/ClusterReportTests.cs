@@ -1,7 +1,7 @@
 using System.Net;
-using ScenarioGrid.Cli.Tests.Cluster;
-using ScenarioGrid.Grains;
-using ScenarioGrid.Silo;
+using ScenarioGrid.Cli.Tests.Connection;
+using ScenarioGrid.Client.Contracts;
+using ScenarioGrid.Web.Endpoints;
 
 namespace ScenarioGrid.Cli.Tests.Pages;
 

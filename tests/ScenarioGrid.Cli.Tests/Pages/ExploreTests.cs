@@ -1,6 +1,6 @@
-using ScenarioGrid.Models.Kernel;
-using ScenarioGrid.Reports.Runs;
-using ScenarioGrid.Tests.Reports;
+using ScenarioGrid.Kernel.Components;
+using ScenarioGrid.Storage;
+using ScenarioGrid.Tests.Reporting;
 
 namespace ScenarioGrid.Cli.Tests.Pages;
 

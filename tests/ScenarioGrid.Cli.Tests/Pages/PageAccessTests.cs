@@ -1,6 +1,6 @@
 using System.Net;
-using ScenarioGrid.Cli.Tests.Cluster;
-using ScenarioGrid.Silo;
+using ScenarioGrid.Cli.Tests.Connection;
+using ScenarioGrid.Web.Endpoints;
 
 namespace ScenarioGrid.Cli.Tests.Pages;
 

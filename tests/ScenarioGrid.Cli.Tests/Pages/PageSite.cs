@@ -1,7 +1,7 @@
 using Microsoft.AspNetCore.Builder;
-using ScenarioGrid.Cli.Pages;
-using ScenarioGrid.Silo;
-using ScenarioGrid.Tests.Reports;
+using ScenarioGrid.Tests.Reporting;
+using ScenarioGrid.Web.Endpoints;
+using ScenarioGrid.Web.Hosting;
 
 namespace ScenarioGrid.Cli.Tests.Pages;
 

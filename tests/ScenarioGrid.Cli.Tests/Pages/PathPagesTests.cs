@@ -1,5 +1,6 @@
 using System.Net;
-using ScenarioGrid.Tests.Reports;
+using ScenarioGrid.Cli.Output;
+using ScenarioGrid.Tests.Reporting;
 
 namespace ScenarioGrid.Cli.Tests.Pages;
 

@@ -1,9 +1,8 @@
 using System.Net;
-using ScenarioGrid.Campaigns;
-using ScenarioGrid.Measures;
-using ScenarioGrid.Models.Kernel;
-using ScenarioGrid.Silo;
-using ScenarioGrid.Tests.Reports;
+using ScenarioGrid.Engine.Loading;
+using ScenarioGrid.Engine.Statistics;
+using ScenarioGrid.Kernel.Components;
+using ScenarioGrid.Tests.Reporting;
 
 namespace ScenarioGrid.Cli.Tests.Pages;
 

@@ -1,7 +1,10 @@
 using System.Net;
-using ScenarioGrid.Models.Kernel;
-using ScenarioGrid.Reports.Runs;
-using ScenarioGrid.Tests.Reports;
+using ScenarioGrid.Cli.Output;
+using ScenarioGrid.Engine.Simulation;
+using ScenarioGrid.Kernel.Components;
+using ScenarioGrid.Reporting.Tracing;
+using ScenarioGrid.Storage;
+using ScenarioGrid.Tests.Reporting;
 
 namespace ScenarioGrid.Cli.Tests.Pages;
 
@@ -90,7 +93,7 @@ public sealed class RunPagesTests(SmallRun small) : IAsyncLifetime
     {
         using var run = await RunFolder.Open(small.Run, ComponentCatalog.Default);
 
-        var choice = Reports.PathChoice.Of(new Scenarios.ScenarioPlan(run.Campaign), 0, "worst", most: 5)!;
+        var choice = PathChoice.Of(new ScenarioPlan(run.Campaign), 0, "worst", most: 5)!;
 
         Assert.InRange(choice.Path, 0, 4);
         Assert.Contains($"only a part of the {run.Campaign.Paths} paths", choice.Why, StringComparison.Ordinal);

@@ -1,4 +1,4 @@
-using ScenarioGrid.Tests.Reports;
+using ScenarioGrid.Tests.Reporting;
 
 namespace ScenarioGrid.Cli.Tests.Pages;
 

@@ -1,7 +1,8 @@
-using ScenarioGrid.Grains.Tests.Ledger;
-using ScenarioGrid.Measures;
+using ScenarioGrid.Client;
+using ScenarioGrid.Engine.Statistics;
+using ScenarioGrid.Grains.Tests.JobStore;
 
-namespace ScenarioGrid.Grains.Tests.Work;
+namespace ScenarioGrid.Grains.Tests.Client;
 
 public class StreamingSinkTests
 {

@@ -1,3 +1,5 @@
+using ScenarioGrid.Client.Contracts;
+
 namespace ScenarioGrid.Grains.Tests.Contracts;
 
 public class ClusterStatusTests

@@ -1,4 +1,6 @@
-namespace ScenarioGrid.Grains.Tests.Work;
+using ScenarioGrid.Grains.Execution;
+
+namespace ScenarioGrid.Grains.Tests.Execution;
 
 public sealed class ComputePoolTests
 {

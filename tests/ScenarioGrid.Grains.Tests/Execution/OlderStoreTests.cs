@@ -1,8 +1,11 @@
 using System.Reflection;
 using System.Text.Json;
 using Microsoft.Extensions.Logging.Abstractions;
+using ScenarioGrid.Grains.JobStore;
+using ScenarioGrid.Grains.Liveness;
+using ScenarioGrid.Grains.Tests.Scheduling;
 
-namespace ScenarioGrid.Grains.Tests.Work;
+namespace ScenarioGrid.Grains.Tests.Execution;
 
 /// <summary>A store that comes back as an older copy of itself: restored, or from a replica that lagged.</summary>
 public sealed class OlderStoreTests

@@ -1,7 +1,9 @@
 using ScenarioGrid.Bench;
-using ScenarioGrid.Grains.Tests.Ledger;
+using ScenarioGrid.Client.Contracts;
+using ScenarioGrid.Grains.Execution;
+using ScenarioGrid.Grains.Tests.JobStore;
 
-namespace ScenarioGrid.Grains.Tests.Work;
+namespace ScenarioGrid.Grains.Tests.Execution;
 
 /// <summary>Which plan the cells of a campaign are computed from.</summary>
 public sealed class PlanCacheTests

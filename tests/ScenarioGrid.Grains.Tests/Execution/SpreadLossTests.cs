@@ -1,9 +1,11 @@
 using Microsoft.Extensions.DependencyInjection;
 using Orleans.TestingHost;
 using ScenarioGrid.Bench;
-using ScenarioGrid.Measures;
+using ScenarioGrid.Client;
+using ScenarioGrid.Client.Contracts;
+using ScenarioGrid.Engine.Statistics;
 
-namespace ScenarioGrid.Grains.Tests.Work;
+namespace ScenarioGrid.Grains.Tests.Execution;
 
 /// <summary>What becomes of spread scenarios when a silo with parts of them goes.</summary>
 public sealed class SpreadLossTests

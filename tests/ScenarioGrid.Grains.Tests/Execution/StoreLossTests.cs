@@ -1,7 +1,11 @@
 using System.Reflection;
 using ScenarioGrid.Bench;
+using ScenarioGrid.Client.Contracts;
+using ScenarioGrid.Grains.JobStore;
+using ScenarioGrid.Grains.Tests.Scheduling;
+using ScenarioGrid.Storage;
 
-namespace ScenarioGrid.Grains.Tests.Work;
+namespace ScenarioGrid.Grains.Tests.Execution;
 
 /// <summary>What becomes of cells when the store does not answer one silo.</summary>
 public sealed class StoreLossTests
@@ -35,7 +39,7 @@ public sealed class StoreLossTests
         // No silo has taken it in, so each must read its text.
         var submission = new CampaignSubmission(Text, 64, Id: "job", Spread: isSpread);
         await new CampaignLedger(cluster.Store, new AdmissionLimits()).Accept(
-            submission, "job", 12, Caller.Local.Name, Reports.Runs.RunFolder.EngineVersion);
+            submission, "job", 12, Caller.Local.Name, RunFolder.EngineVersion);
         var (status, _) = await cluster.Run(submission);
         Assert.True(refused > 6);
         Assert.Equal((CampaignState.Completed, 12, 0), (status.State, status.Done, status.Failed));

@@ -1,7 +1,11 @@
 using ScenarioGrid.Bench;
-using ScenarioGrid.Models.Kernel;
+using ScenarioGrid.Client.Contracts;
+using ScenarioGrid.Grains.Contracts;
+using ScenarioGrid.Grains.JobStore;
+using ScenarioGrid.Kernel.Components;
+using ScenarioGrid.Kernel.Units;
 
-namespace ScenarioGrid.Grains.Tests.Work;
+namespace ScenarioGrid.Grains.Tests.Execution;
 
 /// <summary>What becomes of a worker whose thread does not come back.</summary>
 public sealed class StuckWindowTests

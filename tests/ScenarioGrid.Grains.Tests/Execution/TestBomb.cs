@@ -1,6 +1,7 @@
-using ScenarioGrid.Models.Kernel;
+using ScenarioGrid.Kernel.Components;
+using ScenarioGrid.Kernel.Units;
 
-namespace ScenarioGrid.Grains.Tests.Work;
+namespace ScenarioGrid.Grains.Tests.Execution;
 
 /// <summary>Breaks on one path at one tick in one cell.</summary>
 [Component("test-bomb", Family = "Bonds")]

@@ -1,8 +1,11 @@
 using ScenarioGrid.Bench;
-using ScenarioGrid.Measures;
-using ScenarioGrid.Scenarios;
+using ScenarioGrid.Client.Contracts;
+using ScenarioGrid.Engine.Simulation;
+using ScenarioGrid.Engine.Statistics;
+using ScenarioGrid.Grains.Contracts;
+using ScenarioGrid.Grains.JobStore;
 
-namespace ScenarioGrid.Grains.Tests.Work;
+namespace ScenarioGrid.Grains.Tests.Gateway;
 
 /// <summary>What a campaign on the grid promises, on one silo.</summary>
 public sealed class CampaignFrontTests : IAsyncLifetime

@@ -1,4 +1,9 @@
-namespace ScenarioGrid.Grains.Tests.Ledger;
+using ScenarioGrid.Client.Contracts;
+using ScenarioGrid.Grains.Contracts;
+using ScenarioGrid.Grains.JobStore;
+using ScenarioGrid.Storage;
+
+namespace ScenarioGrid.Grains.Tests.JobStore;
 
 public sealed class CampaignLedgerTests
 {
@@ -140,7 +145,7 @@ public sealed class CampaignLedgerTests
     public async Task A_campaign_whose_text_was_damaged_in_the_store_is_not_computed()
     {
         await _grid.Campaigns.Accept(
-            LedgerFixture.Submission("seed: 1", "job"), "name", 1, "ann", Reports.Runs.RunFolder.EngineVersion);
+            LedgerFixture.Submission("seed: 1", "job"), "name", 1, "ann", RunFolder.EngineVersion);
         Assert.Equal("seed: 1", (await _grid.Campaigns.Submitted("job"))!.Value.Submission.Text);
         var bytes = (await _grid.Store.Read(LedgerKeys.Submission("job")))[0].Value!;
         bytes = [.. bytes.Select(b => b == (byte)'1' ? (byte)'3' : b)];

@@ -1,6 +1,8 @@
 using System.Reflection;
+using ScenarioGrid.Client.Contracts;
+using ScenarioGrid.Grains.JobStore;
 
-namespace ScenarioGrid.Grains.Tests.Ledger;
+namespace ScenarioGrid.Grains.Tests.JobStore;
 
 /// <summary>Removals that break off, or stand still while others go on.</summary>
 public sealed class CampaignRemovalTests

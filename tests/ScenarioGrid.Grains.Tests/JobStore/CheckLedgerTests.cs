@@ -1,4 +1,7 @@
-namespace ScenarioGrid.Grains.Tests.Ledger;
+using ScenarioGrid.Client.Contracts;
+using ScenarioGrid.Grains.JobStore;
+
+namespace ScenarioGrid.Grains.Tests.JobStore;
 
 public class CheckLedgerTests
 {

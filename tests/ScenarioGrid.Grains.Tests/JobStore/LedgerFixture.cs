@@ -1,8 +1,11 @@
-using ScenarioGrid.Assessment;
-using ScenarioGrid.Frontiers;
-using ScenarioGrid.Measures;
+using ScenarioGrid.Analysis.Assessment;
+using ScenarioGrid.Analysis.Pareto;
+using ScenarioGrid.Client.Contracts;
+using ScenarioGrid.Engine.Statistics;
+using ScenarioGrid.Grains.Contracts;
+using ScenarioGrid.Grains.JobStore;
 
-namespace ScenarioGrid.Grains.Tests.Ledger;
+namespace ScenarioGrid.Grains.Tests.JobStore;
 
 /// <summary>A store in memory with a campaign in it, and hands to work on it.</summary>
 internal sealed class LedgerFixture

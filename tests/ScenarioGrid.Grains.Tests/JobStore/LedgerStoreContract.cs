@@ -1,6 +1,7 @@
 using System.Text;
+using ScenarioGrid.Grains.JobStore;
 
-namespace ScenarioGrid.Grains.Tests.Ledger;
+namespace ScenarioGrid.Grains.Tests.JobStore;
 
 /// <summary>What every ledger store must do; the stores' own tests derive from it.</summary>
 public abstract class LedgerStoreContract

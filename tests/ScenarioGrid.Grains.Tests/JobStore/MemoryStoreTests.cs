@@ -1,4 +1,6 @@
-namespace ScenarioGrid.Grains.Tests.Ledger;
+using ScenarioGrid.Grains.JobStore;
+
+namespace ScenarioGrid.Grains.Tests.JobStore;
 
 public sealed class MemoryStoreTests : LedgerStoreContract
 {

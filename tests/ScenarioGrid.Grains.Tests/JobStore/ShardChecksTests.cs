@@ -1,4 +1,8 @@
-namespace ScenarioGrid.Grains.Tests.Ledger;
+using ScenarioGrid.Client.Contracts;
+using ScenarioGrid.Grains.Contracts;
+using ScenarioGrid.Grains.JobStore;
+
+namespace ScenarioGrid.Grains.Tests.JobStore;
 
 /// <summary>Cells that several silos compute, and what follows where they differ.</summary>
 public sealed class ShardChecksTests

@@ -1,4 +1,6 @@
-namespace ScenarioGrid.Grains.Tests.Ledger;
+using ScenarioGrid.Grains.JobStore;
+
+namespace ScenarioGrid.Grains.Tests.JobStore;
 
 /// <summary>The bookkeeping of one shard, held against its laws under random orders of events.</summary>
 public sealed class ShardRecordTests

@@ -1,6 +1,8 @@
-using ScenarioGrid.Data;
+using ScenarioGrid.Client.Contracts;
+using ScenarioGrid.Engine.MarketData;
+using ScenarioGrid.Grains.JobStore;
 
-namespace ScenarioGrid.Grains.Tests.Ledger;
+namespace ScenarioGrid.Grains.Tests.JobStore;
 
 public sealed class TableLedgerTests
 {

@@ -1,4 +1,7 @@
-namespace ScenarioGrid.Grains.Tests.Work;
+using ScenarioGrid.Client.Contracts;
+using ScenarioGrid.Grains.Liveness;
+
+namespace ScenarioGrid.Grains.Tests.Liveness;
 
 public class CheckRoomTests
 {

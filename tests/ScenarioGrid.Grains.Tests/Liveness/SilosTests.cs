@@ -1,6 +1,9 @@
 using System.Text.Json;
+using ScenarioGrid.Client.Contracts;
+using ScenarioGrid.Grains.JobStore;
+using ScenarioGrid.Grains.Liveness;
 
-namespace ScenarioGrid.Grains.Tests.Work;
+namespace ScenarioGrid.Grains.Tests.Liveness;
 
 public sealed class SilosTests
 {

@@ -1,9 +1,12 @@
 using System.Text.Json;
 using Microsoft.Extensions.DependencyInjection;
 using Orleans.Runtime;
-using ScenarioGrid.Checks;
+using ScenarioGrid.Client;
+using ScenarioGrid.Client.Contracts;
+using ScenarioGrid.Grains.Liveness;
+using ScenarioGrid.ModelChecking;
 
-namespace ScenarioGrid.Grains.Tests.Work;
+namespace ScenarioGrid.Grains.Tests.ModelChecking;
 
 /// <summary>Reachable states on three silos, against one thread.</summary>
 public sealed class CheckGrainTests(CheckGrainTests.ThreeSilos silos) : IClassFixture<CheckGrainTests.ThreeSilos>

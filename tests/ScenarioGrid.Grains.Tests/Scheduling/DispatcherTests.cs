@@ -3,8 +3,14 @@ using System.Reflection;
 using System.Text.Json;
 using Microsoft.Extensions.Logging.Abstractions;
 using ScenarioGrid.Bench;
+using ScenarioGrid.Client.Contracts;
+using ScenarioGrid.Grains.Execution;
+using ScenarioGrid.Grains.JobStore;
+using ScenarioGrid.Grains.Liveness;
+using ScenarioGrid.Grains.Scheduling;
+using ScenarioGrid.Storage;
 
-namespace ScenarioGrid.Grains.Tests.Work;
+namespace ScenarioGrid.Grains.Tests.Scheduling;
 
 /// <summary>What the workers of a silo ask of the store, and what becomes of them when it hangs.</summary>
 public sealed class DispatcherTests
@@ -80,7 +86,7 @@ public sealed class DispatcherTests
     }
 
     private Task Beat(string silo, long workerBytes) => _inner.Beat(silo, JsonSerializer.SerializeToUtf8Bytes(
-        new SiloPulse.Words(Reports.Runs.RunFolder.EngineVersion, 0, SiloPulse.Working, 0, 0,
+        new SiloPulse.Words(RunFolder.EngineVersion, 0, SiloPulse.Working, 0, 0,
             [SiloPulse.SlotView.Idle], "host", workerBytes)));
 
     private async Task<Dispatcher> Start(CellSize size = default)
@@ -90,13 +96,13 @@ public sealed class DispatcherTests
         var plans = new PlanCache(campaigns, TestCluster.Catalog);
         var fence = new SiloFence();
         _pulse = new SiloPulse(
-            store, "here", 3, Reports.Runs.RunFolder.EngineVersion, _time, fence, NullLogger<SiloPulse>.Instance)
+            store, "here", 3, RunFolder.EngineVersion, _time, fence, NullLogger<SiloPulse>.Instance)
         {
             WorkerBytes = 1_000,
         };
         await _pulse.Start();
         await campaigns.Accept(new CampaignSubmission(Text, 64, Id: "job"), "job", 600, "ann",
-            Reports.Runs.RunFolder.EngineVersion, size);
+            RunFolder.EngineVersion, size);
         return new Dispatcher(store, campaigns, plans, new Neighbours(_pulse, _time), _pulse, fence,
             new WorkSignal(), _time, NullLogger<Dispatcher>.Instance);
     }

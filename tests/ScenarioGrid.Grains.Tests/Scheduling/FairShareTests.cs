@@ -1,4 +1,8 @@
-namespace ScenarioGrid.Grains.Tests.Work;
+using ScenarioGrid.Client.Contracts;
+using ScenarioGrid.Grains.JobStore;
+using ScenarioGrid.Grains.Scheduling;
+
+namespace ScenarioGrid.Grains.Tests.Scheduling;
 
 public sealed class FairShareTests
 {

@@ -1,10 +1,16 @@
 using System.Reflection;
 using Microsoft.Extensions.Logging.Abstractions;
 using ScenarioGrid.Bench;
-using ScenarioGrid.Measures;
-using ScenarioGrid.Reports.Runs;
+using ScenarioGrid.Client.Contracts;
+using ScenarioGrid.Engine.Statistics;
+using ScenarioGrid.Grains.Contracts;
+using ScenarioGrid.Grains.Execution;
+using ScenarioGrid.Grains.JobStore;
+using ScenarioGrid.Grains.Liveness;
+using ScenarioGrid.Grains.Scheduling;
+using ScenarioGrid.Storage;
 
-namespace ScenarioGrid.Grains.Tests.Work;
+namespace ScenarioGrid.Grains.Tests.Scheduling;
 
 /// <summary>What a worker says of itself.</summary>
 public sealed class WorkerSlotTests

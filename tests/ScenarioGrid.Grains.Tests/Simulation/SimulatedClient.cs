@@ -1,6 +1,8 @@
 using System.Globalization;
 using ScenarioGrid.Bench;
-using ScenarioGrid.Measures;
+using ScenarioGrid.Client;
+using ScenarioGrid.Client.Contracts;
+using ScenarioGrid.Engine.Statistics;
 
 namespace ScenarioGrid.Grains.Tests.Simulation;
 

@@ -1,3 +1,5 @@
+using ScenarioGrid.Client.Contracts;
+
 namespace ScenarioGrid.Grains.Tests.Simulation;
 
 /// <summary>A client's way to whichever silo answers.</summary>

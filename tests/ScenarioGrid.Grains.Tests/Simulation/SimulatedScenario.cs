@@ -1,5 +1,9 @@
-using ScenarioGrid.Measures;
-using ScenarioGrid.Scenarios;
+using ScenarioGrid.Client.Contracts;
+using ScenarioGrid.Engine.Simulation;
+using ScenarioGrid.Engine.Statistics;
+using ScenarioGrid.Grains.Contracts;
+using ScenarioGrid.Grains.Execution;
+using ScenarioGrid.Grains.JobStore;
 
 namespace ScenarioGrid.Grains.Tests.Simulation;
 

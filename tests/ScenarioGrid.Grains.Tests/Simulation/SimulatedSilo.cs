@@ -1,5 +1,12 @@
 using Microsoft.Extensions.Logging;
-using ScenarioGrid.Reports.Runs;
+using ScenarioGrid.Client.Contracts;
+using ScenarioGrid.Grains.Contracts;
+using ScenarioGrid.Grains.Execution;
+using ScenarioGrid.Grains.Gateway;
+using ScenarioGrid.Grains.JobStore;
+using ScenarioGrid.Grains.Liveness;
+using ScenarioGrid.Grains.Scheduling;
+using ScenarioGrid.Storage;
 
 namespace ScenarioGrid.Grains.Tests.Simulation;
 

@@ -1,3 +1,5 @@
+using ScenarioGrid.Grains.JobStore;
+
 namespace ScenarioGrid.Grains.Tests.Simulation;
 
 /// <summary>

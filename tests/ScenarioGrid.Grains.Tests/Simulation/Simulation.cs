@@ -1,4 +1,5 @@
 using System.Globalization;
+using ScenarioGrid.Grains.Liveness;
 
 namespace ScenarioGrid.Grains.Tests.Simulation;
 

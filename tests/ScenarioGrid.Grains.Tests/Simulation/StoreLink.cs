@@ -1,3 +1,5 @@
+using ScenarioGrid.Grains.JobStore;
+
 namespace ScenarioGrid.Grains.Tests.Simulation;
 
 /// <summary>How often what goes wrong between a silo and the store, while faults are on.</summary>

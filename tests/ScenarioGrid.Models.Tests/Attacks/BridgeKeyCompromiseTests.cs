@@ -1,7 +1,6 @@
 using ScenarioGrid.Models.Attacks;
 using ScenarioGrid.Models.Bridges;
 using ScenarioGrid.Models.Tests.Kernel;
-using ScenarioGrid.Models.Tests.References;
 
 namespace ScenarioGrid.Models.Tests.Attacks;
 

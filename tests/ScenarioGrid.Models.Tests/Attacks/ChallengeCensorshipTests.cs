@@ -1,6 +1,4 @@
 using ScenarioGrid.Models.Attacks;
-using ScenarioGrid.Models.Kernel;
-using ScenarioGrid.Models.Parts.Claims;
 using ScenarioGrid.Models.Rollups;
 using ScenarioGrid.Models.Tests.Kernel;
 

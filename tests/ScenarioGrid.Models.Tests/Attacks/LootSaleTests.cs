@@ -1,7 +1,6 @@
 using ScenarioGrid.Models.Attacks;
-using ScenarioGrid.Models.Kernel;
 using ScenarioGrid.Models.Tests.Kernel;
-using LiquidityLadder = ScenarioGrid.Models.Formulas.Pricing.LiquidityLadder;
+using LiquidityLadder = ScenarioGrid.Models.Formulas.Routing.LiquidityLadder;
 using Parameters = ScenarioGrid.Models.Attacks.LootSale.Parameters;
 
 namespace ScenarioGrid.Models.Tests.Attacks;

@@ -1,4 +1,3 @@
-using ScenarioGrid.Models.Attacks;
 using ScenarioGrid.Models.Oracles;
 using Parameters = ScenarioGrid.Models.Attacks.TwapManipulation.Parameters;
 

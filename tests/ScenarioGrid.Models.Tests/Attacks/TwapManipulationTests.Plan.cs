@@ -1,10 +1,7 @@
 using ScenarioGrid.Models.Attacks;
-using ScenarioGrid.Models.Kernel;
 using ScenarioGrid.Models.Oracles;
 using ScenarioGrid.Models.Parts.Trading;
 using ScenarioGrid.Models.Tests.Kernel;
-using ScenarioGrid.Models.Tests.References;
-using ScenarioGrid.Models.Venues;
 using Formula = ScenarioGrid.Models.Tests.References.ManipulationCost;
 
 namespace ScenarioGrid.Models.Tests.Attacks;

@@ -1,8 +1,5 @@
-using ScenarioGrid.Models.Attacks;
-using ScenarioGrid.Models.Kernel;
 using ScenarioGrid.Models.Oracles;
 using ScenarioGrid.Models.Parts.Trading;
-using ScenarioGrid.Models.Venues;
 using Formula = ScenarioGrid.Models.Tests.References.ManipulationCost;
 using Parameters = ScenarioGrid.Models.Attacks.TwapManipulation.Parameters;
 

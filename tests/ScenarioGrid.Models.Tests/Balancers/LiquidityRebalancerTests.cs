@@ -1,6 +1,4 @@
 using ScenarioGrid.Models.Balancers;
-using ScenarioGrid.Models.Formulas.Pricing;
-using ScenarioGrid.Models.Kernel;
 using ScenarioGrid.Models.Tests.Kernel;
 using Parameters = ScenarioGrid.Models.Balancers.LiquidityRebalancer.Parameters;
 

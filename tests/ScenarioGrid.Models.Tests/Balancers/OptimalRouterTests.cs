@@ -1,5 +1,3 @@
-using ScenarioGrid.Models.Formulas.Pricing;
-using ScenarioGrid.Models.Kernel;
 using ScenarioGrid.Models.Parts.Routing;
 using static ScenarioGrid.Models.Tests.Balancers.RouterRig;
 

@@ -1,4 +1,5 @@
 using ScenarioGrid.Models.Bonds;
+using ScenarioGrid.Models.Tests.Kernel;
 using ScenarioGrid.Models.Tests.Markets;
 using Parameters = ScenarioGrid.Models.Bonds.PrincipalTokenMarket.Parameters;
 
@@ -80,7 +81,7 @@ public class PrincipalTokenMarketTests
         double Price(int days, double flow)
         {
             var market = new PrincipalTokenMarket(p);
-            var harness = new ScenarioGrid.Models.Tests.Kernel.Harness(market, 8, Day).Start();
+            var harness = new Harness(market, 8, Day).Start();
             harness.Step(days, t => harness.Set(market.MarketPrice.NetFlow, t == 0 ? flow : 0));
             return market.MarketPrice.Price.Span[0];
         }

@@ -1,7 +1,7 @@
 using ScenarioGrid.Models.Bonds;
 using ScenarioGrid.Models.Tests.Kernel;
-using Parameters = ScenarioGrid.Models.Bonds.PrincipalTokenVenue.Parameters;
 using static ScenarioGrid.Models.Tests.Parts.Trading.VenueParts;
+using Parameters = ScenarioGrid.Models.Bonds.PrincipalTokenVenue.Parameters;
 
 namespace ScenarioGrid.Models.Tests.Bonds;
 

@@ -69,7 +69,7 @@ public class CustodianTests
         Assert.Equal(2000, Of(custodian.RunningCost));
     }
 
-    private static double Of(ScenarioGrid.Models.Kernel.Lane lane) => lane.Span[0];
+    private static double Of(Lane lane) => lane.Span[0];
 
     private static (Custodian Custodian, Harness Harness) Run(Custodian.Parameters p)
     {

@@ -1,5 +1,4 @@
 using ScenarioGrid.Models.Chains;
-using ScenarioGrid.Models.Formulas.Pricing;
 using ScenarioGrid.Models.Tests.Kernel;
 
 namespace ScenarioGrid.Models.Tests.Chains;
@@ -67,7 +66,7 @@ public partial class ProofOfStakeChainTests
         Assert.Equal(0.6 * 0.9 + 0.4 * chain.Host.StaticInclusion.Span[0], chain.Host.Inclusion.Span[0], 1e-12);
         Assert.Equal(12 / chain.Host.Inclusion.Span[0], chain.Host.Delay.Span[0], 1e-9);
 
-        static double Cdf(double x) => ScenarioGrid.Models.Kernel.Gaussian.Cdf(x);
+        static double Cdf(double x) => Gaussian.Cdf(x);
     }
 
     [Fact]

@@ -1,7 +1,5 @@
 using ScenarioGrid.Models.Chains;
-using ScenarioGrid.Models.Kernel;
 using ScenarioGrid.Models.Tests.Kernel;
-using ScenarioGrid.Models.Tests.References;
 
 namespace ScenarioGrid.Models.Tests.Chains;
 

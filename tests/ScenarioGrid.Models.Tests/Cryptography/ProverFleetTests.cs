@@ -1,6 +1,5 @@
 using ScenarioGrid.Models.Cryptography;
-using ScenarioGrid.Models.Formulas.Pricing;
-using ScenarioGrid.Models.Kernel;
+using ScenarioGrid.Models.Formulas.Security;
 using ScenarioGrid.Models.Tests.Kernel;
 using static ScenarioGrid.Models.Tests.Kernel.StandardErrors;
 

@@ -1,5 +1,4 @@
 using ScenarioGrid.Models.Defences;
-using ScenarioGrid.Models.Kernel;
 using ScenarioGrid.Models.Tests.Formulas.Probability;
 using ScenarioGrid.Models.Tests.Kernel;
 

@@ -1,5 +1,4 @@
 using ScenarioGrid.Models.Governance;
-using ScenarioGrid.Models.Kernel;
 using ScenarioGrid.Models.Parts.Custody;
 using ScenarioGrid.Models.Tests.Kernel;
 

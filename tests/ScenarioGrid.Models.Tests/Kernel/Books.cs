@@ -1,5 +1,3 @@
-using ScenarioGrid.Models.Kernel;
-
 namespace ScenarioGrid.Models.Tests.Kernel;
 
 /// <summary>Double-entry check of a component under test: after each tick, change of what it holds = in less

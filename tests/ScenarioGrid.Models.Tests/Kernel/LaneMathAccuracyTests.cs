@@ -1,5 +1,4 @@
 using System.Globalization;
-using ScenarioGrid.Models.Kernel;
 
 namespace ScenarioGrid.Models.Tests.Kernel;
 

@@ -1,5 +1,3 @@
-using ScenarioGrid.Models.Kernel;
-
 namespace ScenarioGrid.Models.Tests.Kernel;
 
 /// <summary>Parts by themselves: a test calls them as their components do.</summary>

@@ -1,5 +1,3 @@
-using ScenarioGrid.Models.Kernel;
-
 namespace ScenarioGrid.Models.Tests.Kernel;
 
 /// <summary>Means over paths are what they should be within 4 standard errors.</summary>

@@ -1,4 +1,3 @@
-using ScenarioGrid.Models.Kernel;
 using ScenarioGrid.Models.Lending;
 using ScenarioGrid.Models.Parts.Credit;
 using ScenarioGrid.Models.Tests.Kernel;
@@ -88,7 +87,7 @@ internal static class LendingCases
     }
 
     /// <summary>True when two values of a parameter give different outputs in some random market.</summary>
-    public static bool Moves(ComponentKind kind, Models.Kernel.ParameterInfo parameter)
+    public static bool Moves(ComponentKind kind, ParameterInfo parameter)
     {
         var random = new Random(7);
         for (var attempt = 0; attempt < 2000; attempt++)
@@ -107,7 +106,7 @@ internal static class LendingCases
 
         return false;
 
-        double Draw(Models.Kernel.ParameterInfo x)
+        double Draw(ParameterInfo x)
         {
             var power = x.High > 1000 * Math.Max(x.Low, 1) ? 8 : 1;
             var value = x.Low + (x.High - x.Low) * Math.Pow(random.NextDouble(), power);

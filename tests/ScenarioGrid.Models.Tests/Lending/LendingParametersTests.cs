@@ -1,4 +1,3 @@
-using ScenarioGrid.Models.Kernel;
 using ScenarioGrid.Models.Lending;
 using ScenarioGrid.Models.Parts.Credit;
 using ScenarioGrid.Models.Tests.Kernel;

@@ -1,7 +1,6 @@
-using ScenarioGrid.Models.Formulas.Pricing;
-using ScenarioGrid.Models.Kernel;
+using ScenarioGrid.Kernel.MarketData;
+using ScenarioGrid.Models.Formulas.Fees;
 using ScenarioGrid.Models.Lending;
-using ScenarioGrid.Models.Records;
 using ScenarioGrid.Models.Shocks;
 using ScenarioGrid.Models.Tests.Kernel;
 using static ScenarioGrid.Models.Tests.Lending.LendingCases;

@@ -1,7 +1,4 @@
-using ScenarioGrid.Models.Kernel;
 using ScenarioGrid.Models.Lending;
-using ScenarioGrid.Models.Parts.Credit;
-using ScenarioGrid.Models.Tests.References;
 
 namespace ScenarioGrid.Models.Tests.Lending;
 

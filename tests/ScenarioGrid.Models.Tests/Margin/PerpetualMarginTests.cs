@@ -1,5 +1,4 @@
-using ScenarioGrid.Models.Formulas.Pricing;
-using ScenarioGrid.Models.Kernel;
+using ScenarioGrid.Models.Formulas.Amm;
 using ScenarioGrid.Models.Margin;
 using ScenarioGrid.Models.Parts.Credit;
 using static ScenarioGrid.Models.Tests.Margin.MarginRig;

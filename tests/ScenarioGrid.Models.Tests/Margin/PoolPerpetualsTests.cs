@@ -1,4 +1,3 @@
-using ScenarioGrid.Models.Kernel;
 using ScenarioGrid.Models.Margin;
 using ScenarioGrid.Models.Tests.Kernel;
 

@@ -120,7 +120,7 @@ public class PortfolioMarginTests
         Assert.InRange(Value(exchange.OptionAccounts.Waterfall.BadDebt), 2e6, 60e6);
     }
 
-    private static double Value(ScenarioGrid.Models.Kernel.Lane lane) => lane.Span[0];
+    private static double Value(Lane lane) => lane.Span[0];
 
     private static (PortfolioMargin Exchange, Harness Harness) Run(
         PortfolioMargin.Parameters p, (int Ticks, double Price) first, int count = 1_000_000)

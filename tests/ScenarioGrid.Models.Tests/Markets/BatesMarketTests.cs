@@ -1,4 +1,3 @@
-using ScenarioGrid.Models.Formulas.Pricing;
 using ScenarioGrid.Models.Markets;
 
 namespace ScenarioGrid.Models.Tests.Markets;

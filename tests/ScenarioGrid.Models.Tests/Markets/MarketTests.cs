@@ -1,5 +1,4 @@
 using ScenarioGrid.Models.Chains;
-using ScenarioGrid.Models.Kernel;
 using ScenarioGrid.Models.Markets;
 using ScenarioGrid.Models.Tests.Kernel;
 using ScenarioGrid.Models.Venues;

@@ -1,5 +1,4 @@
 using ScenarioGrid.Models.Formulas.Probability;
-using ScenarioGrid.Models.Kernel;
 using ScenarioGrid.Models.Markets;
 using ScenarioGrid.Models.Tests.Kernel;
 

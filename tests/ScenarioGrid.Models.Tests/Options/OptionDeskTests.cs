@@ -1,7 +1,5 @@
-using ScenarioGrid.Models.Formulas.Pricing;
-using ScenarioGrid.Models.Kernel;
+using ScenarioGrid.Models.Formulas.Options;
 using ScenarioGrid.Models.Options;
-using ScenarioGrid.Models.Parts.Options;
 using ScenarioGrid.Models.Tests.Kernel;
 
 namespace ScenarioGrid.Models.Tests.Options;

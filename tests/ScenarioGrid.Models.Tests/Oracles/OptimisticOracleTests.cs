@@ -1,6 +1,5 @@
 using ScenarioGrid.Models.Oracles;
 using ScenarioGrid.Models.Tests.Kernel;
-using ScenarioGrid.Models.Tests.References;
 using static ScenarioGrid.Models.Tests.Kernel.StandardErrors;
 
 namespace ScenarioGrid.Models.Tests.Oracles;

@@ -1,5 +1,4 @@
-using ScenarioGrid.Models.Formulas.Pricing;
-using ScenarioGrid.Models.Kernel;
+using ScenarioGrid.Models.Formulas.Options;
 using ScenarioGrid.Models.Markets;
 using ScenarioGrid.Models.Oracles;
 using ScenarioGrid.Models.Parts.Options;

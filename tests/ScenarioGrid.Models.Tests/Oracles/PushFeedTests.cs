@@ -1,8 +1,5 @@
-using ScenarioGrid.Models.Formulas.Pricing;
-using ScenarioGrid.Models.Kernel;
 using ScenarioGrid.Models.Oracles;
 using ScenarioGrid.Models.Tests.Kernel;
-using ScenarioGrid.Models.Tests.References;
 using Parameters = ScenarioGrid.Models.Oracles.PushFeed.Parameters;
 
 namespace ScenarioGrid.Models.Tests.Oracles;

@@ -1,9 +1,4 @@
-using ScenarioGrid.Models.Formulas.Pricing;
-using ScenarioGrid.Models.Kernel;
-using ScenarioGrid.Models.Oracles;
-using ScenarioGrid.Models.Tests.Kernel;
 using Parameters = ScenarioGrid.Models.Oracles.TwapOracle.Parameters;
-using ScenarioGrid.Models.Tests.References;
 
 namespace ScenarioGrid.Models.Tests.Oracles;
 

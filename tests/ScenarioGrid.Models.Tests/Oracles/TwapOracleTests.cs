@@ -1,5 +1,3 @@
-using ScenarioGrid.Models.Formulas.Pricing;
-using ScenarioGrid.Models.Kernel;
 using ScenarioGrid.Models.Oracles;
 using ScenarioGrid.Models.Tests.Kernel;
 using Parameters = ScenarioGrid.Models.Oracles.TwapOracle.Parameters;

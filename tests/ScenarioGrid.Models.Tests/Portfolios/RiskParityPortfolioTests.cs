@@ -1,4 +1,3 @@
-using ScenarioGrid.Models.Kernel;
 using ScenarioGrid.Models.Portfolios;
 using ScenarioGrid.Models.Tests.Kernel;
 using static ScenarioGrid.Models.Portfolios.RiskParityPortfolio;

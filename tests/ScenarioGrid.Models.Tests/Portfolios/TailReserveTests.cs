@@ -1,5 +1,3 @@
-using ScenarioGrid.Models.Formulas.Pricing;
-using ScenarioGrid.Models.Kernel;
 using ScenarioGrid.Models.Markets;
 using ScenarioGrid.Models.Portfolios;
 using ScenarioGrid.Models.Tests.Kernel;

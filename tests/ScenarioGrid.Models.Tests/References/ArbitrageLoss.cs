@@ -1,5 +1,3 @@
-using ScenarioGrid.Models.Kernel;
-
 namespace ScenarioGrid.Models.Tests.References;
 
 /// <summary>What a constant-product pool is expected to lose to arbitrageurs, and what moves its price.</summary>

@@ -1,6 +1,4 @@
-using ScenarioGrid.Models.Chains;
-using ScenarioGrid.Models.Formulas.Pricing;
-using ScenarioGrid.Models.Tests.References;
+using ScenarioGrid.Models.Formulas.Fees;
 
 namespace ScenarioGrid.Models.Tests.References;
 

@@ -1,5 +1,3 @@
-using ScenarioGrid.Models.Formulas.Pricing;
-
 namespace ScenarioGrid.Models.Tests.References;
 
 /// <summary>Result of a batch.</summary>

@@ -1,4 +1,3 @@
-using ScenarioGrid.Models.Formulas.Probability;
 namespace ScenarioGrid.Models.Tests.References;
 
 /// <summary>Chance of at least k successes in n exchangeable trials that share a random probability of

@@ -1,5 +1,4 @@
 using ScenarioGrid.Models.Formulas.Probability;
-using ScenarioGrid.Models.Kernel;
 
 namespace ScenarioGrid.Models.Tests.References;
 

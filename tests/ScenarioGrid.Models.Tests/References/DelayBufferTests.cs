@@ -1,4 +1,3 @@
-using ScenarioGrid.Models.Kernel;
 using ScenarioGrid.Models.Parts.Blocks;
 
 namespace ScenarioGrid.Models.Tests.References;

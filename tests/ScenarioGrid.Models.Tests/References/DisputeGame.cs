@@ -1,5 +1,3 @@
-using ScenarioGrid.Models.Kernel;
-
 namespace ScenarioGrid.Models.Tests.References;
 
 /// <summary>What a false claim in an optimistic rollup can hope for, and the bond that deters it.</summary>

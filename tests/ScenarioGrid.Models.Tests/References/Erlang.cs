@@ -1,6 +1,3 @@
-using ScenarioGrid.Models.Formulas.Queueing;
-using ScenarioGrid.Models.Kernel;
-
 namespace ScenarioGrid.Models.Tests.References;
 
 /// <summary>Many equal servers behind one line: no dispatcher can do better at equal capacity.</summary>

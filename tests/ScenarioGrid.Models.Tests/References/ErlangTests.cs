@@ -1,6 +1,3 @@
-using ScenarioGrid.Models.Formulas.Queueing;
-using ScenarioGrid.Models.Tests.References;
-
 namespace ScenarioGrid.Models.Tests.References;
 
 public class ErlangTests

@@ -1,5 +1,3 @@
-using ScenarioGrid.Models.Tests.References;
-
 namespace ScenarioGrid.Models.Tests.References;
 
 public class KouCumulantsTests

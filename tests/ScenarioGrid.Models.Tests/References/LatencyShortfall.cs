@@ -1,5 +1,3 @@
-using ScenarioGrid.Models.Kernel;
-
 namespace ScenarioGrid.Models.Tests.References;
 
 /// <summary>The shortfall of a long position that is sold some time after its trigger: a put on the bankruptcy

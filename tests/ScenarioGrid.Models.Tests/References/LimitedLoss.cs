@@ -1,5 +1,3 @@
-using ScenarioGrid.Models.Kernel;
-
 namespace ScenarioGrid.Models.Tests.References;
 
 /// <summary>What a thief takes through a rate limit before detection and response stop it.</summary>

@@ -1,5 +1,3 @@
-using ScenarioGrid.Models.Formulas.Pricing;
-
 namespace ScenarioGrid.Models.Tests.References;
 
 /// <summary>Where to put liquidity L when venue v meets the demand f and a trade f costs f^2/L.</summary>

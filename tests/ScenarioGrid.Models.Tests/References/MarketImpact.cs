@@ -1,5 +1,3 @@
-using ScenarioGrid.Models.Kernel;
-
 namespace ScenarioGrid.Models.Tests.References;
 
 /// <summary>The price impact of an order in a book whose depth within the displacement d is A d^b.</summary>

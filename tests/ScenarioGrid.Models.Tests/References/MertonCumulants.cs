@@ -35,5 +35,5 @@ public static class MertonCumulants
 
     /// <summary>Expected relative change of the price at a jump: exp(m + d^2/2) - 1.</summary>
     public static double Growth(double mean, double deviation) =>
-        Models.Kernel.LaneMath.Expm1(mean + deviation * deviation / 2);
+        LaneMath.Expm1(mean + deviation * deviation / 2);
 }

@@ -1,5 +1,4 @@
-using ScenarioGrid.Models.Formulas.Pricing;
-using ScenarioGrid.Models.Kernel;
+using ScenarioGrid.Models.Formulas.Routing;
 
 namespace ScenarioGrid.Models.Tests.References;
 

@@ -1,7 +1,6 @@
+using ScenarioGrid.Models.Formulas.Amm;
+using ScenarioGrid.Models.Formulas.Routing;
 using Pool = ScenarioGrid.Models.Tests.References.MultiAssetRouting.Pool;
-using ScenarioGrid.Models.Kernel;
-using ScenarioGrid.Models.Formulas.Pricing;
-using ScenarioGrid.Models.Tests.References;
 
 namespace ScenarioGrid.Models.Tests.References;
 

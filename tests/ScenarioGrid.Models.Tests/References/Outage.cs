@@ -1,4 +1,3 @@
-using ScenarioGrid.Models.Formulas.Queueing;
 namespace ScenarioGrid.Models.Tests.References;
 
 /// <summary>Requests that pile up while nothing is served, and what it takes to work them off: a fluid.</summary>

@@ -1,6 +1,3 @@
-using ScenarioGrid.Models.Formulas.Pricing;
-using ScenarioGrid.Models.Kernel;
-
 namespace ScenarioGrid.Models.Tests.References;
 
 /// <summary>Characteristic functions E exp(i z X) of the log of the price over its forward.</summary>

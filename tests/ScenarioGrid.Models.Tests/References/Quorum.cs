@@ -1,5 +1,3 @@
-using ScenarioGrid.Models.Formulas.Probability;
-
 namespace ScenarioGrid.Models.Tests.References;
 
 /// <summary>k-of-n signers: what a quorum needs, how likely it is stolen, how likely and how fast it signs.</summary>

@@ -1,4 +1,3 @@
-using ScenarioGrid.Models.References;
 using System.Globalization;
 
 namespace ScenarioGrid.Models.Tests.References;

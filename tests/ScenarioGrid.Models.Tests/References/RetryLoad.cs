@@ -1,5 +1,3 @@
-using ScenarioGrid.Models.Kernel;
-
 namespace ScenarioGrid.Models.Tests.References;
 
 /// <summary>Load of a server whose clients try again when an answer takes too long, while it goes on working on what

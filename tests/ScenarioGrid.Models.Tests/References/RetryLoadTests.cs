@@ -1,5 +1,3 @@
-using ScenarioGrid.Models.Formulas.Queueing;
-
 namespace ScenarioGrid.Models.Tests.References;
 
 public class RetryLoadTests

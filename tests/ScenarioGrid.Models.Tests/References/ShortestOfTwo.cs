@@ -1,4 +1,3 @@
-using ScenarioGrid.Models.Formulas.Queueing;
 namespace ScenarioGrid.Models.Tests.References;
 
 /// <summary>Two equal servers with a line each; every request joins the shorter line.</summary>

@@ -1,4 +1,3 @@
-using ScenarioGrid.Models.Formulas.Queueing;
 namespace ScenarioGrid.Models.Tests.References;
 
 /// <summary>One server with Poisson arrivals, first come first served.</summary>

@@ -1,5 +1,3 @@
-using ScenarioGrid.Models.Kernel;
-
 namespace ScenarioGrid.Models.Tests.References;
 
 /// <summary>Auctions with a Poisson number of bidders, where one who is alone pays nothing.</summary>

@@ -1,4 +1,3 @@
-using ScenarioGrid.Models.Formulas.Probability;
 namespace ScenarioGrid.Models.Tests.References;
 
 /// <summary>Runs of successes in independent trials: consecutive blocks of one proposer.</summary>

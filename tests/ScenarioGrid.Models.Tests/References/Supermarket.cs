@@ -1,6 +1,3 @@
-using ScenarioGrid.Models.Formulas.Queueing;
-using ScenarioGrid.Models.Kernel;
-
 namespace ScenarioGrid.Models.Tests.References;
 
 /// <summary>Each request looks at d servers at random and joins the shortest line, with very many servers.</summary>

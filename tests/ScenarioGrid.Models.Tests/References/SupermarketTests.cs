@@ -1,6 +1,3 @@
-using ScenarioGrid.Models.Formulas.Queueing;
-using ScenarioGrid.Models.Tests.References;
-
 using ScenarioGrid.Models.Tests.Formulas.Queueing;
 
 namespace ScenarioGrid.Models.Tests.References;

@@ -1,4 +1,3 @@
-using ScenarioGrid.Models.Oracles;
 using System.Numerics;
 
 namespace ScenarioGrid.Models.Tests.References;

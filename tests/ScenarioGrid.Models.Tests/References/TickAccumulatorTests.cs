@@ -1,6 +1,4 @@
 using System.Numerics;
-using ScenarioGrid.Models.Oracles;
-using ScenarioGrid.Models.Tests.References;
 
 namespace ScenarioGrid.Models.Tests.References;
 

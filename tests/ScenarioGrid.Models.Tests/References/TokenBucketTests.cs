@@ -1,4 +1,3 @@
-
 namespace ScenarioGrid.Models.Tests.References;
 
 public class TokenBucketTests

@@ -1,6 +1,3 @@
-using ScenarioGrid.Models.Formulas.Pricing;
-using ScenarioGrid.Models.Kernel;
-
 namespace ScenarioGrid.Models.Tests.References;
 
 /// <summary>How far a smoothed price lags behind a price that diffuses with volatility sigma.</summary>

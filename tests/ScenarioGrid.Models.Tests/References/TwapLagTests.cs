@@ -1,7 +1,3 @@
-using ScenarioGrid.Models.Formulas.Pricing;
-using ScenarioGrid.Models.Kernel;
-using ScenarioGrid.Models.Tests.References;
-
 namespace ScenarioGrid.Models.Tests.References;
 
 public class TwapLagTests

@@ -1,4 +1,3 @@
-using ScenarioGrid.Models.Formulas.Probability;
 namespace ScenarioGrid.Models.Tests.References;
 
 /// <summary>Chance that independent events of unequal probability, each with a whole weight, together reach a

@@ -1,5 +1,3 @@
-using ScenarioGrid.Models.Formulas.Probability;
-
 using ScenarioGrid.Models.Tests.Formulas.Probability;
 
 namespace ScenarioGrid.Models.Tests.References;

@@ -1,4 +1,3 @@
-using ScenarioGrid.Models.Kernel;
 using ScenarioGrid.Models.Tests.Parts.Claims;
 
 namespace ScenarioGrid.Models.Tests.References;

@@ -1,4 +1,4 @@
-using ScenarioGrid.Models.Formulas.Pricing;
+using ScenarioGrid.Models.Formulas.Options;
 using ScenarioGrid.Models.Services;
 using ScenarioGrid.Models.Tests.Kernel;
 using Parameters = ScenarioGrid.Models.Services.OnChainPricer.Parameters;

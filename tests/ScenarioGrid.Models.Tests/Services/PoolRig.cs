@@ -1,4 +1,3 @@
-using ScenarioGrid.Models.Kernel;
 using ScenarioGrid.Models.Parts.Services;
 using ScenarioGrid.Models.Services;
 using ScenarioGrid.Models.Tests.Kernel;

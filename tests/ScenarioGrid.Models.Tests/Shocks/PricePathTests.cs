@@ -1,5 +1,4 @@
-using ScenarioGrid.Models.Kernel;
-using ScenarioGrid.Models.Records;
+using ScenarioGrid.Kernel.MarketData;
 using ScenarioGrid.Models.Shocks;
 
 namespace ScenarioGrid.Models.Tests.Shocks;

@@ -1,5 +1,3 @@
-using ScenarioGrid.Models.Kernel;
-
 namespace ScenarioGrid.Models.Tests.Shocks;
 
 /// <summary>What every shock obeys, for random parameters within their bounds.</summary>

@@ -1,6 +1,5 @@
-using ScenarioGrid.Models.Formulas.Pricing;
-using ScenarioGrid.Models.Kernel;
-using ScenarioGrid.Models.Parts.Trading;
+using ScenarioGrid.Models.Formulas.Amm;
+using ScenarioGrid.Models.Tests.Parts.Trading;
 using static ScenarioGrid.Models.Tests.Kernel.StandardErrors;
 using static ScenarioGrid.Models.Tests.Parts.Trading.VenueParts;
 

@@ -1,6 +1,4 @@
-using ScenarioGrid.Models.Formulas.Pricing;
-using ScenarioGrid.Models.Kernel;
-using ScenarioGrid.Models.Parts.Trading;
+using ScenarioGrid.Models.Formulas.Amm;
 using ScenarioGrid.Models.Tests.Parts.Trading;
 using ScenarioGrid.Models.Venues;
 using static ScenarioGrid.Models.Tests.Kernel.StandardErrors;

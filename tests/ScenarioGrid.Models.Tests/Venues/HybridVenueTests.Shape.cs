@@ -1,5 +1,4 @@
 using ScenarioGrid.Models.Parts.Trading;
-using ScenarioGrid.Models.Venues;
 using Parameters = ScenarioGrid.Models.Venues.HybridVenue.Parameters;
 
 namespace ScenarioGrid.Models.Tests.Venues;

@@ -1,5 +1,4 @@
-using ScenarioGrid.Models.Formulas.Pricing;
-using ScenarioGrid.Models.Kernel;
+using ScenarioGrid.Models.Formulas.Amm;
 using ScenarioGrid.Models.Parts.Trading;
 using ScenarioGrid.Models.Tests.Kernel;
 using ScenarioGrid.Models.Venues;

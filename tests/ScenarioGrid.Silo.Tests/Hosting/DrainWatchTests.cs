@@ -1,5 +1,7 @@
 using Microsoft.Extensions.Logging.Abstractions;
-using ScenarioGrid.Grains;
+using ScenarioGrid.Grains.JobStore;
+using ScenarioGrid.Grains.Liveness;
+using ScenarioGrid.Silo.Hosting;
 
 namespace ScenarioGrid.Silo.Tests.Hosting;
 

@@ -1,7 +1,10 @@
 using Microsoft.Extensions.DependencyInjection;
-using ScenarioGrid.Grains;
+using ScenarioGrid.Grains.Liveness;
+using ScenarioGrid.Grains.Tests;
+using ScenarioGrid.Silo.Hosting;
+using ScenarioGrid.Silo.Tests.Web.Api;
 
-namespace ScenarioGrid.Silo.Tests.Http;
+namespace ScenarioGrid.Silo.Tests.Hosting;
 
 public class HealthRoutesTests
 {

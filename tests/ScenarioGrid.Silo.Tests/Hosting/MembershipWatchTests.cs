@@ -4,7 +4,9 @@ using Microsoft.Extensions.Hosting;
 using Microsoft.Extensions.Logging.Abstractions;
 using Orleans;
 using Orleans.Runtime;
-using ScenarioGrid.Grains;
+using ScenarioGrid.Grains.Liveness;
+using ScenarioGrid.Grains.Tests;
+using ScenarioGrid.Silo.Hosting;
 
 namespace ScenarioGrid.Silo.Tests.Hosting;
 

@@ -2,6 +2,7 @@ using System.Net;
 using System.Net.Sockets;
 using System.Reflection;
 using Orleans.Runtime;
+using ScenarioGrid.Silo.Hosting;
 using ScenarioGrid.Silo.Tests.Logging;
 
 namespace ScenarioGrid.Silo.Tests.Hosting;

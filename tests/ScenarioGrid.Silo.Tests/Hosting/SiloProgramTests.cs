@@ -4,12 +4,12 @@ using System.Net;
 using System.Net.Sockets;
 using System.Security.Cryptography;
 using System.Text;
-using ScenarioGrid.Grains;
 using ScenarioGrid.Silo.Tests.Store;
+using ScenarioGrid.Web.Security;
 using StackExchange.Redis;
-using Role = ScenarioGrid.Grains.Role;
+using Role = ScenarioGrid.Client.Contracts.Role;
 
-namespace ScenarioGrid.Silo.Tests;
+namespace ScenarioGrid.Silo.Tests.Hosting;
 
 /// <summary>The silo as a process of its own.</summary>
 public sealed class SiloProgramTests : IDisposable

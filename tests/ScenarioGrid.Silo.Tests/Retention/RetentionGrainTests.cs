@@ -2,7 +2,10 @@ using Microsoft.Extensions.DependencyInjection;
 using Microsoft.Extensions.Hosting;
 using Microsoft.Extensions.Logging.Abstractions;
 using Orleans;
-using ScenarioGrid.Grains;
+using ScenarioGrid.Client.Contracts;
+using ScenarioGrid.Grains.JobStore;
+using ScenarioGrid.Silo.Retention;
+using ScenarioGrid.Silo.Settings;
 using ScenarioGrid.Silo.Tests.Hosting;
 
 namespace ScenarioGrid.Silo.Tests.Retention;

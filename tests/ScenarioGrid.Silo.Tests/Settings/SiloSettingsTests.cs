@@ -1,4 +1,7 @@
 using System.Net;
+using ScenarioGrid.Client.Redis;
+using ScenarioGrid.Client.Security;
+using ScenarioGrid.Silo.Settings;
 
 namespace ScenarioGrid.Silo.Tests.Settings;
 

@@ -1,4 +1,7 @@
-using ScenarioGrid.Grains;
+using ScenarioGrid.Client.Contracts;
+using ScenarioGrid.Client.Redis;
+using ScenarioGrid.Grains.JobStore;
+using ScenarioGrid.Silo.Store;
 
 namespace ScenarioGrid.Silo.Tests.Store;
 
@@ -38,8 +41,8 @@ public sealed class AdmissionTests(RedisServer server) : IClassFixture<RedisServ
                 new StoreEffect.Include(LedgerKeys.Campaigns, record.Id)));
         }));
         var (front, _) = await PlainSilo.Start(store, "silo");
-        var all = await front.List(new Caller("eve", Grains.Role.Operator));
+        var all = await front.List(new Caller("eve", Role.Operator));
         Assert.Equal((1000, "c1199", "c200"), (all.Length, all[0].Campaign, all[^1].Campaign));
-        Assert.Equal(120, (await front.List(new Caller("bob", Grains.Role.Viewer))).Length);
+        Assert.Equal(120, (await front.List(new Caller("bob", Role.Viewer))).Length);
     }
 }

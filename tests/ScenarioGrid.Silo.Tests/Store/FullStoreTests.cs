@@ -1,5 +1,8 @@
-using ScenarioGrid.Data;
-using ScenarioGrid.Grains;
+using ScenarioGrid.Client.Contracts;
+using ScenarioGrid.Client.Redis;
+using ScenarioGrid.Engine.MarketData;
+using ScenarioGrid.Grains.JobStore;
+using ScenarioGrid.Silo.Store;
 
 namespace ScenarioGrid.Silo.Tests.Store;
 

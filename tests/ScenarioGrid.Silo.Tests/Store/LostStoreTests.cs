@@ -1,4 +1,8 @@
-using ScenarioGrid.Grains;
+using ScenarioGrid.Client.Contracts;
+using ScenarioGrid.Client.Redis;
+using ScenarioGrid.Grains.Gateway;
+using ScenarioGrid.Grains.JobStore;
+using ScenarioGrid.Silo.Store;
 using StackExchange.Redis;
 
 namespace ScenarioGrid.Silo.Tests.Store;
@@ -6,7 +10,7 @@ namespace ScenarioGrid.Silo.Tests.Store;
 /// <summary>A store that lost its data is said to whoever comes back, however late.</summary>
 public sealed class LostStoreTests(RedisServer server) : IClassFixture<RedisServer>
 {
-    private static readonly Caller s_ann = new("ann", Grains.Role.Submitter);
+    private static readonly Caller s_ann = new("ann", Role.Submitter);
 
     [Fact]
     public async Task Silos_that_start_on_the_emptied_store_still_say_that_campaigns_were_lost()

@@ -1,6 +1,10 @@
 using Microsoft.Extensions.Logging.Abstractions;
-using ScenarioGrid.Grains;
-using ScenarioGrid.Models.Kernel;
+using ScenarioGrid.Grains.Execution;
+using ScenarioGrid.Grains.Gateway;
+using ScenarioGrid.Grains.JobStore;
+using ScenarioGrid.Grains.Liveness;
+using ScenarioGrid.Grains.Scheduling;
+using ScenarioGrid.Kernel.Components;
 
 namespace ScenarioGrid.Silo.Tests.Store;
 

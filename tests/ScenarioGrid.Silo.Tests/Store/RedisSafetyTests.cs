@@ -1,4 +1,7 @@
-using ScenarioGrid.Grains;
+using ScenarioGrid.Client.Redis;
+using ScenarioGrid.Grains.JobStore;
+using ScenarioGrid.Silo.Hosting;
+using ScenarioGrid.Silo.Store;
 using ScenarioGrid.Silo.Tests.Logging;
 using StackExchange.Redis;
 

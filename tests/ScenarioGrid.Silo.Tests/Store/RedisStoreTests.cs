@@ -1,6 +1,8 @@
 using System.Collections.Concurrent;
-using ScenarioGrid.Grains;
-using ScenarioGrid.Grains.Tests.Ledger;
+using ScenarioGrid.Client.Redis;
+using ScenarioGrid.Grains.JobStore;
+using ScenarioGrid.Grains.Tests.JobStore;
+using ScenarioGrid.Silo.Store;
 using StackExchange.Redis;
 
 namespace ScenarioGrid.Silo.Tests.Store;

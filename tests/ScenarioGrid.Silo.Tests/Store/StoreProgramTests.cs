@@ -1,5 +1,7 @@
 using System.Diagnostics;
-using ScenarioGrid.Grains;
+using ScenarioGrid.Client.Redis;
+using ScenarioGrid.Grains.JobStore;
+using ScenarioGrid.Silo.Store;
 
 namespace ScenarioGrid.Silo.Tests.Store;
 

@@ -1,10 +1,14 @@
 using System.Text;
-using ScenarioGrid.Campaigns;
-using ScenarioGrid.Frontiers;
-using ScenarioGrid.Models.Kernel;
-using ScenarioGrid.Reports;
-using ScenarioGrid.Scenarios;
-using ScenarioGrid.Tests.Campaigns;
+using ScenarioGrid.Analysis.Assessment;
+using ScenarioGrid.Analysis.Selection;
+using ScenarioGrid.Engine.Campaigns;
+using ScenarioGrid.Engine.Diagnostics;
+using ScenarioGrid.Engine.Loading;
+using ScenarioGrid.Engine.Simulation;
+using ScenarioGrid.Engine.Yaml;
+using ScenarioGrid.Kernel.Components;
+using ScenarioGrid.Kernel.Numerics;
+using ScenarioGrid.Tests.Engine.Loading;
 
 namespace ScenarioGrid.Tests.Bands;
 

@@ -1,4 +1,4 @@
-using ScenarioGrid.Reports;
+using ScenarioGrid.Reporting.Summary;
 
 namespace ScenarioGrid.Tests.Bands;
 

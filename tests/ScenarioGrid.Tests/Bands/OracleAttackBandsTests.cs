@@ -1,4 +1,4 @@
-using ScenarioGrid.Campaigns;
+using ScenarioGrid.Engine.Campaigns;
 
 namespace ScenarioGrid.Tests.Bands;
 

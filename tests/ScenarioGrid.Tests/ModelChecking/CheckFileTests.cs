@@ -1,9 +1,9 @@
 using System.Numerics;
 using System.Text;
-using ScenarioGrid.Campaigns;
-using ScenarioGrid.Checks;
+using ScenarioGrid.Engine.Diagnostics;
+using ScenarioGrid.ModelChecking;
 
-namespace ScenarioGrid.Tests.Checks;
+namespace ScenarioGrid.Tests.ModelChecking;
 
 public class CheckFileTests
 {

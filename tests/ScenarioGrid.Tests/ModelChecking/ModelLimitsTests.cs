@@ -1,6 +1,7 @@
-using ScenarioGrid.Campaigns;
+using ScenarioGrid.Engine.Diagnostics;
+using ScenarioGrid.ModelChecking;
 
-namespace ScenarioGrid.Tests.Checks;
+namespace ScenarioGrid.Tests.ModelChecking;
 
 /// <summary>Short files that would expand to enormous models.</summary>
 public class ModelLimitsTests
@@ -63,7 +64,7 @@ public class ModelLimitsTests
         var bytes = System.Text.Encoding.UTF8.GetBytes($"sweep: {{{string.Join(", ", axes)}}}");
         var problems = new Problems();
 
-        ScenarioGrid.Checks.CheckConstants.Sweep("m", bytes, problems);
+        CheckConstants.Sweep("m", bytes, problems);
 
         Assert.Equal("RANGE", Assert.Single(problems.Sorted()).Code);
     }

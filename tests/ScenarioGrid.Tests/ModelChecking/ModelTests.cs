@@ -1,11 +1,11 @@
 using System.Globalization;
 using System.Numerics;
-using ScenarioGrid.Assessment;
-using ScenarioGrid.Campaigns;
-using ScenarioGrid.Checks;
-using ScenarioGrid.Tests.Campaigns;
+using ScenarioGrid.Engine.Diagnostics;
+using ScenarioGrid.Engine.Statistics;
+using ScenarioGrid.ModelChecking;
+using ScenarioGrid.Tests.Engine.Loading;
 
-namespace ScenarioGrid.Tests.Checks;
+namespace ScenarioGrid.Tests.ModelChecking;
 
 /// <summary>Shipped models against what TLC and an independent program counted: security.md section 13.</summary>
 public class ModelTests

@@ -1,7 +1,7 @@
 using System.Numerics;
-using static ScenarioGrid.Tests.Checks.ReferenceFormula;
+using static ScenarioGrid.Tests.ModelChecking.ReferenceFormula;
 
-namespace ScenarioGrid.Tests.Checks;
+namespace ScenarioGrid.Tests.ModelChecking;
 
 /// <summary>How a random model relates to symmetry.</summary>
 public enum SymmetryUse

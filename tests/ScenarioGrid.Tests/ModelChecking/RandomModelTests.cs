@@ -1,11 +1,11 @@
 using System.Collections.Immutable;
 using System.Numerics;
-using ScenarioGrid.Campaigns;
-using ScenarioGrid.Checks;
+using ScenarioGrid.Engine.Diagnostics;
+using ScenarioGrid.ModelChecking;
 using Xunit.Abstractions;
-using static ScenarioGrid.Tests.Checks.ReferenceFormula;
+using static ScenarioGrid.Tests.ModelChecking.ReferenceFormula;
 
-namespace ScenarioGrid.Tests.Checks;
+namespace ScenarioGrid.Tests.ModelChecking;
 
 /// <summary>The compiled checker against <see cref="ReferenceChecker"/> on random models.</summary>
 public class RandomModelTests(ITestOutputHelper output)

@@ -1,7 +1,7 @@
 using System.Numerics;
 using Values = System.Collections.Immutable.ImmutableSortedDictionary<string, System.Numerics.BigInteger>;
 
-namespace ScenarioGrid.Tests.Checks;
+namespace ScenarioGrid.Tests.ModelChecking;
 
 /// <summary>A reachable state of the reference interpreter.</summary>
 /// <param name="values">The value of each variable and array element.</param>

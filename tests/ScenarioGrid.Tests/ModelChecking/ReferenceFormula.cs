@@ -1,7 +1,7 @@
 using System.Numerics;
 using Values = System.Collections.Immutable.ImmutableSortedDictionary<string, System.Numerics.BigInteger>;
 
-namespace ScenarioGrid.Tests.Checks;
+namespace ScenarioGrid.Tests.ModelChecking;
 
 /// <summary>A formula as text for the checker, with its meaning as a plain function.</summary>
 /// <remarks>It shares no code with the checker. All values are big integers, and conditions are 0 or 1. An undefined

@@ -1,9 +1,9 @@
 using System.Text.RegularExpressions;
-using ScenarioGrid.Assessment;
-using ScenarioGrid.Checks;
-using ScenarioGrid.Tests.Campaigns;
+using ScenarioGrid.Engine.Statistics;
+using ScenarioGrid.ModelChecking;
+using ScenarioGrid.Tests.Engine.Loading;
 
-namespace ScenarioGrid.Tests.Checks;
+namespace ScenarioGrid.Tests.ModelChecking;
 
 /// <summary>Models for which a checker could wrongly report a pass.</summary>
 public class SoundnessTests

@@ -1,6 +1,7 @@
-using ScenarioGrid.Models.Kernel;
+using ScenarioGrid.Kernel.Components;
+using ScenarioGrid.Kernel.Numerics;
 
-namespace ScenarioGrid.Tests.Laws;
+namespace ScenarioGrid.Tests.Properties;
 
 /// <summary>No clock, no shared state, no randomness of its own.</summary>
 internal sealed class SameBitsAgain : Law

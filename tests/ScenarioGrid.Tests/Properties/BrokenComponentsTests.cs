@@ -1,7 +1,7 @@
-using ScenarioGrid.Models.Kernel;
-using ScenarioGrid.Tests.Laws.Broken;
+using ScenarioGrid.Kernel.Components;
+using ScenarioGrid.Tests.Properties.Broken;
 
-namespace ScenarioGrid.Tests.Laws;
+namespace ScenarioGrid.Tests.Properties;
 
 /// <summary>A law that catches nothing proves nothing: each is shown a component broken on purpose.</summary>
 public class BrokenComponentsTests

@@ -1,7 +1,7 @@
 using Xunit.Abstractions;
 using Xunit.Sdk;
 
-namespace ScenarioGrid.Tests.Laws;
+namespace ScenarioGrid.Tests.Properties;
 
 /// <summary>Laws of one kind run one after another, as they share its scenarios; any order is right.</summary>
 public sealed class ByKind : ITestCaseOrderer

@@ -1,6 +1,7 @@
-using ScenarioGrid.Models.Kernel;
+using ScenarioGrid.Kernel.Components;
+using ScenarioGrid.Kernel.Units;
 
-namespace ScenarioGrid.Tests.Laws;
+namespace ScenarioGrid.Tests.Properties;
 
 /// <summary>The laws on every component and shock of ScenarioGrid; a new one is under them as soon as it
 /// exists.</summary>

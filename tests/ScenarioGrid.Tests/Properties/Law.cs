@@ -1,6 +1,6 @@
-using ScenarioGrid.Models.Kernel;
+using ScenarioGrid.Kernel.Components;
 
-namespace ScenarioGrid.Tests.Laws;
+namespace ScenarioGrid.Tests.Properties;
 
 /// <summary>What every component obeys, whatever it models.</summary>
 internal abstract class Law

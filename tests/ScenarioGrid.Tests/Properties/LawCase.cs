@@ -1,7 +1,8 @@
-using ScenarioGrid.Instances;
-using ScenarioGrid.Models.Kernel;
+using ScenarioGrid.Engine.Simulation;
+using ScenarioGrid.Kernel.Components;
+using ScenarioGrid.Kernel.Numerics;
 
-namespace ScenarioGrid.Tests.Laws;
+namespace ScenarioGrid.Tests.Properties;
 
 /// <summary>One random scenario of one kind: parameter values, clock, and everything the component is fed.</summary>
 internal sealed record LawCase(

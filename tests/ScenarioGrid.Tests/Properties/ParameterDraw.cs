@@ -1,7 +1,8 @@
 using System.Collections.Concurrent;
-using ScenarioGrid.Models.Kernel;
+using ScenarioGrid.Kernel.Components;
+using ScenarioGrid.Kernel.Units;
 
-namespace ScenarioGrid.Tests.Laws;
+namespace ScenarioGrid.Tests.Properties;
 
 /// <summary>Random parameter values of a kind: inside their bounds and in keeping with the rules between
 /// them.</summary>

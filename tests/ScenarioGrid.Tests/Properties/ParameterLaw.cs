@@ -1,6 +1,6 @@
-using ScenarioGrid.Models.Kernel;
+using ScenarioGrid.Kernel.Components;
 
-namespace ScenarioGrid.Tests.Laws;
+namespace ScenarioGrid.Tests.Properties;
 
 /// <summary>A parameter that moves nothing is a lie: in some scenario another value gives other bits.</summary>
 internal sealed class EveryParameterMatters : Law

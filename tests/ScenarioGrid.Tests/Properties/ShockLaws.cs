@@ -1,6 +1,6 @@
-using ScenarioGrid.Models.Kernel;
+using ScenarioGrid.Kernel.Components;
 
-namespace ScenarioGrid.Tests.Laws;
+namespace ScenarioGrid.Tests.Properties;
 
 /// <summary>What every shock obeys.</summary>
 internal static class ShockLaws

@@ -1,7 +1,7 @@
 using System.Collections.Concurrent;
-using ScenarioGrid.Models.Kernel;
+using ScenarioGrid.Kernel.Components;
 
-namespace ScenarioGrid.Tests.Laws;
+namespace ScenarioGrid.Tests.Properties;
 
 /// <summary>The scenarios of one kind, each drawn and run once for all laws that look at it.</summary>
 internal sealed class Trials

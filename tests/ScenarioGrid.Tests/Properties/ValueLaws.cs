@@ -1,7 +1,7 @@
-using ScenarioGrid.Models.Kernel;
-using ScenarioGrid.Scenarios;
+using ScenarioGrid.Engine.Simulation;
+using ScenarioGrid.Kernel.Components;
 
-namespace ScenarioGrid.Tests.Laws;
+namespace ScenarioGrid.Tests.Properties;
 
 /// <summary>No lane is ever infinite or not a number.</summary>
 internal sealed class ValuesAreFinite : Law

@@ -4,7 +4,7 @@ using System.Net.WebSockets;
 using System.Text.Json;
 using System.Text.Json.Nodes;
 
-namespace ScenarioGrid.Tests.Reports;
+namespace ScenarioGrid.Tests.Reporting;
 
 /// <summary>A headless Chromium of its own, driven by DevTools; gone with children and files when disposed.</summary>
 internal sealed class Browser : IAsyncDisposable

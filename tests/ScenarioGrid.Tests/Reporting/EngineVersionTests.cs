@@ -1,8 +1,8 @@
 using System.Reflection.PortableExecutable;
-using ScenarioGrid.Models.Kernel;
-using ScenarioGrid.Reports.Runs;
+using ScenarioGrid.Kernel.Components;
+using ScenarioGrid.Storage;
 
-namespace ScenarioGrid.Tests.Reports;
+namespace ScenarioGrid.Tests.Reporting;
 
 /// <summary>What tells one engine from another.</summary>
 public class EngineVersionTests

@@ -1,7 +1,7 @@
-using ScenarioGrid.Assessment;
-using ScenarioGrid.Reports;
+using ScenarioGrid.Analysis.Assessment;
+using ScenarioGrid.Reporting.Summary;
 
-namespace ScenarioGrid.Tests.Reports;
+namespace ScenarioGrid.Tests.Reporting;
 
 /// <summary>Selects the sentences of a report by the codes of their findings.</summary>
 internal static class FindingSentences

@@ -1,8 +1,8 @@
-using ScenarioGrid.Assessment;
-using ScenarioGrid.Reports;
+using ScenarioGrid.Analysis.Assessment;
+using ScenarioGrid.Reporting.Summary;
 using ScenarioGrid.Tests.Bands;
 
-namespace ScenarioGrid.Tests.Reports;
+namespace ScenarioGrid.Tests.Reporting;
 
 public class HorizonTooShortTests
 {

@@ -1,8 +1,10 @@
 using System.Text;
-using ScenarioGrid.Reports;
-using ScenarioGrid.Reports.Charts;
+using ScenarioGrid.Analysis.Assessment;
+using ScenarioGrid.Reporting.Charts;
+using ScenarioGrid.Reporting.Formats;
+using ScenarioGrid.Reporting.Summary;
 
-namespace ScenarioGrid.Tests.Reports;
+namespace ScenarioGrid.Tests.Reporting;
 
 /// <summary>Cells beside the sweep in reports.</summary>
 public class PackagesTests

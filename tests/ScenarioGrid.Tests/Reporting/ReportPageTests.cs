@@ -1,6 +1,7 @@
-using ScenarioGrid.Reports;
+using ScenarioGrid.Analysis.Assessment;
+using ScenarioGrid.Reporting.Formats;
 
-namespace ScenarioGrid.Tests.Reports;
+namespace ScenarioGrid.Tests.Reporting;
 
 /// <summary>The report in a real browser: one for all tests, in which every page has its own storage.</summary>
 public sealed class ReportPageTests(ReportPageTests.Shared shared) : IClassFixture<ReportPageTests.Shared>

@@ -1,6 +1,7 @@
-using ScenarioGrid.Models.Kernel;
+using ScenarioGrid.Kernel.Components;
+using ScenarioGrid.Kernel.Units;
 
-namespace ScenarioGrid.Tests.Reports;
+namespace ScenarioGrid.Tests.Reporting;
 
 /// <summary>Market of the sample outcomes; it is never stepped.</summary>
 /// <remarks>

@@ -1,6 +1,7 @@
-using ScenarioGrid.Reports;
+using ScenarioGrid.Analysis.Assessment;
+using ScenarioGrid.Reporting.Formats;
 
-namespace ScenarioGrid.Tests.Reports;
+namespace ScenarioGrid.Tests.Reporting;
 
 /// <summary>The sample outcomes by name, and how a test writes one.</summary>
 internal static class Samples

@@ -1,7 +1,9 @@
 using System.Xml.Linq;
-using ScenarioGrid.Reports;
+using ScenarioGrid.Analysis.Assessment;
+using ScenarioGrid.Reporting.Summary;
+using ScenarioGrid.Tests.Reporting.Html;
 
-namespace ScenarioGrid.Tests.Reports;
+namespace ScenarioGrid.Tests.Reporting;
 
 public class WorldSectionsTests
 {

@@ -1,7 +1,7 @@
-using ScenarioGrid.Reports;
-using ScenarioGrid.Reports.Runs;
+using ScenarioGrid.Analysis.Attribution;
+using ScenarioGrid.Storage;
 
-namespace ScenarioGrid.Tests.Reports.Runs;
+namespace ScenarioGrid.Tests.Storage;
 
 public sealed class LoopTableTests : IDisposable
 {

@@ -1,9 +1,9 @@
-using ScenarioGrid.Campaigns;
-using ScenarioGrid.Measures;
-using ScenarioGrid.Models.Kernel;
-using ScenarioGrid.Reports.Runs;
+using ScenarioGrid.Engine.Campaigns;
+using ScenarioGrid.Engine.Statistics;
+using ScenarioGrid.Kernel.Components;
+using ScenarioGrid.Storage;
 
-namespace ScenarioGrid.Tests.Reports.Runs;
+namespace ScenarioGrid.Tests.Storage;
 
 public sealed class RunFolderTests : IDisposable
 {

@@ -2,11 +2,15 @@ using System.CommandLine;
 using System.Diagnostics;
 using System.Numerics;
 using System.Text;
-using ScenarioGrid.Campaigns;
-using ScenarioGrid.Checks;
-using ScenarioGrid.Grains;
+using ScenarioGrid.Cli.Arguments;
+using ScenarioGrid.Cli.Commands.Inputs;
+using ScenarioGrid.Cli.Connection;
+using ScenarioGrid.Cli.Output;
+using ScenarioGrid.Client.Contracts;
+using ScenarioGrid.Engine.Diagnostics;
+using ScenarioGrid.ModelChecking;
 
-namespace ScenarioGrid.Cli.Commands;
+namespace ScenarioGrid.Cli.Commands.Authoring;
 
 /// <summary>scenariogrid check: every reachable state of a small model.</summary>
 public static class CheckCommand

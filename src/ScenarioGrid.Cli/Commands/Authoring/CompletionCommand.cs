@@ -1,6 +1,7 @@
 using System.CommandLine;
+using ScenarioGrid.Cli.Output;
 
-namespace ScenarioGrid.Cli.Commands;
+namespace ScenarioGrid.Cli.Commands.Authoring;
 
 /// <summary>scenariogrid completion: a script that lets a shell complete verbs, options and run ids.</summary>
 public static class CompletionCommand

@@ -1,8 +1,10 @@
 using System.CommandLine;
-using ScenarioGrid.Models.Kernel;
-using ScenarioGrid.Reports.Explanations;
+using ScenarioGrid.Cli.Arguments;
+using ScenarioGrid.Cli.Output;
+using ScenarioGrid.Kernel.Components;
+using ScenarioGrid.Reporting.Reference;
 
-namespace ScenarioGrid.Cli.Commands;
+namespace ScenarioGrid.Cli.Commands.Authoring;
 
 /// <summary>scenariogrid explain: what a kind, parameter, port, statistic, shock, crisis or unit is.</summary>
 public static class ExplainCommand

@@ -1,10 +1,12 @@
 using System.CommandLine;
-using ScenarioGrid.Campaigns;
-using ScenarioGrid.Reports;
-using ScenarioGrid.Reports.Runs;
-using ScenarioGrid.Silo;
+using ScenarioGrid.Cli.Arguments;
+using ScenarioGrid.Cli.Output;
+using ScenarioGrid.Engine.Diagnostics;
+using ScenarioGrid.Reporting.Reference;
+using ScenarioGrid.Storage;
+using ScenarioGrid.Web.Endpoints;
 
-namespace ScenarioGrid.Cli.Commands;
+namespace ScenarioGrid.Cli.Commands.Authoring;
 
 /// <summary>scenariogrid init: a first campaign file with its schema; never overwrites.</summary>
 public static class InitCommand

@@ -1,7 +1,8 @@
 using System.CommandLine;
-using ScenarioGrid.Reports;
+using ScenarioGrid.Cli.Output;
+using ScenarioGrid.Reporting.Reference;
 
-namespace ScenarioGrid.Cli.Commands;
+namespace ScenarioGrid.Cli.Commands.Authoring;
 
 /// <summary>scenariogrid schema: the JSON Schema of campaign files, for editors.</summary>
 public static class SchemaCommand

@@ -1,11 +1,13 @@
 using System.CommandLine;
 using System.Globalization;
-using ScenarioGrid.Data;
-using ScenarioGrid.Measures;
-using ScenarioGrid.Models.Kernel;
-using ScenarioGrid.Reports;
+using ScenarioGrid.Cli.Arguments;
+using ScenarioGrid.Cli.Output;
+using ScenarioGrid.Engine.MarketData;
+using ScenarioGrid.Engine.Statistics;
+using ScenarioGrid.Kernel.Components;
+using ScenarioGrid.Reporting.Formatting;
 
-namespace ScenarioGrid.Cli.Commands;
+namespace ScenarioGrid.Cli.Commands.Authoring;
 
 /// <summary>scenariogrid series: what the returns of recorded prices look like.</summary>
 public static class SeriesCommand

@@ -1,9 +1,12 @@
 using System.CommandLine;
 using System.Text.Json;
-using ScenarioGrid.Campaigns;
-using ScenarioGrid.Cells;
+using ScenarioGrid.Cli.Arguments;
+using ScenarioGrid.Cli.Commands.Inputs;
+using ScenarioGrid.Cli.Output;
+using ScenarioGrid.Engine.Campaigns;
+using ScenarioGrid.Engine.Diagnostics;
 
-namespace ScenarioGrid.Cli.Commands;
+namespace ScenarioGrid.Cli.Commands.Authoring;
 
 /// <summary>scenariogrid validate: every problem of a campaign file at once.</summary>
 public static class ValidateCommand

@@ -1,9 +1,11 @@
 using System.CommandLine;
 using System.Numerics;
 using System.Runtime.InteropServices;
-using ScenarioGrid.Reports.Runs;
+using ScenarioGrid.Cli.Arguments;
+using ScenarioGrid.Cli.Output;
+using ScenarioGrid.Storage;
 
-namespace ScenarioGrid.Cli.Commands;
+namespace ScenarioGrid.Cli.Commands.Authoring;
 
 /// <summary>scenariogrid version: what runs here, for bug reports and for comparing speeds.</summary>
 public static class VersionCommand

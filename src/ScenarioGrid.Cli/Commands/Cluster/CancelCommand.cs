@@ -1,7 +1,9 @@
 using System.CommandLine;
-using ScenarioGrid.Grains;
+using ScenarioGrid.Cli.Connection;
+using ScenarioGrid.Cli.Output;
+using ScenarioGrid.Client.Contracts;
 
-namespace ScenarioGrid.Cli.Commands;
+namespace ScenarioGrid.Cli.Commands.Cluster;
 
 /// <summary>scenariogrid cancel: cancels a campaign or a model check on a cluster.</summary>
 public static class CancelCommand

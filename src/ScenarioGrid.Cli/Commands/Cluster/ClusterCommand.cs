@@ -1,8 +1,10 @@
 using System.CommandLine;
 using System.Globalization;
-using ScenarioGrid.Grains;
+using ScenarioGrid.Cli.Arguments;
+using ScenarioGrid.Cli.DevCluster;
+using ScenarioGrid.Cli.Output;
 
-namespace ScenarioGrid.Cli.Commands;
+namespace ScenarioGrid.Cli.Commands.Cluster;
 
 /// <summary>scenariogrid cluster: a cluster on this machine, and how any cluster is.</summary>
 public static class ClusterCommand

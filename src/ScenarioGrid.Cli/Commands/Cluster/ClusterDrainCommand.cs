@@ -1,9 +1,12 @@
 using System.CommandLine;
-using ScenarioGrid.Campaigns;
-using ScenarioGrid.Grains;
-using SiloStatus = ScenarioGrid.Grains.SiloStatus;
+using ScenarioGrid.Cli.Commands.Inputs;
+using ScenarioGrid.Cli.Connection;
+using ScenarioGrid.Cli.Output;
+using ScenarioGrid.Engine.Diagnostics;
+using ScenarioGrid.Grains.Liveness;
+using SiloStatus = ScenarioGrid.Client.Contracts.SiloStatus;
 
-namespace ScenarioGrid.Cli.Commands;
+namespace ScenarioGrid.Cli.Commands.Cluster;
 
 /// <summary>scenariogrid cluster drain: ends one silo in order, from anywhere.</summary>
 public static class ClusterDrainCommand

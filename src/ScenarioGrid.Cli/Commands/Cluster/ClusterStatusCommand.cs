@@ -1,11 +1,16 @@
 using System.CommandLine;
 using System.Globalization;
 using System.Text.Json;
-using ScenarioGrid.Grains;
-using ScenarioGrid.Reports;
-using SiloStatus = ScenarioGrid.Grains.SiloStatus;
+using ScenarioGrid.Cli.Arguments;
+using ScenarioGrid.Cli.Commands.Inputs;
+using ScenarioGrid.Cli.Connection;
+using ScenarioGrid.Cli.DevCluster;
+using ScenarioGrid.Cli.Output;
+using ScenarioGrid.Client.Contracts;
+using ScenarioGrid.Reporting.Formatting;
+using SiloStatus = ScenarioGrid.Client.Contracts.SiloStatus;
 
-namespace ScenarioGrid.Cli.Commands;
+namespace ScenarioGrid.Cli.Commands.Cluster;
 
 /// <summary>scenariogrid cluster status: silos, their work and what waits.</summary>
 public static class ClusterStatusCommand

@@ -1,8 +1,10 @@
 using System.CommandLine;
 using System.Globalization;
-using ScenarioGrid.Grains;
+using ScenarioGrid.Cli.Connection;
+using ScenarioGrid.Cli.Output;
+using ScenarioGrid.Client.Contracts;
 
-namespace ScenarioGrid.Cli.Commands;
+namespace ScenarioGrid.Cli.Commands.Cluster;
 
 /// <summary>scenariogrid logs: what happened to a campaign on a cluster.</summary>
 public static class LogsCommand

@@ -1,6 +1,8 @@
 using System.CommandLine;
+using ScenarioGrid.Cli.Connection;
+using ScenarioGrid.Cli.Output;
 
-namespace ScenarioGrid.Cli.Commands;
+namespace ScenarioGrid.Cli.Commands.Cluster;
 
 /// <summary>scenariogrid retry: has the failed cells of a campaign computed again.</summary>
 public static class RetryCommand

@@ -1,9 +1,9 @@
 using System.CommandLine;
 using System.CommandLine.Parsing;
-using ScenarioGrid.Models.Kernel;
-using ScenarioGrid.Silo;
+using ScenarioGrid.Kernel.Components;
+using ScenarioGrid.Silo.Hosting;
 
-namespace ScenarioGrid.Cli.Commands;
+namespace ScenarioGrid.Cli.Commands.Cluster;
 
 /// <summary>scenariogrid silo: one silo of a cluster in this process.</summary>
 public static class SiloCommand

@@ -1,11 +1,13 @@
 using System.CommandLine;
-using ScenarioGrid.Campaigns;
-using ScenarioGrid.Grains;
-using ScenarioGrid.Models.Kernel;
-using ScenarioGrid.Reports.Runs;
-using ScenarioGrid.Scenarios;
+using ScenarioGrid.Cli.Arguments;
+using ScenarioGrid.Cli.Commands.Inputs;
+using ScenarioGrid.Cli.Connection;
+using ScenarioGrid.Cli.Output;
+using ScenarioGrid.Client;
+using ScenarioGrid.Client.Contracts;
+using ScenarioGrid.Engine.Campaigns;
 
-namespace ScenarioGrid.Cli.Commands;
+namespace ScenarioGrid.Cli.Commands.Cluster;
 
 /// <summary>scenariogrid submit: a campaign on a cluster; watched and collected unless it is left alone.</summary>
 public static class SubmitCommand

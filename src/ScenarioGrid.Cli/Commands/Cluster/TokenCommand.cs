@@ -1,9 +1,11 @@
 using System.CommandLine;
 using System.Globalization;
-using ScenarioGrid.Grains;
-using ScenarioGrid.Silo;
+using ScenarioGrid.Cli.Arguments;
+using ScenarioGrid.Cli.Output;
+using ScenarioGrid.Client.Contracts;
+using ScenarioGrid.Web.Security;
 
-namespace ScenarioGrid.Cli.Commands;
+namespace ScenarioGrid.Cli.Commands.Cluster;
 
 /// <summary>scenariogrid token new: a token for the HTTP front, and the line of the tokens file that accepts
 /// it.</summary>

@@ -1,7 +1,10 @@
 using System.CommandLine;
-using ScenarioGrid.Assessment;
+using ScenarioGrid.Cli.Commands.Inputs;
+using ScenarioGrid.Cli.Connection;
+using ScenarioGrid.Cli.Output;
+using ScenarioGrid.Engine.Statistics;
 
-namespace ScenarioGrid.Cli.Commands;
+namespace ScenarioGrid.Cli.Commands.Cluster;
 
 /// <summary>scenariogrid wait: returns when campaigns on a cluster have ended.</summary>
 public static class WaitCommand

@@ -1,7 +1,9 @@
 using System.CommandLine;
-using ScenarioGrid.Grains;
+using ScenarioGrid.Cli.Connection;
+using ScenarioGrid.Cli.Output;
+using ScenarioGrid.Client.Contracts;
 
-namespace ScenarioGrid.Cli.Commands;
+namespace ScenarioGrid.Cli.Commands.Cluster;
 
 /// <summary>scenariogrid watch: how far a campaign on a cluster is, until it ends.</summary>
 public static class WatchCommand

@@ -1,9 +1,12 @@
 using System.CommandLine;
-using ScenarioGrid.Campaigns;
-using ScenarioGrid.Cells;
-using ScenarioGrid.Models.Kernel;
+using ScenarioGrid.Cli.Output;
+using ScenarioGrid.Engine.Campaigns;
+using ScenarioGrid.Engine.Diagnostics;
+using ScenarioGrid.Engine.Loading;
+using ScenarioGrid.Engine.Yaml;
+using ScenarioGrid.Kernel.Components;
 
-namespace ScenarioGrid.Cli.Commands;
+namespace ScenarioGrid.Cli.Commands.Inputs;
 
 /// <summary>The options of every verb that reads a campaign file.</summary>
 public sealed class CampaignInput

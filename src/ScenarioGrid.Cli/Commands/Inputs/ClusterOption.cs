@@ -1,6 +1,9 @@
 using System.CommandLine;
+using ScenarioGrid.Cli.DevCluster;
+using ScenarioGrid.Cli.Output;
+using ScenarioGrid.Client;
 
-namespace ScenarioGrid.Cli.Commands;
+namespace ScenarioGrid.Cli.Commands.Inputs;
 
 /// <summary>--cluster: which cluster a verb talks to.</summary>
 public static class ClusterOption

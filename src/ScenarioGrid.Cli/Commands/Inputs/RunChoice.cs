@@ -1,8 +1,12 @@
 using System.CommandLine;
-using ScenarioGrid.Grains;
-using ScenarioGrid.Reports.Runs;
+using ScenarioGrid.Cli.Arguments;
+using ScenarioGrid.Cli.Connection;
+using ScenarioGrid.Cli.Output;
+using ScenarioGrid.Client;
+using ScenarioGrid.Client.Contracts;
+using ScenarioGrid.Storage;
 
-namespace ScenarioGrid.Cli.Commands;
+namespace ScenarioGrid.Cli.Commands.Inputs;
 
 /// <summary>The run that a verb reads: here, or fetched from a cluster first.</summary>
 public sealed class RunChoice

@@ -1,8 +1,10 @@
 using System.Text;
-using ScenarioGrid.Grains;
-using ScenarioGrid.Reports.Runs;
+using ScenarioGrid.Cli.Arguments;
+using ScenarioGrid.Cli.Output;
+using ScenarioGrid.Client.Contracts;
+using ScenarioGrid.Storage;
 
-namespace ScenarioGrid.Cli.Commands;
+namespace ScenarioGrid.Cli.Commands.Inputs;
 
 /// <summary>Keeps the id of a submitted campaign distinct from the ids of other runs on this machine.</summary>
 /// <remarks>A cluster and a folder of runs number campaigns independently. If both used one id for different campaign

@@ -1,7 +1,9 @@
 using System.CommandLine;
 using System.Globalization;
+using ScenarioGrid.Cli.Arguments;
+using ScenarioGrid.Cli.Output;
 
-namespace ScenarioGrid.Cli.Commands;
+namespace ScenarioGrid.Cli.Commands.Inputs;
 
 /// <summary>--timeout: the longest time of a verb that may take long; then exit code 124.</summary>
 public static class TimeLimit

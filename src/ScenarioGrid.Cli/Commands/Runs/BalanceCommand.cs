@@ -1,13 +1,16 @@
 using System.CommandLine;
 using System.Diagnostics;
-using ScenarioGrid.Campaigns;
-using ScenarioGrid.Cells;
-using ScenarioGrid.Frontiers;
-using ScenarioGrid.Measures;
-using ScenarioGrid.Reports.Runs;
-using ScenarioGrid.Searches;
+using ScenarioGrid.Analysis.Search;
+using ScenarioGrid.Analysis.Selection;
+using ScenarioGrid.Cli.Arguments;
+using ScenarioGrid.Cli.Commands.Inputs;
+using ScenarioGrid.Cli.Output;
+using ScenarioGrid.Cli.Search;
+using ScenarioGrid.Engine.Campaigns;
+using ScenarioGrid.Engine.Statistics;
+using ScenarioGrid.Storage;
 
-namespace ScenarioGrid.Cli.Commands;
+namespace ScenarioGrid.Cli.Commands.Runs;
 
 /// <summary>scenariogrid balance: the recommendation of a large sweep from a small part of its cells.</summary>
 public static class BalanceCommand

@@ -1,10 +1,13 @@
 using System.CommandLine;
-using ScenarioGrid.Assessment;
-using ScenarioGrid.Campaigns;
-using ScenarioGrid.Cells;
-using ScenarioGrid.Searches;
+using ScenarioGrid.Analysis.Search;
+using ScenarioGrid.Cli.Arguments;
+using ScenarioGrid.Cli.Commands.Inputs;
+using ScenarioGrid.Cli.Output;
+using ScenarioGrid.Cli.Search;
+using ScenarioGrid.Engine.Campaigns;
+using ScenarioGrid.Engine.Statistics;
 
-namespace ScenarioGrid.Cli.Commands;
+namespace ScenarioGrid.Cli.Commands.Runs;
 
 /// <summary>scenariogrid break: the smallest shock that breaks a setting.</summary>
 public static class BreakCommand

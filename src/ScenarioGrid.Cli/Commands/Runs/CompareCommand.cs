@@ -1,12 +1,15 @@
 using System.CommandLine;
 using System.Globalization;
-using ScenarioGrid.Campaigns;
-using ScenarioGrid.Frontiers;
-using ScenarioGrid.Measures;
-using ScenarioGrid.Reports;
-using ScenarioGrid.Reports.Runs;
+using ScenarioGrid.Analysis.Selection;
+using ScenarioGrid.Cli.Arguments;
+using ScenarioGrid.Cli.Commands.Inputs;
+using ScenarioGrid.Cli.Output;
+using ScenarioGrid.Engine.Diagnostics;
+using ScenarioGrid.Engine.Statistics;
+using ScenarioGrid.Reporting.Comparison;
+using ScenarioGrid.Storage;
 
-namespace ScenarioGrid.Cli.Commands;
+namespace ScenarioGrid.Cli.Commands.Runs;
 
 /// <summary>scenariogrid compare: what is set differently in two cells, and what that changes.</summary>
 public static class CompareCommand

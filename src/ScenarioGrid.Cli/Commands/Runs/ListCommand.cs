@@ -1,10 +1,14 @@
 using System.CommandLine;
 using System.Globalization;
-using ScenarioGrid.Assessment;
-using ScenarioGrid.Reports;
-using ScenarioGrid.Reports.Runs;
+using ScenarioGrid.Cli.Arguments;
+using ScenarioGrid.Cli.Commands.Inputs;
+using ScenarioGrid.Cli.Connection;
+using ScenarioGrid.Cli.Output;
+using ScenarioGrid.Engine.Statistics;
+using ScenarioGrid.Reporting.Formatting;
+using ScenarioGrid.Reporting.Summary;
 
-namespace ScenarioGrid.Cli.Commands;
+namespace ScenarioGrid.Cli.Commands.Runs;
 
 /// <summary>scenariogrid list: every run of a folder, broken ones with their reason.</summary>
 public static class ListCommand

@@ -1,11 +1,14 @@
 using System.CommandLine;
 using System.Text.RegularExpressions;
-using ScenarioGrid.Measures;
+using ScenarioGrid.Cli.Arguments;
+using ScenarioGrid.Cli.Commands.Inputs;
+using ScenarioGrid.Cli.Output;
+using ScenarioGrid.Engine.Statistics;
 using ScenarioGrid.Query;
-using ScenarioGrid.Reports;
-using ScenarioGrid.Reports.Runs;
+using ScenarioGrid.Reporting.Summary;
+using ScenarioGrid.Storage;
 
-namespace ScenarioGrid.Cli.Commands;
+namespace ScenarioGrid.Cli.Commands.Runs;
 
 /// <summary>scenariogrid query: SQL over the cells, series and loops of a run.</summary>
 public static partial class QueryCommand

@@ -1,8 +1,12 @@
 using System.CommandLine;
-using ScenarioGrid.Reports;
-using ScenarioGrid.Reports.Runs;
+using ScenarioGrid.Cli.Arguments;
+using ScenarioGrid.Cli.Commands.Inputs;
+using ScenarioGrid.Cli.Output;
+using ScenarioGrid.Reporting;
+using ScenarioGrid.Reporting.Formats;
+using ScenarioGrid.Storage;
 
-namespace ScenarioGrid.Cli.Commands;
+namespace ScenarioGrid.Cli.Commands.Runs;
 
 /// <summary>scenariogrid report: writes the report of a run anew.</summary>
 public static class ReportCommand

@@ -1,12 +1,16 @@
 using System.CommandLine;
 using System.Diagnostics;
-using ScenarioGrid.Grains;
-using ScenarioGrid.Models.Kernel;
-using ScenarioGrid.Reports;
-using ScenarioGrid.Reports.Runs;
-using ScenarioGrid.Scenarios;
+using ScenarioGrid.Analysis.Assessment;
+using ScenarioGrid.Cli.Arguments;
+using ScenarioGrid.Cli.Commands.Inputs;
+using ScenarioGrid.Cli.Output;
+using ScenarioGrid.Engine.Simulation;
+using ScenarioGrid.Grains.Hosting;
+using ScenarioGrid.Kernel.Components;
+using ScenarioGrid.Reporting;
+using ScenarioGrid.Storage;
 
-namespace ScenarioGrid.Cli.Commands;
+namespace ScenarioGrid.Cli.Commands.Runs;
 
 /// <summary>scenariogrid run: a campaign on a silo inside this process, with a run folder as it goes.</summary>
 public static class RunCommand

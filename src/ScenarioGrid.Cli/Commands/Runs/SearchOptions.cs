@@ -1,10 +1,15 @@
 using System.CommandLine;
-using ScenarioGrid.Campaigns;
-using ScenarioGrid.Grains;
-using ScenarioGrid.Models.Kernel;
-using ScenarioGrid.Scenarios;
+using ScenarioGrid.Cli.Arguments;
+using ScenarioGrid.Cli.Commands.Inputs;
+using ScenarioGrid.Cli.Connection;
+using ScenarioGrid.Cli.Output;
+using ScenarioGrid.Cli.Search;
+using ScenarioGrid.Engine.Campaigns;
+using ScenarioGrid.Engine.Simulation;
+using ScenarioGrid.Grains.Hosting;
+using ScenarioGrid.Kernel.Components;
 
-namespace ScenarioGrid.Cli.Commands;
+namespace ScenarioGrid.Cli.Commands.Runs;
 
 /// <summary>Where the rounds of a search are run: in this process, or on a cluster.</summary>
 public sealed class SearchOptions

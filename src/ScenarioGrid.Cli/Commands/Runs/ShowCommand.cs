@@ -1,8 +1,11 @@
 using System.CommandLine;
-using ScenarioGrid.Assessment;
-using ScenarioGrid.Reports.Runs;
+using ScenarioGrid.Cli.Arguments;
+using ScenarioGrid.Cli.Commands.Inputs;
+using ScenarioGrid.Cli.Output;
+using ScenarioGrid.Engine.Statistics;
+using ScenarioGrid.Storage;
 
-namespace ScenarioGrid.Cli.Commands;
+namespace ScenarioGrid.Cli.Commands.Runs;
 
 /// <summary>scenariogrid show: what a run came to, as at its end; of an unfinished run, what there is.</summary>
 public static class ShowCommand

@@ -1,9 +1,13 @@
 using System.CommandLine;
 using Microsoft.AspNetCore.Connections;
-using ScenarioGrid.Cli.Pages;
-using ScenarioGrid.Silo;
+using ScenarioGrid.Cli.Arguments;
+using ScenarioGrid.Cli.Commands.Inputs;
+using ScenarioGrid.Cli.Connection;
+using ScenarioGrid.Cli.Output;
+using ScenarioGrid.Web.Endpoints;
+using ScenarioGrid.Web.Hosting;
 
-namespace ScenarioGrid.Cli.Commands;
+namespace ScenarioGrid.Cli.Commands.Runs;
 
 /// <summary>scenariogrid ui: the runs of this machine in a browser, live.</summary>
 public static class UiCommand

@@ -1,9 +1,12 @@
 using System.CommandLine;
 using System.Globalization;
-using ScenarioGrid.Reports.Runs;
-using ScenarioGrid.Scenarios;
+using ScenarioGrid.Cli.Arguments;
+using ScenarioGrid.Cli.Commands.Inputs;
+using ScenarioGrid.Cli.Output;
+using ScenarioGrid.Engine.Simulation;
+using ScenarioGrid.Storage;
 
-namespace ScenarioGrid.Cli.Commands;
+namespace ScenarioGrid.Cli.Commands.Runs;
 
 /// <summary>scenariogrid verify: runs sampled cells again in another way, and compares every bit.</summary>
 public static class VerifyCommand

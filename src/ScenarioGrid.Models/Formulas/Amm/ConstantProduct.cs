@@ -1,4 +1,4 @@
-namespace ScenarioGrid.Models.Formulas.Pricing;
+namespace ScenarioGrid.Models.Formulas.Amm;
 
 /// <summary>The constant-product pool: reserves x (base) and y (quote), k = x y, fee phi on the input, g = 1 -
 /// phi.</summary>

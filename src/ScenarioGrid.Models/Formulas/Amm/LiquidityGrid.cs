@@ -1,4 +1,4 @@
-namespace ScenarioGrid.Models.Formulas.Pricing;
+namespace ScenarioGrid.Models.Formulas.Amm;
 
 /// <summary>Concentrated liquidity over bins of prices, shared by all paths: within a bin a pool trades like a constant
 /// product of its own depth.</summary>

@@ -1,4 +1,4 @@
-namespace ScenarioGrid.Models.Formulas.Pricing;
+namespace ScenarioGrid.Models.Formulas.Amm;
 
 /// <summary>A pool of zero-coupon bonds and the asset that they pay, on the curve of Notional and Pendle: its rate
 /// stays where it is while time passes, so that the price of a bond goes to 1 with no trade.</summary>

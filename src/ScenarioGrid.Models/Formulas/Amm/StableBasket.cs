@@ -1,4 +1,4 @@
-namespace ScenarioGrid.Models.Formulas.Pricing;
+namespace ScenarioGrid.Models.Formulas.Amm;
 
 /// <summary>One coin x against m = n - 1 others that hold the same each, y/m.</summary>
 /// <remarks>

@@ -1,4 +1,4 @@
-namespace ScenarioGrid.Models.Formulas.Pricing;
+namespace ScenarioGrid.Models.Formulas.Amm;
 
 /// <summary>The stableswap pool of n coins at par 1: flat near balance, steep where one coin runs out.</summary>
 /// <remarks>

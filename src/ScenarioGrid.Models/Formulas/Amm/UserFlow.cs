@@ -1,4 +1,4 @@
-namespace ScenarioGrid.Models.Formulas.Pricing;
+namespace ScenarioGrid.Models.Formulas.Amm;
 
 /// <summary>Trades of uninformed users on one side of a venue: a Poisson number of log-normal sizes, cut by the
 /// depth.</summary>

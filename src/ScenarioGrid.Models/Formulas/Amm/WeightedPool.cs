@@ -1,4 +1,4 @@
-namespace ScenarioGrid.Models.Formulas.Pricing;
+namespace ScenarioGrid.Models.Formulas.Amm;
 
 /// <summary>The weighted (geometric mean) pool: reserves B with weights w that sum to 1, fee phi on the input, g = 1 -
 /// phi.</summary>

@@ -1,4 +1,4 @@
-namespace ScenarioGrid.Models.Formulas.Pricing;
+namespace ScenarioGrid.Models.Formulas.Fees;
 
 /// <summary>Who gets in when many bid for something scarce, such as room in a block or a lot of collateral.</summary>
 /// <remarks>

@@ -1,4 +1,4 @@
-namespace ScenarioGrid.Models.Formulas.Pricing;
+namespace ScenarioGrid.Models.Formulas.Fees;
 
 /// <summary>The fee of blob gas under demand that falls with it.</summary>
 /// <remarks>

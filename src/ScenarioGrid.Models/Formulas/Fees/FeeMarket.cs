@@ -1,7 +1,7 @@
 using System.Runtime.CompilerServices;
 using ScenarioGrid.Models.Formulas.Probability;
 
-namespace ScenarioGrid.Models.Formulas.Pricing;
+namespace ScenarioGrid.Models.Formulas.Fees;
 
 /// <summary>The base fee and the backlog of a chain, slot by slot, under demand that falls with the fee.</summary>
 /// <remarks>

@@ -1,4 +1,4 @@
-namespace ScenarioGrid.Models.Formulas.Pricing;
+namespace ScenarioGrid.Models.Formulas.Fees;
 
 /// <summary>The market for blocks before EIP-1559: everybody pays what he bids, and blocks hold what is the target
 /// today.</summary>

@@ -1,4 +1,4 @@
-namespace ScenarioGrid.Models.Formulas.Pricing;
+namespace ScenarioGrid.Models.Formulas.Options;
 
 /// <summary>European options on a forward, undiscounted.</summary>
 /// <remarks>Source: F. Black, "The pricing of commodity contracts", Journal of Financial Economics 3

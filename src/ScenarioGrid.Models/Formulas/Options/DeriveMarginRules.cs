@@ -1,4 +1,4 @@
-namespace ScenarioGrid.Models.Formulas.Pricing;
+namespace ScenarioGrid.Models.Formulas.Options;
 
 /// <summary>The change of the implied volatility in a scenario of <see cref="DeriveMargin"/>.</summary>
 public enum DeriveVolatilityShock

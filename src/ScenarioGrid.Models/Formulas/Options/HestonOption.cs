@@ -1,6 +1,6 @@
 using ScenarioGrid.Models.Formulas.Probability;
 
-namespace ScenarioGrid.Models.Formulas.Pricing;
+namespace ScenarioGrid.Models.Formulas.Options;
 
 /// <summary>How the variance of a price moves: back to a mean, by its own noise.</summary>
 /// <param name="Speed">Speed k of its return, per year.</param>

@@ -1,4 +1,4 @@
-namespace ScenarioGrid.Models.Formulas.Pricing;
+namespace ScenarioGrid.Models.Formulas.Options;
 
 /// <summary>The volatility that gives an option its price, wherever the price determines it.</summary>
 /// <remarks>

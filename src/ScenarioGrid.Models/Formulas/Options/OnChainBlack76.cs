@@ -1,6 +1,6 @@
 using System.Numerics;
 
-namespace ScenarioGrid.Models.Formulas.Pricing;
+namespace ScenarioGrid.Models.Formulas.Options;
 
 /// <summary>By which functions a contract prices options.</summary>
 public enum OnChainLibrary

@@ -1,6 +1,6 @@
 using System.Numerics;
 
-namespace ScenarioGrid.Models.Formulas.Pricing;
+namespace ScenarioGrid.Models.Formulas.Options;
 
 /// <summary>Functions as contracts compute them: whole numbers that stand for 18 decimals, to the last digit.</summary>
 /// <remarks>

@@ -1,4 +1,4 @@
-namespace ScenarioGrid.Models.Formulas.Pricing;
+namespace ScenarioGrid.Models.Formulas.Options;
 
 /// <summary>What a European option is worth, and how that answers price, volatility and time.</summary>
 /// <remarks>

@@ -1,4 +1,4 @@
-namespace ScenarioGrid.Models.Formulas.Pricing;
+namespace ScenarioGrid.Models.Formulas.OrderBooks;
 
 /// <summary>How the depth of one side of a book grows with the distance from its best price: a power law up to a
 /// reach.</summary>

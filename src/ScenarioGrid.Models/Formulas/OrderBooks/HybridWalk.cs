@@ -1,4 +1,4 @@
-namespace ScenarioGrid.Models.Formulas.Pricing;
+namespace ScenarioGrid.Models.Formulas.OrderBooks;
 
 /// <summary>One order walks down a book and along a constant-product curve, some paths at once.</summary>
 /// <remarks>

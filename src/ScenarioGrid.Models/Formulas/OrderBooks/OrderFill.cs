@@ -1,4 +1,4 @@
-namespace ScenarioGrid.Models.Formulas.Pricing;
+namespace ScenarioGrid.Models.Formulas.OrderBooks;
 
 /// <summary>What became of an order: what a venue tells all senders, and what each of them makes of it.</summary>
 /// <remarks>

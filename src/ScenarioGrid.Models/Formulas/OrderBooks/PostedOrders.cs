@@ -1,4 +1,4 @@
-namespace ScenarioGrid.Models.Formulas.Pricing;
+namespace ScenarioGrid.Models.Formulas.OrderBooks;
 
 /// <summary>One side of a constant-product pool that rests in a book as single orders, for some paths.</summary>
 /// <remarks>

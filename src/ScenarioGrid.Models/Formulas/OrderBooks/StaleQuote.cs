@@ -1,4 +1,4 @@
-namespace ScenarioGrid.Models.Formulas.Pricing;
+namespace ScenarioGrid.Models.Formulas.OrderBooks;
 
 /// <summary>What a quote loses to those who see the price earlier.</summary>
 /// <remarks>

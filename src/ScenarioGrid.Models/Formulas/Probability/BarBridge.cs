@@ -1,4 +1,5 @@
 using System.Runtime.CompilerServices;
+using ScenarioGrid.Kernel.MarketData;
 
 namespace ScenarioGrid.Models.Formulas.Probability;
 

@@ -1,6 +1,6 @@
 using ScenarioGrid.Models.Formulas.Probability;
 
-namespace ScenarioGrid.Models.Formulas.Pricing;
+namespace ScenarioGrid.Models.Formulas.Risk;
 
 /// <summary>How much worse the worst days are with jumps than a normal return of the same mean and variance
 /// says.</summary>

@@ -1,4 +1,4 @@
-namespace ScenarioGrid.Models.Formulas.Pricing;
+namespace ScenarioGrid.Models.Formulas.Risk;
 
 /// <summary>What a token falls by when a stablecoin is redeemed in newly minted tokens that are sold at once.</summary>
 /// <remarks>

@@ -1,4 +1,4 @@
-namespace ScenarioGrid.Models.Formulas.Pricing;
+namespace ScenarioGrid.Models.Formulas.Risk;
 
 /// <summary>Liquidation of a perpetual position into a book: trigger, price, bankruptcy, insurance,
 /// deleveraging.</summary>

@@ -1,4 +1,4 @@
-namespace ScenarioGrid.Models.Formulas.Pricing;
+namespace ScenarioGrid.Models.Formulas.Risk;
 
 /// <summary>Weights at which every token bears its budget of a portfolio's risk.</summary>
 /// <remarks>

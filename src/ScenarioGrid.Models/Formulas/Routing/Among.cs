@@ -1,6 +1,6 @@
 using System.Runtime.CompilerServices;
 
-namespace ScenarioGrid.Models.Formulas.Pricing;
+namespace ScenarioGrid.Models.Formulas.Routing;
 
 /// <summary>What each path finds among its own venues, accounts or tokens, one vector for each of them.</summary>
 public static class Among

@@ -1,4 +1,4 @@
-namespace ScenarioGrid.Models.Formulas.Pricing;
+namespace ScenarioGrid.Models.Formulas.Routing;
 
 /// <summary>What venues of any kind take until their marginal price has fallen to 1/w^2: piecewise linear in
 /// w.</summary>

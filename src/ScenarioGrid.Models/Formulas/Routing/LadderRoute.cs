@@ -1,4 +1,4 @@
-namespace ScenarioGrid.Models.Formulas.Pricing;
+namespace ScenarioGrid.Models.Formulas.Routing;
 
 /// <summary>Two ladders one after the other as one: what the first pays out is the input of the second.</summary>
 /// <remarks>

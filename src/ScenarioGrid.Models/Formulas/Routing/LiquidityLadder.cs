@@ -1,4 +1,4 @@
-namespace ScenarioGrid.Models.Formulas.Pricing;
+namespace ScenarioGrid.Models.Formulas.Routing;
 
 /// <summary>One side of a venue of any kind: how much it takes until its price has moved, rebuilt between a few known
 /// points as concentrated liquidity.</summary>

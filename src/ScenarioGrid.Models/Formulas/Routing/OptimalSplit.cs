@@ -1,4 +1,6 @@
-namespace ScenarioGrid.Models.Formulas.Pricing;
+using ScenarioGrid.Models.Formulas.Amm;
+
+namespace ScenarioGrid.Models.Formulas.Routing;
 
 /// <summary>Splits one order over venues: the optimum.</summary>
 /// <remarks>

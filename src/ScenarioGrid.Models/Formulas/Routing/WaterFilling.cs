@@ -1,4 +1,4 @@
-namespace ScenarioGrid.Models.Formulas.Pricing;
+namespace ScenarioGrid.Models.Formulas.Routing;
 
 /// <summary>The optimal split of one order over venues of any kind: constant-product pools and ladders, with limits on
 /// what a venue takes.</summary>

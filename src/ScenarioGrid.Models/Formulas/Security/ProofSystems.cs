@@ -1,4 +1,4 @@
-namespace ScenarioGrid.Models.Formulas.Pricing;
+namespace ScenarioGrid.Models.Formulas.Security;
 
 /// <summary>How blocks are proven.</summary>
 public enum ProofSystem

@@ -1,4 +1,4 @@
-namespace ScenarioGrid.Models.Formulas.Pricing;
+namespace ScenarioGrid.Models.Formulas.Security;
 
 /// <summary>The rule by which an attacker chooses how far to push an oracle.</summary>
 public enum PushSizing

@@ -1,6 +1,6 @@
 using System.Numerics;
 
-namespace ScenarioGrid.Models.Formulas.Pricing;
+namespace ScenarioGrid.Models.Formulas.Security;
 
 /// <summary>Operators whose stake secures several services at once: what it takes to attack some, and what falls after
 /// a first loss.</summary>

@@ -1,6 +1,6 @@
 using ScenarioGrid.Models.Parts.Prices;
 
-namespace ScenarioGrid.Models.Formulas.Pricing;
+namespace ScenarioGrid.Models.Formulas.Security;
 
 /// <summary>How far the spot must stand off, for how many blocks, to bring an oracle of any kind to a multiple of the
 /// price.</summary>

@@ -1,4 +1,4 @@
-namespace ScenarioGrid.Models.Formulas.Pricing;
+namespace ScenarioGrid.Models.Formulas.Security;
 
 /// <summary>What an attacker loses who moves the spot of a constant-product pool for a block.</summary>
 /// <remarks>

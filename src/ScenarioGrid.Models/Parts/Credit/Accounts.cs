@@ -1,4 +1,4 @@
-using ScenarioGrid.Models.Formulas.Pricing;
+using ScenarioGrid.Models.Formulas.Risk;
 using ScenarioGrid.Models.Parts.Trading;
 
 namespace ScenarioGrid.Models.Parts.Credit;

@@ -1,5 +1,3 @@
-using ScenarioGrid.Models.Parts.Time;
-
 namespace ScenarioGrid.Models.Parts.Credit;
 
 /// <summary>Borrowers in cohorts of equal positions, sorted by their ratios, the weakest first.</summary>

@@ -1,4 +1,4 @@
-using ScenarioGrid.Models.Formulas.Pricing;
+using ScenarioGrid.Models.Formulas.OrderBooks;
 
 namespace ScenarioGrid.Models.Parts.Credit;
 

@@ -1,5 +1,3 @@
-using ScenarioGrid.Models.Formulas.Probability;
-
 namespace ScenarioGrid.Models.Parts.Custody;
 
 /// <summary>How often thieves come to hold enough keys: what no thousand paths show.</summary>

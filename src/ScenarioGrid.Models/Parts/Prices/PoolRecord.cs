@@ -79,7 +79,7 @@ public sealed class PoolRecord(PoolRecordParameters p) : Part
     /// <summary>Window or time constant of the mean, for those who attack it.</summary>
     public Lane<Second> Window { get; } = Lane.Output<Second>();
 
-    /// <summary>How it averages, for those who attack it: the number of an <see cref="Prices.Averaging"/>.</summary>
+    /// <summary>How it averages, for those who attack it: the number of an <see cref="Averaging"/>.</summary>
     [Bounds(0, 4)] public Lane<Count> Averaging { get; } = Lane.Output<Count>();
 
     /// <summary>Largest move of the recorded log-price in a tick. Lanes are finite, so it is 0 where truncation is

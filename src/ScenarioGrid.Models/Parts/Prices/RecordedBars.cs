@@ -1,5 +1,5 @@
+using ScenarioGrid.Kernel.MarketData;
 using ScenarioGrid.Models.Formulas.Probability;
-using ScenarioGrid.Models.Records;
 
 namespace ScenarioGrid.Models.Parts.Prices;
 

@@ -1,4 +1,5 @@
-using ScenarioGrid.Models.Formulas.Pricing;
+using ScenarioGrid.Models.Formulas.Amm;
+using ScenarioGrid.Models.Formulas.Routing;
 
 namespace ScenarioGrid.Models.Parts.Routing;
 

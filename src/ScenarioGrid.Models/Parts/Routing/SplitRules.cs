@@ -1,4 +1,4 @@
-using ScenarioGrid.Models.Formulas.Pricing;
+using ScenarioGrid.Models.Formulas.Routing;
 
 namespace ScenarioGrid.Models.Parts.Routing;
 

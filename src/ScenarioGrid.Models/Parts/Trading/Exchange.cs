@@ -1,4 +1,5 @@
-using ScenarioGrid.Models.Formulas.Pricing;
+using ScenarioGrid.Models.Formulas.OrderBooks;
+using ScenarioGrid.Models.Formulas.Routing;
 
 namespace ScenarioGrid.Models.Parts.Trading;
 

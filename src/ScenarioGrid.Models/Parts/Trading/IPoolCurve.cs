@@ -1,4 +1,4 @@
-using ScenarioGrid.Models.Formulas.Pricing;
+using ScenarioGrid.Models.Formulas.Amm;
 
 namespace ScenarioGrid.Models.Parts.Trading;
 

@@ -1,5 +1,3 @@
-using ScenarioGrid.Models.Formulas.Pricing;
-
 namespace ScenarioGrid.Models.Parts.Trading;
 
 /// <summary>What pools of every curve have in common; a kind adds its curve.</summary>

@@ -1,4 +1,4 @@
-using ScenarioGrid.Models.Formulas.Pricing;
+using ScenarioGrid.Models.Formulas.OrderBooks;
 using ScenarioGrid.Models.Parts.Time;
 
 namespace ScenarioGrid.Models.Parts.Trading;

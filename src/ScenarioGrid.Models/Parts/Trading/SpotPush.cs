@@ -1,5 +1,3 @@
-using ScenarioGrid.Models.Formulas.Pricing;
-
 namespace ScenarioGrid.Models.Parts.Trading;
 
 /// <summary>Who takes the spot back.</summary>

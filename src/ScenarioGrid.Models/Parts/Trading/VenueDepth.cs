@@ -1,4 +1,6 @@
-using ScenarioGrid.Models.Formulas.Pricing;
+using ScenarioGrid.Models.Formulas.Amm;
+using ScenarioGrid.Models.Formulas.Routing;
+using ScenarioGrid.Models.Formulas.Security;
 
 namespace ScenarioGrid.Models.Parts.Trading;
 

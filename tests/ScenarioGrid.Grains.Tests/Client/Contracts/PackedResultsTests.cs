@@ -1,6 +1,7 @@
-using ScenarioGrid.Measures;
+using ScenarioGrid.Client.Contracts;
+using ScenarioGrid.Grains.Tests.JobStore;
 
-namespace ScenarioGrid.Grains.Tests.Ledger;
+namespace ScenarioGrid.Grains.Tests.Client.Contracts;
 
 public sealed class PackedResultsTests
 {

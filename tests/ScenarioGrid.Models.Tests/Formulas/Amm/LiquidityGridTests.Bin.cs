@@ -1,7 +1,6 @@
-using ScenarioGrid.Models.Formulas.Pricing;
-using ScenarioGrid.Models.Tests.References;
+using ScenarioGrid.Models.Formulas.Amm;
 
-namespace ScenarioGrid.Models.Tests.Formulas.Pricing;
+namespace ScenarioGrid.Models.Tests.Formulas.Amm;
 
 /// <summary>One bin, and a position over one range.</summary>
 public partial class LiquidityGridTests

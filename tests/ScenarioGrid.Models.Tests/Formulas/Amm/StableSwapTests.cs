@@ -1,9 +1,7 @@
 using System.Numerics;
-using ScenarioGrid.Models.Formulas.Pricing;
-using ScenarioGrid.Models.Kernel;
-using ScenarioGrid.Models.Tests.References;
+using ScenarioGrid.Models.Formulas.Amm;
 
-namespace ScenarioGrid.Models.Tests.Formulas.Pricing;
+namespace ScenarioGrid.Models.Tests.Formulas.Amm;
 
 public class StableSwapTests
 {

@@ -1,8 +1,6 @@
-using ScenarioGrid.Models.Chains;
-using ScenarioGrid.Models.Formulas.Pricing;
-using ScenarioGrid.Models.Kernel;
+using ScenarioGrid.Models.Formulas.Fees;
 
-namespace ScenarioGrid.Models.Tests.Formulas.Pricing;
+namespace ScenarioGrid.Models.Tests.Formulas.Fees;
 
 public class FirstPriceMarketTests
 {

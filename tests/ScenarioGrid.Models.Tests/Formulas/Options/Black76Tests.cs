@@ -1,6 +1,6 @@
-using ScenarioGrid.Models.Formulas.Pricing;
+using ScenarioGrid.Models.Formulas.Options;
 
-namespace ScenarioGrid.Models.Tests.Formulas.Pricing;
+namespace ScenarioGrid.Models.Tests.Formulas.Options;
 
 /// <summary>Options on stocks are options on their forward: spot exp((rate - dividend) T), discounted.</summary>
 public class Black76Tests

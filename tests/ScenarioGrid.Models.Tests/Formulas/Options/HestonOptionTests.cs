@@ -1,10 +1,9 @@
-using ScenarioGrid.Models.Formulas.Pricing;
+using ScenarioGrid.Models.Formulas.Options;
 using ScenarioGrid.Models.Formulas.Probability;
-using ScenarioGrid.Models.Kernel;
 using ScenarioGrid.Models.Markets;
 using ScenarioGrid.Models.Tests.Markets;
 
-namespace ScenarioGrid.Models.Tests.Formulas.Pricing;
+namespace ScenarioGrid.Models.Tests.Formulas.Options;
 
 public class HestonOptionTests
 {

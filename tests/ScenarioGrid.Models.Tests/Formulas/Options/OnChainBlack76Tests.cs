@@ -1,7 +1,7 @@
 using System.Numerics;
-using ScenarioGrid.Models.Formulas.Pricing;
+using ScenarioGrid.Models.Formulas.Options;
 
-namespace ScenarioGrid.Models.Tests.Formulas.Pricing;
+namespace ScenarioGrid.Models.Tests.Formulas.Options;
 
 public class OnChainBlack76Tests
 {

@@ -1,7 +1,7 @@
 using System.Numerics;
-using ScenarioGrid.Models.Formulas.Pricing;
+using ScenarioGrid.Models.Formulas.Options;
 
-namespace ScenarioGrid.Models.Tests.Formulas.Pricing;
+namespace ScenarioGrid.Models.Tests.Formulas.Options;
 
 /// <summary>Results of the bytecode of Solady @ab96a830 and of lyra-utils, to the last digit.</summary>
 public class OnChainMathTests

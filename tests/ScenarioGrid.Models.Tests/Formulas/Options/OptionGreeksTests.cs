@@ -1,7 +1,6 @@
-using ScenarioGrid.Models.Formulas.Pricing;
-using ScenarioGrid.Models.Kernel;
+using ScenarioGrid.Models.Formulas.Options;
 
-namespace ScenarioGrid.Models.Tests.Formulas.Pricing;
+namespace ScenarioGrid.Models.Tests.Formulas.Options;
 
 /// <summary>Published values by E. G. Haug, "The Complete Guide to Option Pricing Formulas" (2007), as in QuantLib's
 /// tests; further digits by independent evaluation with 36 digits.</summary>

@@ -1,8 +1,7 @@
-using ScenarioGrid.Models.Formulas.Pricing;
-using ScenarioGrid.Models.Kernel;
-using ScenarioGrid.Models.Tests.References;
+using ScenarioGrid.Models.Formulas.Amm;
+using ScenarioGrid.Models.Formulas.OrderBooks;
 
-namespace ScenarioGrid.Models.Tests.Formulas.Pricing;
+namespace ScenarioGrid.Models.Tests.Formulas.OrderBooks;
 
 /// <content>A book in its shape.</content>
 public partial class HybridWalkTests

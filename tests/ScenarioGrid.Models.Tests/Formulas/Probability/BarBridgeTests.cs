@@ -1,6 +1,5 @@
+using ScenarioGrid.Kernel.MarketData;
 using ScenarioGrid.Models.Formulas.Probability;
-using ScenarioGrid.Models.Kernel;
-using ScenarioGrid.Models.Markets;
 
 namespace ScenarioGrid.Models.Tests.Formulas.Probability;
 

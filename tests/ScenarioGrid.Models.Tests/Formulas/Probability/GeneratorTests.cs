@@ -1,5 +1,4 @@
 using ScenarioGrid.Models.Formulas.Probability;
-using ScenarioGrid.Models.Tests.References;
 
 namespace ScenarioGrid.Models.Tests.Formulas.Probability;
 

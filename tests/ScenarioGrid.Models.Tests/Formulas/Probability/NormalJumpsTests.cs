@@ -1,6 +1,4 @@
 using ScenarioGrid.Models.Formulas.Probability;
-using ScenarioGrid.Models.Kernel;
-using ScenarioGrid.Models.Markets;
 using ScenarioGrid.Models.Tests.Markets;
 
 namespace ScenarioGrid.Models.Tests.Formulas.Probability;

@@ -1,6 +1,4 @@
-using ScenarioGrid.Models.Chains;
 using ScenarioGrid.Models.Formulas.Probability;
-using ScenarioGrid.Models.Kernel;
 
 namespace ScenarioGrid.Models.Tests.Formulas.Probability;
 

@@ -1,5 +1,4 @@
 using ScenarioGrid.Models.Formulas.Queueing;
-using ScenarioGrid.Models.Tests.References;
 
 namespace ScenarioGrid.Models.Tests.Formulas.Queueing;
 

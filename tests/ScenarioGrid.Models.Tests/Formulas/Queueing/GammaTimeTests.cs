@@ -1,5 +1,4 @@
 using ScenarioGrid.Models.Formulas.Queueing;
-using ScenarioGrid.Models.Kernel;
 
 namespace ScenarioGrid.Models.Tests.Formulas.Queueing;
 

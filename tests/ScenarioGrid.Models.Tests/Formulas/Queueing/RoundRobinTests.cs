@@ -1,6 +1,4 @@
 using ScenarioGrid.Models.Formulas.Queueing;
-using ScenarioGrid.Models.Kernel;
-using ScenarioGrid.Models.Tests.References;
 
 namespace ScenarioGrid.Models.Tests.Formulas.Queueing;
 

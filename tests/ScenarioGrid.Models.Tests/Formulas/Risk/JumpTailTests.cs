@@ -1,9 +1,9 @@
-using ScenarioGrid.Models.Formulas.Pricing;
 using ScenarioGrid.Models.Formulas.Probability;
+using ScenarioGrid.Models.Formulas.Risk;
 using ScenarioGrid.Models.Markets;
 using ScenarioGrid.Models.Tests.Markets;
 
-namespace ScenarioGrid.Models.Tests.Formulas.Pricing;
+namespace ScenarioGrid.Models.Tests.Formulas.Risk;
 
 public class JumpTailTests
 {

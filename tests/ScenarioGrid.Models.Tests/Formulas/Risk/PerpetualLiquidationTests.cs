@@ -1,9 +1,7 @@
-using ScenarioGrid.Models.Formulas.Pricing;
-using ScenarioGrid.Models.Kernel;
+using ScenarioGrid.Models.Formulas.Risk;
 using ScenarioGrid.Models.Parts.Credit;
-using ScenarioGrid.Models.Tests.References;
 
-namespace ScenarioGrid.Models.Tests.Formulas.Pricing;
+namespace ScenarioGrid.Models.Tests.Formulas.Risk;
 
 public class PerpetualLiquidationTests
 {

@@ -1,6 +1,6 @@
-using ScenarioGrid.Models.Formulas.Pricing;
+using ScenarioGrid.Models.Formulas.Security;
 
-namespace ScenarioGrid.Models.Tests.Formulas.Pricing;
+namespace ScenarioGrid.Models.Tests.Formulas.Security;
 
 /// <summary>Rows CR-8, CR-10 and CR-12: prices of EIP-1108, EIP-2537 and EIP-7623.</summary>
 public class ProofSystemsTests

@@ -1,7 +1,6 @@
-using ScenarioGrid.Models.Formulas.Pricing;
-using ScenarioGrid.Models.Kernel;
+using ScenarioGrid.Models.Formulas.Security;
 
-namespace ScenarioGrid.Models.Tests.Formulas.Pricing;
+namespace ScenarioGrid.Models.Tests.Formulas.Security;
 
 public class PushSizesTests
 {

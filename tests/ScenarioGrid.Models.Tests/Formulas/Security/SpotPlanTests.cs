@@ -1,9 +1,7 @@
-using ScenarioGrid.Models.Formulas.Pricing;
-using ScenarioGrid.Models.Kernel;
-using ScenarioGrid.Models.Oracles;
+using ScenarioGrid.Models.Formulas.Security;
 using ScenarioGrid.Models.Parts.Prices;
 
-namespace ScenarioGrid.Models.Tests.Formulas.Pricing;
+namespace ScenarioGrid.Models.Tests.Formulas.Security;
 
 public class SpotPlanTests
 {

@@ -1,7 +1,4 @@
-using ScenarioGrid.Models.Formulas.Pricing;
-using ScenarioGrid.Models.Tests.References;
-
-namespace ScenarioGrid.Models.Tests.Formulas.Pricing;
+namespace ScenarioGrid.Models.Tests.Formulas.Security;
 
 public class TwapManipulationTests
 {

@@ -1,6 +1,4 @@
-using ScenarioGrid.Models.Kernel;
-
-namespace ScenarioGrid.Models.Tests.Kernel;
+namespace ScenarioGrid.Models.Tests.Kernel.Components;
 
 public class LaneTests
 {

@@ -1,7 +1,4 @@
-using ScenarioGrid.Models.Kernel;
-using ScenarioGrid.Models.References;
-
-namespace ScenarioGrid.Models.Tests.References;
+namespace ScenarioGrid.Models.Tests.Kernel.Components;
 
 public class ReferenceCaseTests
 {

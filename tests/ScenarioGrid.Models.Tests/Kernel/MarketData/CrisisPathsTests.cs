@@ -1,7 +1,6 @@
-using ScenarioGrid.Models.Records;
-using ScenarioGrid.Models.Shocks;
+using ScenarioGrid.Kernel.MarketData;
 
-namespace ScenarioGrid.Models.Tests.Records;
+namespace ScenarioGrid.Models.Tests.Kernel.MarketData;
 
 public class CrisisPathsTests
 {

@@ -1,9 +1,8 @@
+using ScenarioGrid.Kernel.MarketData;
 using ScenarioGrid.Models.Markets;
-using ScenarioGrid.Models.Records;
-using ScenarioGrid.Models.Tests.Kernel;
 using ScenarioGrid.Models.Tests.Markets;
 
-namespace ScenarioGrid.Models.Tests.Records;
+namespace ScenarioGrid.Models.Tests.Kernel.MarketData;
 
 public class RecordedSeriesTests
 {

@@ -1,6 +1,6 @@
-using ScenarioGrid.Models.Kernel;
+using ScenarioGrid.Kernel.MarketData;
 
-namespace ScenarioGrid.Models.Tests.Kernel;
+namespace ScenarioGrid.Models.Tests.Kernel.MarketData;
 
 public class VolatilityOrderTests
 {

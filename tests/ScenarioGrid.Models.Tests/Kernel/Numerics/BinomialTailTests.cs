@@ -1,6 +1,6 @@
-using ScenarioGrid.Models.Formulas.Probability;
+using ScenarioGrid.Models.Tests.Formulas.Probability;
 
-namespace ScenarioGrid.Models.Tests.Formulas.Probability;
+namespace ScenarioGrid.Models.Tests.Kernel.Numerics;
 
 public class BinomialTailTests
 {

@@ -1,7 +1,6 @@
 using System.Numerics;
-using ScenarioGrid.Models.Kernel;
 
-namespace ScenarioGrid.Models.Tests.Kernel;
+namespace ScenarioGrid.Models.Tests.Kernel.Numerics;
 
 /// <summary>Counts by inversion against adding up exact probabilities in 400-bit fixed point.</summary>
 public class CountsTests

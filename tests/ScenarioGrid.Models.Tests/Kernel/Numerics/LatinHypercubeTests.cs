@@ -1,6 +1,4 @@
-using ScenarioGrid.Models.Formulas.Probability;
-
-namespace ScenarioGrid.Models.Tests.Formulas.Probability;
+namespace ScenarioGrid.Models.Tests.Kernel.Numerics;
 
 public class LatinHypercubeTests
 {

@@ -1,6 +1,6 @@
-using ScenarioGrid.Models.Formulas.Probability;
+using ScenarioGrid.Models.Tests.Formulas.Probability;
 
-namespace ScenarioGrid.Models.Tests.Formulas.Probability;
+namespace ScenarioGrid.Models.Tests.Kernel.Numerics;
 
 /// <summary>Numbers: independent evaluation of the formulas in Python (mpmath, 40 digits).</summary>
 public class ProportionTests

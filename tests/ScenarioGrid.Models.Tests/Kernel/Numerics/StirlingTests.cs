@@ -1,7 +1,7 @@
 using System.Numerics;
-using ScenarioGrid.Models.Formulas.Probability;
+using ScenarioGrid.Models.Tests.Formulas.Probability;
 
-namespace ScenarioGrid.Models.Tests.Formulas.Probability;
+namespace ScenarioGrid.Models.Tests.Kernel.Numerics;
 
 public class StirlingTests
 {

@@ -1,7 +1,6 @@
 using System.Runtime.CompilerServices;
-using ScenarioGrid.Models.Kernel;
 
-namespace ScenarioGrid.Models.Tests.Kernel;
+namespace ScenarioGrid.Models.Tests.Kernel.Numerics;
 
 public class VecTests
 {

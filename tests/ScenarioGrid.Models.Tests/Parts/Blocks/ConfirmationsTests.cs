@@ -1,4 +1,3 @@
-using ScenarioGrid.Models.Kernel;
 using ScenarioGrid.Models.Parts.Blocks;
 using ScenarioGrid.Models.Tests.Kernel;
 

@@ -1,5 +1,4 @@
 using ScenarioGrid.Models.Chains;
-using ScenarioGrid.Models.Kernel;
 using ScenarioGrid.Models.Parts.Blocks;
 using ScenarioGrid.Models.Tests.Kernel;
 

@@ -1,5 +1,4 @@
-using ScenarioGrid.Models.Chains;
-using ScenarioGrid.Models.Formulas.Pricing;
+using ScenarioGrid.Models.Formulas.Fees;
 using ScenarioGrid.Models.Parts.Blocks;
 using ScenarioGrid.Models.Rollups;
 using ScenarioGrid.Models.Tests.Kernel;

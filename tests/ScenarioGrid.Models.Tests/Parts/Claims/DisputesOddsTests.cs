@@ -1,5 +1,4 @@
 using ScenarioGrid.Models.Attacks;
-using ScenarioGrid.Models.Kernel;
 using ScenarioGrid.Models.Parts.Claims;
 
 namespace ScenarioGrid.Models.Tests.Parts.Claims;

@@ -1,4 +1,3 @@
-using ScenarioGrid.Models.Kernel;
 using ScenarioGrid.Models.Parts.Claims;
 using ScenarioGrid.Models.Tests.Kernel;
 using static ScenarioGrid.Models.Tests.Kernel.StandardErrors;

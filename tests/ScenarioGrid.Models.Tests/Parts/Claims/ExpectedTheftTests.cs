@@ -1,4 +1,3 @@
-using ScenarioGrid.Models.Kernel;
 using ScenarioGrid.Models.Staking;
 using ScenarioGrid.Models.Tests.Kernel;
 

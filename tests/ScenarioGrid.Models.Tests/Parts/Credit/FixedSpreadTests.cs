@@ -1,4 +1,4 @@
-using ScenarioGrid.Models.Formulas.Pricing;
+using ScenarioGrid.Models.Formulas.Amm;
 using ScenarioGrid.Models.Parts.Credit;
 
 namespace ScenarioGrid.Models.Tests.Parts.Credit;

@@ -1,4 +1,3 @@
-using ScenarioGrid.Models.Kernel;
 using ScenarioGrid.Models.Parts.Credit;
 
 namespace ScenarioGrid.Models.Tests.Parts.Credit;

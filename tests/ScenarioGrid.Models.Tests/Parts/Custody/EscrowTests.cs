@@ -1,4 +1,3 @@
-using ScenarioGrid.Models.Kernel;
 using ScenarioGrid.Models.Parts.Custody;
 using ScenarioGrid.Models.Tests.Kernel;
 

@@ -1,5 +1,3 @@
-using ScenarioGrid.Models.Formulas.Probability;
-using ScenarioGrid.Models.Kernel;
 using ScenarioGrid.Models.Parts.Custody;
 using ScenarioGrid.Models.Tests.Formulas.Probability;
 using ScenarioGrid.Models.Tests.Kernel;

@@ -1,4 +1,3 @@
-using ScenarioGrid.Models.Kernel;
 using ScenarioGrid.Models.Oracles;
 using ScenarioGrid.Models.Parts.Prices;
 using ScenarioGrid.Models.Tests.Kernel;

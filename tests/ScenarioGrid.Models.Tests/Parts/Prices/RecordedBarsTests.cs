@@ -1,4 +1,4 @@
-using ScenarioGrid.Models.Kernel;
+using ScenarioGrid.Kernel.MarketData;
 using ScenarioGrid.Models.Markets;
 using ScenarioGrid.Models.Tests.Kernel;
 using ScenarioGrid.Models.Tests.Markets;

@@ -1,4 +1,3 @@
-using ScenarioGrid.Models.Kernel;
 using ScenarioGrid.Models.Parts.Response;
 using ScenarioGrid.Models.Tests.Kernel;
 

@@ -1,6 +1,4 @@
-using ScenarioGrid.Models.Balancers;
-using ScenarioGrid.Models.Formulas.Pricing;
-using ScenarioGrid.Models.Parts.Routing;
+using ScenarioGrid.Models.Formulas.Routing;
 using static ScenarioGrid.Models.Tests.Balancers.RouterRig;
 
 namespace ScenarioGrid.Models.Tests.Parts.Routing;

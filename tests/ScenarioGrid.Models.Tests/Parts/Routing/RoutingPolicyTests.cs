@@ -1,6 +1,4 @@
-using ScenarioGrid.Models.Balancers;
-using ScenarioGrid.Models.Formulas.Pricing;
-using ScenarioGrid.Models.Kernel;
+using ScenarioGrid.Models.Formulas.Routing;
 using ScenarioGrid.Models.Parts.Routing;
 using static ScenarioGrid.Models.Tests.Balancers.RouterRig;
 

@@ -1,6 +1,5 @@
-using ScenarioGrid.Models.Kernel;
 using ScenarioGrid.Models.Parts.Routing;
-using static ScenarioGrid.Models.Tests.Formulas.Pricing.OptimalSplitTests;
+using static ScenarioGrid.Models.Tests.Formulas.Routing.OptimalSplitTests;
 
 namespace ScenarioGrid.Models.Tests.Parts.Routing;
 

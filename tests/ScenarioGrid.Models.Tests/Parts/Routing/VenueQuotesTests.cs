@@ -1,7 +1,4 @@
-using ScenarioGrid.Models.Balancers;
-using ScenarioGrid.Models.Kernel;
 using ScenarioGrid.Models.Parts.Routing;
-using ScenarioGrid.Models.Tests.Kernel;
 using static ScenarioGrid.Models.Tests.Balancers.RouterRig;
 
 namespace ScenarioGrid.Models.Tests.Parts.Routing;

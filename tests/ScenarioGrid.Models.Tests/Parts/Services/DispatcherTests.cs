@@ -1,5 +1,4 @@
 using ScenarioGrid.Models.Formulas.Queueing;
-using ScenarioGrid.Models.Kernel;
 using ScenarioGrid.Models.Parts.Services;
 using ScenarioGrid.Models.Services;
 using ScenarioGrid.Models.Tests.Kernel;

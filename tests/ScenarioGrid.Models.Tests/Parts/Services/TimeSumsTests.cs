@@ -1,4 +1,3 @@
-using ScenarioGrid.Models.Kernel;
 using ScenarioGrid.Models.Parts.Services;
 
 namespace ScenarioGrid.Models.Tests.Parts.Services;

@@ -1,5 +1,3 @@
-using ScenarioGrid.Models.Kernel;
-using ScenarioGrid.Models.Parts.Trading;
 using static ScenarioGrid.Models.Tests.Venues.OrderBookVenueTests;
 
 namespace ScenarioGrid.Models.Tests.Parts.Trading;

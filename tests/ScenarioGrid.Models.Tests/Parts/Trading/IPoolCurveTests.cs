@@ -1,5 +1,3 @@
-using ScenarioGrid.Models.Kernel;
-using ScenarioGrid.Models.Parts.Trading;
 using static ScenarioGrid.Models.Tests.Parts.Trading.VenueParts;
 
 namespace ScenarioGrid.Models.Tests.Parts.Trading;

@@ -1,4 +1,3 @@
-using ScenarioGrid.Models.Kernel;
 using ScenarioGrid.Models.Parts.Trading;
 using ScenarioGrid.Models.Venues;
 using static ScenarioGrid.Models.Tests.Kernel.StandardErrors;

@@ -1,4 +1,3 @@
-using ScenarioGrid.Models.Kernel;
 using ScenarioGrid.Models.Parts.Trading;
 using ScenarioGrid.Models.Tests.Kernel;
 using ScenarioGrid.Models.Venues;

@@ -1,4 +1,3 @@
-using ScenarioGrid.Models.Kernel;
 using ScenarioGrid.Models.Parts.Trading;
 
 namespace ScenarioGrid.Models.Tests.Parts.Trading;

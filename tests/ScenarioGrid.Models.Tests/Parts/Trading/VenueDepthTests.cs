@@ -1,10 +1,8 @@
 using ScenarioGrid.Models.Attacks;
-using ScenarioGrid.Models.Kernel;
-using ScenarioGrid.Models.Oracles;
 using ScenarioGrid.Models.Parts.Trading;
 using ScenarioGrid.Models.Tests.Kernel;
 using static ScenarioGrid.Models.Tests.Attacks.TwapManipulationTests;
-using LiquidityLadder = ScenarioGrid.Models.Formulas.Pricing.LiquidityLadder;
+using LiquidityLadder = ScenarioGrid.Models.Formulas.Routing.LiquidityLadder;
 
 namespace ScenarioGrid.Models.Tests.Parts.Trading;
 

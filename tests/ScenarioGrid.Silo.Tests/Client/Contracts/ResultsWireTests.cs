@@ -1,6 +1,7 @@
-using ScenarioGrid.Grains;
+using ScenarioGrid.Client.Contracts;
+using ScenarioGrid.Silo.Tests.Web.Api;
 
-namespace ScenarioGrid.Silo.Tests.Http;
+namespace ScenarioGrid.Silo.Tests.Client.Contracts;
 
 public class ResultsWireTests
 {

@@ -1,7 +1,10 @@
-using ScenarioGrid.Grains;
+using ScenarioGrid.Client.Redis;
+using ScenarioGrid.Grains.JobStore;
+using ScenarioGrid.Silo.Store;
+using ScenarioGrid.Silo.Tests.Store;
 using StackExchange.Redis;
 
-namespace ScenarioGrid.Silo.Tests.Store;
+namespace ScenarioGrid.Silo.Tests.Client.Redis;
 
 /// <summary>What the store says and does while Redis is not as it should be.</summary>
 public sealed class RedisFaultTests : IAsyncLifetime

@@ -1,6 +1,7 @@
+using ScenarioGrid.Client.Redis;
 using StackExchange.Redis;
 
-namespace ScenarioGrid.Silo.Tests.Store;
+namespace ScenarioGrid.Silo.Tests.Client.Redis;
 
 public class RedisOptionsTests
 {

@@ -1,7 +1,10 @@
-using ScenarioGrid.Grains;
+using ScenarioGrid.Client.Redis;
+using ScenarioGrid.Grains.JobStore;
+using ScenarioGrid.Silo.Store;
+using ScenarioGrid.Silo.Tests.Store;
 using StackExchange.Redis;
 
-namespace ScenarioGrid.Silo.Tests.Store;
+namespace ScenarioGrid.Silo.Tests.Client.Redis;
 
 /// <summary>The password of Redis may change while silos run.</summary>
 public sealed class RedisPasswordTests : IAsyncLifetime

@@ -1,6 +1,7 @@
+using ScenarioGrid.Client.Redis;
 using ScenarioGrid.Silo.Tests.Store;
 
-namespace ScenarioGrid.Silo.Tests.Hosting;
+namespace ScenarioGrid.Silo.Tests.Client.Redis;
 
 public class RedisWaitTests
 {

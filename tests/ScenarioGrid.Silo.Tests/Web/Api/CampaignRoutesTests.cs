@@ -1,9 +1,9 @@
 using System.Net;
 using System.Text;
 using System.Text.Json;
-using ScenarioGrid.Grains;
+using ScenarioGrid.Client.Contracts;
 
-namespace ScenarioGrid.Silo.Tests.Http;
+namespace ScenarioGrid.Silo.Tests.Web.Api;
 
 public class CampaignRoutesTests
 {

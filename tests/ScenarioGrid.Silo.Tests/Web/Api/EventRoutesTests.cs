@@ -1,9 +1,10 @@
 using System.Net.ServerSentEvents;
 using System.Text.Json;
 using System.Text.RegularExpressions;
-using ScenarioGrid.Grains;
+using ScenarioGrid.Client.Contracts;
+using ScenarioGrid.Grains.JobStore;
 
-namespace ScenarioGrid.Silo.Tests.Http;
+namespace ScenarioGrid.Silo.Tests.Web.Api;
 
 public class EventRoutesTests
 {

@@ -1,8 +1,9 @@
 using System.Collections.Concurrent;
-using ScenarioGrid.Checks;
-using ScenarioGrid.Grains;
+using ScenarioGrid.Client.Contracts;
+using ScenarioGrid.Grains.Hosting;
+using ScenarioGrid.ModelChecking;
 
-namespace ScenarioGrid.Silo.Tests.Http;
+namespace ScenarioGrid.Silo.Tests.Web.Api;
 
 /// <summary>A grid of two campaigns: <c>mine</c> of alice, as whom the tests ask, and <c>hers</c> of carol.</summary>
 public sealed class FakeFront : ICampaignFront
@@ -103,7 +104,7 @@ public sealed class FakeFront : ICampaignFront
     public async Task<ClusterStatus> Cluster(Caller caller)
     {
         await Answer();
-        var silo = new Grains.SiloStatus("s1", "0.1.0", 1_767_225_600_000, 12, "working", 5, 1e6, ["idle"], "host/1");
+        var silo = new SiloStatus("s1", "0.1.0", 1_767_225_600_000, 12, "working", 5, 1e6, ["idle"], "host/1");
         return new([silo], 1, 31, 1_767_225_601_000);
     }
 

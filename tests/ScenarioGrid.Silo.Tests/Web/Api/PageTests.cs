@@ -1,7 +1,8 @@
 using System.Net;
-using ScenarioGrid.Grains;
+using ScenarioGrid.Client.Contracts;
+using ScenarioGrid.Web.Security;
 
-namespace ScenarioGrid.Silo.Tests.Http;
+namespace ScenarioGrid.Silo.Tests.Web.Api;
 
 /// <summary>The pages of a silo, which ask people for a token.</summary>
 public sealed class PageTests : IAsyncLifetime

@@ -4,9 +4,16 @@ using System.Text.Json;
 using Microsoft.AspNetCore.Builder;
 using Microsoft.Extensions.DependencyInjection;
 using Microsoft.Extensions.Logging;
-using ScenarioGrid.Grains;
+using ScenarioGrid.Client.Contracts;
+using ScenarioGrid.Grains.Hosting;
+using ScenarioGrid.Grains.JobStore;
+using ScenarioGrid.Grains.Liveness;
+using ScenarioGrid.Silo.Hosting;
+using ScenarioGrid.Silo.Logging;
+using ScenarioGrid.Web.Hosting;
+using ScenarioGrid.Web.Security;
 
-namespace ScenarioGrid.Silo.Tests.Http;
+namespace ScenarioGrid.Silo.Tests.Web.Api;
 
 /// <summary>The way in over HTTP as it is deployed, on a free loopback port, before a grid that is not there.</summary>
 public sealed class TestFront : IAsyncDisposable

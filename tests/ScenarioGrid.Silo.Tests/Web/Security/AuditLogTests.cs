@@ -4,10 +4,12 @@ using System.Text;
 using Microsoft.AspNetCore.Http;
 using Microsoft.AspNetCore.Routing;
 using Microsoft.Extensions.DependencyInjection;
-using ScenarioGrid.Grains;
-using ScenarioGrid.Silo.Tests.Http;
+using ScenarioGrid.Client.Contracts;
+using ScenarioGrid.Grains.Tests;
+using ScenarioGrid.Silo.Tests.Web.Api;
+using ScenarioGrid.Web.Security;
 
-namespace ScenarioGrid.Silo.Tests.Access;
+namespace ScenarioGrid.Silo.Tests.Web.Security;
 
 public class AuditLogTests
 {

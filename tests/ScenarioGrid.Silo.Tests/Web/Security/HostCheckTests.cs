@@ -1,8 +1,8 @@
 using System.Net;
-using ScenarioGrid.Grains;
-using ScenarioGrid.Silo.Tests.Http;
+using ScenarioGrid.Client.Contracts;
+using ScenarioGrid.Silo.Tests.Web.Api;
 
-namespace ScenarioGrid.Silo.Tests.Access;
+namespace ScenarioGrid.Silo.Tests.Web.Security;
 
 public class HostCheckTests
 {

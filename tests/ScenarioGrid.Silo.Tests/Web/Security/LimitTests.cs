@@ -2,10 +2,12 @@ using System.Diagnostics;
 using System.Net;
 using System.Net.Sockets;
 using System.Text;
-using ScenarioGrid.Grains;
-using ScenarioGrid.Silo.Tests.Http;
+using ScenarioGrid.Client.Contracts;
+using ScenarioGrid.Grains.Tests;
+using ScenarioGrid.Silo.Tests.Web.Api;
+using ScenarioGrid.Web.Security;
 
-namespace ScenarioGrid.Silo.Tests.Access;
+namespace ScenarioGrid.Silo.Tests.Web.Security;
 
 /// <summary>The numbers of the security table: who asks too often, too much or too slowly.</summary>
 public sealed class LimitTests

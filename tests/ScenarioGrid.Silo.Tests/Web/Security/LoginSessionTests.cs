@@ -1,10 +1,13 @@
 using System.Net;
 using Microsoft.Extensions.DependencyInjection;
 using Microsoft.Net.Http.Headers;
-using ScenarioGrid.Grains;
-using ScenarioGrid.Silo.Tests.Http;
+using ScenarioGrid.Client.Contracts;
+using ScenarioGrid.Grains.JobStore;
+using ScenarioGrid.Grains.Tests;
+using ScenarioGrid.Silo.Tests.Web.Api;
+using ScenarioGrid.Web.Security;
 
-namespace ScenarioGrid.Silo.Tests.Access;
+namespace ScenarioGrid.Silo.Tests.Web.Security;
 
 /// <summary>The login cookie is a signed, short-lived session and not the token.</summary>
 public sealed class LoginSessionTests
@@ -56,7 +59,7 @@ public sealed class LoginSessionTests
         await using var front = await TestFront.Start();
         var cookie = await LogInAsync(front);
         var parts = cookie.Value.Value!.Split('.');
-        var operatorId = front.Services.GetRequiredService<Silo.Access>().Tokens!.Find(front.Tokens[Role.Operator])!.Id;
+        var operatorId = front.Services.GetRequiredService<Access>().Tokens!.Find(front.Tokens[Role.Operator])!.Id;
 
         string[] forgeries =
         [
@@ -74,7 +77,7 @@ public sealed class LoginSessionTests
     {
         await using var front = await TestFront.Start();
         var session = (await LogInAsync(front)).Value.Value!;
-        var access = front.Services.GetRequiredService<Silo.Access>();
+        var access = front.Services.GetRequiredService<Access>();
         var sameStore = front.Services.GetRequiredService<ILedgerStore>();
         var otherStore = new MemoryStore(TimeProvider.System);
 

@@ -1,9 +1,11 @@
 using System.Text.Json;
 using Microsoft.AspNetCore.Routing;
 using Microsoft.Extensions.DependencyInjection;
-using ScenarioGrid.Grains;
+using ScenarioGrid.Client.Contracts;
+using ScenarioGrid.Silo.Tests.Web.Api;
+using ScenarioGrid.Web.Security;
 
-namespace ScenarioGrid.Silo.Tests.Http;
+namespace ScenarioGrid.Silo.Tests.Web.Security;
 
 public class OpenApiTests
 {

@@ -2,11 +2,12 @@ using System.Net;
 using System.Text.RegularExpressions;
 using Microsoft.AspNetCore.Routing;
 using Microsoft.Extensions.DependencyInjection;
-using ScenarioGrid.Grains;
-using ScenarioGrid.Reports.Pages;
-using ScenarioGrid.Silo.Tests.Http;
+using ScenarioGrid.Client.Contracts;
+using ScenarioGrid.Silo.Tests.Web.Api;
+using ScenarioGrid.Web.Endpoints;
+using ScenarioGrid.Web.Pages;
 
-namespace ScenarioGrid.Silo.Tests.Access;
+namespace ScenarioGrid.Silo.Tests.Web.Security;
 
 /// <summary>Who may do what, tried on every route with every verb by every role.</summary>
 public sealed class RoleTableTests

@@ -1,6 +1,8 @@
-using ScenarioGrid.Grains;
+using ScenarioGrid.Client.Contracts;
+using ScenarioGrid.Grains.Tests;
+using ScenarioGrid.Web.Security;
 
-namespace ScenarioGrid.Silo.Tests.Access;
+namespace ScenarioGrid.Silo.Tests.Web.Security;
 
 public sealed class TokenFileTests : IDisposable
 {

@@ -1,12 +1,12 @@
 using System.Text.Json;
-using ScenarioGrid.Assessment;
-using ScenarioGrid.Frontiers;
-using ScenarioGrid.Measures;
-using ScenarioGrid.Reports;
+using ScenarioGrid.Analysis.Assessment;
+using ScenarioGrid.Analysis.Pareto;
+using ScenarioGrid.Engine.Statistics;
+using ScenarioGrid.Reporting.Summary;
 using ScenarioGrid.Tests.Bands;
-using ScenarioGrid.Tests.Campaigns;
+using ScenarioGrid.Tests.Engine.Loading;
 
-namespace ScenarioGrid.Tests.Assessment;
+namespace ScenarioGrid.Tests.Analysis.Assessment;
 
 public class RunAssessorTests
 {

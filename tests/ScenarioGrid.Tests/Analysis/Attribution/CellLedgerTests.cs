@@ -1,9 +1,10 @@
-using ScenarioGrid.Campaigns;
-using ScenarioGrid.Frontiers;
-using ScenarioGrid.Reports;
-using ScenarioGrid.Scenarios;
+using ScenarioGrid.Analysis.Attribution;
+using ScenarioGrid.Engine.Diagnostics;
+using ScenarioGrid.Engine.Loading;
+using ScenarioGrid.Engine.Simulation;
+using ScenarioGrid.Kernel.Components;
 
-namespace ScenarioGrid.Tests.Reports;
+namespace ScenarioGrid.Tests.Analysis.Attribution;
 
 public class CellLedgerTests
 {
@@ -85,7 +86,7 @@ public class CellLedgerTests
         var problems = new Problems();
 
         CampaignFile.Read(Text.Replace("thefts: bridge.expectedLoss", entry, StringComparison.Ordinal),
-            Models.Kernel.ComponentCatalog.Default, problems);
+            ComponentCatalog.Default, problems);
 
         Assert.Contains(problems.Sorted(), p => p.Code == code);
     }

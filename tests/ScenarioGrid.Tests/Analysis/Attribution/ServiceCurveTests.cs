@@ -1,9 +1,10 @@
-using ScenarioGrid.Reports;
-using ScenarioGrid.Reports.Charts;
-using ScenarioGrid.Scenarios;
+using ScenarioGrid.Analysis.Attribution;
+using ScenarioGrid.Engine.Simulation;
+using ScenarioGrid.Reporting.Charts;
+using ScenarioGrid.Reporting.Summary;
 using ScenarioGrid.Tests.Bands;
 
-namespace ScenarioGrid.Tests.Reports;
+namespace ScenarioGrid.Tests.Analysis.Attribution;
 
 public class ServiceCurveTests
 {

@@ -1,7 +1,7 @@
-using ScenarioGrid.Frontiers;
-using static ScenarioGrid.Frontiers.Direction;
+using ScenarioGrid.Analysis.Pareto;
+using static ScenarioGrid.Analysis.Pareto.Direction;
 
-namespace ScenarioGrid.Tests.Frontiers;
+namespace ScenarioGrid.Tests.Analysis.Pareto;
 
 public class KneeTests
 {

@@ -1,8 +1,8 @@
-using ScenarioGrid.Frontiers;
-using ScenarioGrid.Measures;
-using static ScenarioGrid.Frontiers.Direction;
+using ScenarioGrid.Analysis.Pareto;
+using ScenarioGrid.Engine.Statistics;
+using static ScenarioGrid.Analysis.Pareto.Direction;
 
-namespace ScenarioGrid.Tests.Frontiers;
+namespace ScenarioGrid.Tests.Analysis.Pareto;
 
 public class MembershipTests
 {

@@ -1,11 +1,12 @@
-using ScenarioGrid.Campaigns;
-using ScenarioGrid.Cells;
-using ScenarioGrid.Frontiers;
-using ScenarioGrid.Measures;
+using ScenarioGrid.Analysis.Pareto;
+using ScenarioGrid.Analysis.Search;
+using ScenarioGrid.Analysis.Selection;
+using ScenarioGrid.Engine.Campaigns;
+using ScenarioGrid.Engine.Statistics;
+using ScenarioGrid.Kernel.Numerics;
 using ScenarioGrid.Models.Formulas.Probability;
-using ScenarioGrid.Searches;
 
-namespace ScenarioGrid.Tests.Searches;
+namespace ScenarioGrid.Tests.Analysis.Search;
 
 /// <summary>The search against the whole grid, on formulas in place of a scenario.</summary>
 public class BalanceSearchTests

@@ -1,7 +1,7 @@
-using ScenarioGrid.Measures;
-using ScenarioGrid.Searches;
+using ScenarioGrid.Analysis.Search;
+using ScenarioGrid.Engine.Statistics;
 
-namespace ScenarioGrid.Tests.Searches;
+namespace ScenarioGrid.Tests.Analysis.Search;
 
 public class BreakSearchTests
 {

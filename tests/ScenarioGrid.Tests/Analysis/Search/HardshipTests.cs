@@ -1,6 +1,6 @@
-using ScenarioGrid.Searches;
+using ScenarioGrid.Analysis.Search;
 
-namespace ScenarioGrid.Tests.Searches;
+namespace ScenarioGrid.Tests.Analysis.Search;
 
 public class HardshipTests
 {

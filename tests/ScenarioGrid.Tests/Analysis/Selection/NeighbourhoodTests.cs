@@ -1,6 +1,7 @@
-using ScenarioGrid.Frontiers;
+using ScenarioGrid.Analysis.Pareto;
+using ScenarioGrid.Analysis.Selection;
 
-namespace ScenarioGrid.Tests.Frontiers;
+namespace ScenarioGrid.Tests.Analysis.Selection;
 
 public class NeighbourhoodTests
 {

@@ -1,7 +1,8 @@
-using ScenarioGrid.Frontiers;
-using ScenarioGrid.Measures;
+using ScenarioGrid.Analysis.Pareto;
+using ScenarioGrid.Analysis.Selection;
+using ScenarioGrid.Engine.Statistics;
 
-namespace ScenarioGrid.Tests.Frontiers;
+namespace ScenarioGrid.Tests.Analysis.Selection;
 
 public class RefinementTests
 {

@@ -1,4 +1,4 @@
-namespace ScenarioGrid.Tests.Frontiers;
+namespace ScenarioGrid.Tests.Analysis.Sensitivity;
 
 /// <summary>sin x + 7 sin^2 y + 0.1 z^4 sin x on [-pi, pi]^3, the usual test of sensitivity indices.</summary>
 internal static class Ishigami

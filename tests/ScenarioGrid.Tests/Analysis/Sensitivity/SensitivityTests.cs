@@ -1,7 +1,7 @@
-using ScenarioGrid.Frontiers;
-using ScenarioGrid.Models.Formulas.Probability;
+using ScenarioGrid.Analysis.Sensitivity;
+using ScenarioGrid.Kernel.Numerics;
 
-namespace ScenarioGrid.Tests.Frontiers;
+namespace ScenarioGrid.Tests.Analysis.Sensitivity;
 
 public class SensitivityTests
 {

@@ -1,12 +1,14 @@
-using ScenarioGrid.Campaigns;
-using ScenarioGrid.Frontiers;
-using ScenarioGrid.Measures;
-using ScenarioGrid.Models.Kernel;
-using ScenarioGrid.Reports;
-using ScenarioGrid.Reports.Charts;
+using ScenarioGrid.Analysis.Sensitivity;
+using ScenarioGrid.Engine.Campaigns;
+using ScenarioGrid.Engine.Diagnostics;
+using ScenarioGrid.Engine.Loading;
+using ScenarioGrid.Engine.Statistics;
+using ScenarioGrid.Kernel.Components;
+using ScenarioGrid.Reporting.Charts;
+using ScenarioGrid.Reporting.Summary;
 using ScenarioGrid.Tests.Bands;
 
-namespace ScenarioGrid.Tests.Frontiers;
+namespace ScenarioGrid.Tests.Analysis.Sensitivity;
 
 public class SobolIndicesTests
 {

@@ -1,8 +1,9 @@
-using ScenarioGrid.Campaigns;
-using ScenarioGrid.Cells;
-using ScenarioGrid.Models.Kernel;
+using ScenarioGrid.Engine.Campaigns;
+using ScenarioGrid.Engine.Diagnostics;
+using ScenarioGrid.Engine.Loading;
+using ScenarioGrid.Kernel.Components;
 
-namespace ScenarioGrid.Tests.Cells;
+namespace ScenarioGrid.Tests.Engine.Campaigns;
 
 public class CellGridTests
 {

@@ -1,7 +1,7 @@
-using ScenarioGrid.Campaigns;
-using ScenarioGrid.Models.Kernel;
+using ScenarioGrid.Engine.Campaigns;
+using ScenarioGrid.Kernel.Units;
 
-namespace ScenarioGrid.Tests.Campaigns;
+namespace ScenarioGrid.Tests.Engine.Campaigns;
 
 public class QuantityFormatTests
 {

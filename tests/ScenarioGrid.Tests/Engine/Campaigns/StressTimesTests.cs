@@ -1,8 +1,11 @@
-using ScenarioGrid.Campaigns;
-using ScenarioGrid.Models.Kernel;
-using ScenarioGrid.Scenarios;
+using ScenarioGrid.Engine.Campaigns;
+using ScenarioGrid.Engine.Diagnostics;
+using ScenarioGrid.Engine.Loading;
+using ScenarioGrid.Engine.Simulation;
+using ScenarioGrid.Kernel.Components;
+using ScenarioGrid.Tests.Bands;
 
-namespace ScenarioGrid.Tests.Campaigns;
+namespace ScenarioGrid.Tests.Engine.Campaigns;
 
 public class StressTimesTests
 {
@@ -68,7 +71,7 @@ public class StressTimesTests
                 - {wait: 10d, shock: price-jump, market: eth, size: -50 %, fall: 0s, recovery: 0s,
                    with: [{shock: price-jump, market: btc, size: -50 %, fall: 0s, recovery: 0s}]}
             """);
-        var prices = Bands.Band.Series(campaign, ["eth.price", "btc.price"]);
+        var prices = Band.Series(campaign, ["eth.price", "btc.price"]);
         bool[] struck = [.. prices[0][^1].Select(p => p < 1500)];
         var expected = 1 - Math.Exp(-119.0 / 240);
         Assert.Equal(expected, struck.Average(s => s ? 1.0 : 0), 4 * Math.Sqrt(expected * (1 - expected) / 4096));

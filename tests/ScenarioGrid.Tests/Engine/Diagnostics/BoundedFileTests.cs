@@ -1,4 +1,6 @@
-namespace ScenarioGrid.Tests;
+using ScenarioGrid.Engine.Diagnostics;
+
+namespace ScenarioGrid.Tests.Engine.Diagnostics;
 
 public class BoundedFileTests
 {

@@ -1,9 +1,10 @@
-using ScenarioGrid.Campaigns;
-using ScenarioGrid.Cells;
-using ScenarioGrid.Models.Kernel;
-using ScenarioGrid.Tests.Campaigns;
+using ScenarioGrid.Engine.Campaigns;
+using ScenarioGrid.Engine.Diagnostics;
+using ScenarioGrid.Engine.Loading;
+using ScenarioGrid.Engine.Yaml;
+using ScenarioGrid.Kernel.Components;
 
-namespace ScenarioGrid.Tests.Cells;
+namespace ScenarioGrid.Tests.Engine.Loading;
 
 public class CellFilterTests
 {

@@ -1,4 +1,4 @@
-namespace ScenarioGrid.Tests.Campaigns;
+namespace ScenarioGrid.Tests.Engine.Loading;
 
 /// <summary>The files that must be refused, each with the lines it must be refused with.</summary>
 internal static class Corpus

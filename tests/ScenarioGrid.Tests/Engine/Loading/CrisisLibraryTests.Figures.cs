@@ -1,7 +1,9 @@
-using ScenarioGrid.Campaigns;
+using ScenarioGrid.Engine.Campaigns;
+using ScenarioGrid.Engine.Loading;
+using ScenarioGrid.Engine.Yaml;
 using ScenarioGrid.Tests.Bands;
 
-namespace ScenarioGrid.Tests.Campaigns;
+namespace ScenarioGrid.Tests.Engine.Loading;
 
 /// <content>Whole crises on a whole system, against what was published: markets, a chain and a book that answer to
 /// their volatility by themselves, so that nothing may be told twice.</content>

@@ -1,8 +1,9 @@
-using ScenarioGrid.Campaigns;
-using ScenarioGrid.Measures;
-using ScenarioGrid.Scenarios;
+using ScenarioGrid.Engine.Campaigns;
+using ScenarioGrid.Engine.Loading;
+using ScenarioGrid.Engine.Simulation;
+using ScenarioGrid.Engine.Yaml;
 
-namespace ScenarioGrid.Tests.Campaigns;
+namespace ScenarioGrid.Tests.Engine.Loading;
 
 public partial class CrisisLibraryTests
 {

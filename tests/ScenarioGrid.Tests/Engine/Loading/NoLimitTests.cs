@@ -1,9 +1,11 @@
-using ScenarioGrid.Campaigns;
-using ScenarioGrid.Cells;
-using ScenarioGrid.Models.Kernel;
-using ScenarioGrid.Searches;
+using ScenarioGrid.Analysis.Search;
+using ScenarioGrid.Engine.Campaigns;
+using ScenarioGrid.Engine.Diagnostics;
+using ScenarioGrid.Engine.Loading;
+using ScenarioGrid.Kernel.Components;
+using ScenarioGrid.Kernel.Units;
 
-namespace ScenarioGrid.Tests.Campaigns;
+namespace ScenarioGrid.Tests.Engine.Loading;
 
 /// <summary>Limits that are written as <c>none</c>, in campaign files and sweeps.</summary>
 public class NoLimitTests

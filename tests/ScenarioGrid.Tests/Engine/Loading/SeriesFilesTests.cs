@@ -1,11 +1,14 @@
 using System.Security.Cryptography;
 using System.Text;
-using ScenarioGrid.Campaigns;
-using ScenarioGrid.Data;
-using ScenarioGrid.Measures;
-using ScenarioGrid.Models.Kernel;
+using ScenarioGrid.Engine.Campaigns;
+using ScenarioGrid.Engine.Diagnostics;
+using ScenarioGrid.Engine.Loading;
+using ScenarioGrid.Engine.MarketData;
+using ScenarioGrid.Engine.Statistics;
+using ScenarioGrid.Engine.Yaml;
+using ScenarioGrid.Kernel.Components;
 
-namespace ScenarioGrid.Tests.Campaigns;
+namespace ScenarioGrid.Tests.Engine.Loading;
 
 public sealed class SeriesFilesTests : IDisposable
 {

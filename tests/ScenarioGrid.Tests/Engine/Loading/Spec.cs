@@ -1,7 +1,8 @@
 using System.Text;
-using ScenarioGrid.Campaigns;
+using ScenarioGrid.Engine.Diagnostics;
+using ScenarioGrid.Engine.Yaml;
 
-namespace ScenarioGrid.Tests.Campaigns;
+namespace ScenarioGrid.Tests.Engine.Loading;
 
 /// <summary>Short ways to read a text and to look at what came out.</summary>
 internal static class Spec

@@ -1,9 +1,10 @@
-using ScenarioGrid.Campaigns;
-using ScenarioGrid.Data;
-using ScenarioGrid.Models.Kernel;
-using ScenarioGrid.Models.Records;
+using ScenarioGrid.Engine.Diagnostics;
+using ScenarioGrid.Engine.Loading;
+using ScenarioGrid.Engine.MarketData;
+using ScenarioGrid.Kernel.Components;
+using ScenarioGrid.Kernel.MarketData;
 
-namespace ScenarioGrid.Tests.Campaigns;
+namespace ScenarioGrid.Tests.Engine.Loading;
 
 public class SystemBinderTests
 {

@@ -1,9 +1,11 @@
 using System.Globalization;
-using ScenarioGrid.Campaigns;
-using ScenarioGrid.Models.Kernel;
-using ScenarioGrid.Scenarios;
+using ScenarioGrid.Engine.Campaigns;
+using ScenarioGrid.Engine.Diagnostics;
+using ScenarioGrid.Engine.Loading;
+using ScenarioGrid.Engine.Simulation;
+using ScenarioGrid.Kernel.Components;
 
-namespace ScenarioGrid.Tests.Campaigns;
+namespace ScenarioGrid.Tests.Engine.Loading;
 
 public class WorldBinderTests
 {

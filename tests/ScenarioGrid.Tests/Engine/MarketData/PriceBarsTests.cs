@@ -1,7 +1,7 @@
-using ScenarioGrid.Data;
-using ScenarioGrid.Measures;
+using ScenarioGrid.Engine.MarketData;
+using ScenarioGrid.Engine.Statistics;
 
-namespace ScenarioGrid.Tests.Data;
+namespace ScenarioGrid.Tests.Engine.MarketData;
 
 public class PriceBarsTests
 {

@@ -1,10 +1,10 @@
 using System.Text;
 using Parquet;
 using Parquet.Schema;
-using ScenarioGrid.Data;
-using ScenarioGrid.Tests.Campaigns;
+using ScenarioGrid.Engine.MarketData;
+using ScenarioGrid.Tests.Engine.Loading;
 
-namespace ScenarioGrid.Tests.Data;
+namespace ScenarioGrid.Tests.Engine.MarketData;
 
 public sealed class PriceFileTests : IDisposable
 {

@@ -1,10 +1,9 @@
-using ScenarioGrid.Data;
-using ScenarioGrid.Measures;
-using ScenarioGrid.Models.Kernel;
-using ScenarioGrid.Models.References;
-using ScenarioGrid.Tests.Campaigns;
+using ScenarioGrid.Engine.MarketData;
+using ScenarioGrid.Engine.Statistics;
+using ScenarioGrid.Kernel.Components;
+using ScenarioGrid.Tests.Engine.Loading;
 
-namespace ScenarioGrid.Tests.Data;
+namespace ScenarioGrid.Tests.Engine.MarketData;
 
 /// <summary>Statistics of two records of hourly prices that may not be shipped: whoever has them names their folder in
 /// <c>SCENARIOGRID_RECORDS</c>, as eth.csv (Gemini) and btc.csv (Bitfinex).</summary>

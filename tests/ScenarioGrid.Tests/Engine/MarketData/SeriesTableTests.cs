@@ -1,7 +1,7 @@
-using ScenarioGrid.Data;
-using ScenarioGrid.Models.Kernel;
+using ScenarioGrid.Engine.MarketData;
+using ScenarioGrid.Kernel.MarketData;
 
-namespace ScenarioGrid.Tests.Data;
+namespace ScenarioGrid.Tests.Engine.MarketData;
 
 public class SeriesTableTests
 {

@@ -1,9 +1,9 @@
-using ScenarioGrid.Assessment;
-using ScenarioGrid.Models.Kernel;
-using ScenarioGrid.Reports;
+using ScenarioGrid.Engine.Statistics;
+using ScenarioGrid.Kernel.Components;
+using ScenarioGrid.Reporting.Summary;
 using ScenarioGrid.Tests.Bands;
 
-namespace ScenarioGrid.Tests.Scenarios;
+namespace ScenarioGrid.Tests.Engine.Simulation;
 
 /// <summary>An attack that the end of the scenario cuts short is reported as blocked by the horizon.</summary>
 public class AttackHorizonScenarioTests

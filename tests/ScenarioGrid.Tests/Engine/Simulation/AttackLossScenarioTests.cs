@@ -1,4 +1,4 @@
-namespace ScenarioGrid.Tests.Scenarios;
+namespace ScenarioGrid.Tests.Engine.Simulation;
 
 /// <summary>A host that is taken over lies to a feed, and somebody borrows at its price.</summary>
 public class AttackLossScenarioTests

@@ -1,4 +1,4 @@
-namespace ScenarioGrid.Tests.Scenarios;
+namespace ScenarioGrid.Tests.Engine.Simulation;
 
 /// <summary>A robbed bridge, the market of the token that it backs, and the thief who sells there.</summary>
 public class BridgeScenarioTests

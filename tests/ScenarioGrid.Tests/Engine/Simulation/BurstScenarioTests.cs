@@ -1,4 +1,4 @@
-namespace ScenarioGrid.Tests.Scenarios;
+namespace ScenarioGrid.Tests.Engine.Simulation;
 
 /// <summary>More orders and requests than chain and gateway were built for.</summary>
 public class BurstScenarioTests

@@ -1,7 +1,6 @@
-using ScenarioGrid.Measures;
-using ScenarioGrid.Scenarios;
+using ScenarioGrid.Engine.Simulation;
 
-namespace ScenarioGrid.Tests.Scenarios;
+namespace ScenarioGrid.Tests.Engine.Simulation;
 
 /// <summary>Runs one cell of a campaign that stands in a test.</summary>
 internal static class CampaignRun

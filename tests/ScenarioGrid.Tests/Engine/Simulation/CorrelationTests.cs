@@ -1,9 +1,9 @@
 using System.Globalization;
-using ScenarioGrid.Campaigns;
-using ScenarioGrid.Models.Formulas.Pricing;
+using ScenarioGrid.Engine.Campaigns;
+using ScenarioGrid.Kernel.Numerics;
 using ScenarioGrid.Tests.Bands;
 
-namespace ScenarioGrid.Tests.Scenarios;
+namespace ScenarioGrid.Tests.Engine.Simulation;
 
 public class CorrelationTests
 {

@@ -1,4 +1,4 @@
-namespace ScenarioGrid.Tests.Scenarios;
+namespace ScenarioGrid.Tests.Engine.Simulation;
 
 /// <summary>Depositors of a lender whose borrowers a crash has ruined.</summary>
 public class DepositScenarioTests

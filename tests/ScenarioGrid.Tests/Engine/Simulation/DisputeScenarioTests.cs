@@ -1,4 +1,4 @@
-namespace ScenarioGrid.Tests.Scenarios;
+namespace ScenarioGrid.Tests.Engine.Simulation;
 
 /// <summary>Builders who are paid to keep disputes of a price out of their blocks.</summary>
 public class DisputeScenarioTests

@@ -1,4 +1,4 @@
-namespace ScenarioGrid.Tests.Scenarios;
+namespace ScenarioGrid.Tests.Engine.Simulation;
 
 /// <summary>Three hours or twenty-one: the verifier of a rollup accepted false blocks for a time, with 1.9bn USD in
 /// reach, and it was proposed to cut the delay before value leaves to 3 hours, as a council can freeze.</summary>

@@ -1,6 +1,6 @@
-using ScenarioGrid.Models.Kernel;
+using ScenarioGrid.Kernel.Components;
 
-namespace ScenarioGrid.Tests.Scenarios;
+namespace ScenarioGrid.Tests.Engine.Simulation;
 
 /// <summary>The expected loss includes what the scenario's attacks and shocks take, and counts nothing twice.</summary>
 public class ExpectedLossScenarioTests

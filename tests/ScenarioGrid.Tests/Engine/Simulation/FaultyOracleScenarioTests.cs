@@ -1,9 +1,9 @@
 using System.Globalization;
-using ScenarioGrid.Measures;
-using ScenarioGrid.Models.Kernel;
+using ScenarioGrid.Engine.Statistics;
+using ScenarioGrid.Kernel.Components;
 using ScenarioGrid.Tests.Bands;
 
-namespace ScenarioGrid.Tests.Scenarios;
+namespace ScenarioGrid.Tests.Engine.Simulation;
 
 /// <summary>A wrong oracle must show in the loss measures of every kind that reads one.</summary>
 public class FaultyOracleScenarioTests

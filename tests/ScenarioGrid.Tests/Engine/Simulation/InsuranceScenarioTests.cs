@@ -1,4 +1,4 @@
-namespace ScenarioGrid.Tests.Scenarios;
+namespace ScenarioGrid.Tests.Engine.Simulation;
 
 /// <summary>A lender that a crash leaves with a hole, and a fund that covers it.</summary>
 public class InsuranceScenarioTests

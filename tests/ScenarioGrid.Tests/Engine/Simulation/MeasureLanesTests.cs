@@ -1,7 +1,9 @@
-using ScenarioGrid.Models.Kernel;
-using ScenarioGrid.Scenarios;
+using ScenarioGrid.Engine.Simulation;
+using ScenarioGrid.Kernel.Components;
+using ScenarioGrid.Kernel.Numerics;
+using ScenarioGrid.Kernel.Units;
 
-namespace ScenarioGrid.Tests.Scenarios;
+namespace ScenarioGrid.Tests.Engine.Simulation;
 
 public class MeasureLanesTests
 {

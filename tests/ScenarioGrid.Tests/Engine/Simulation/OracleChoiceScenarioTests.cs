@@ -1,4 +1,4 @@
-namespace ScenarioGrid.Tests.Scenarios;
+namespace ScenarioGrid.Tests.Engine.Simulation;
 
 /// <summary>What makes an average of a pool look safer than it is.</summary>
 public class OracleChoiceScenarioTests

@@ -1,6 +1,6 @@
-using ScenarioGrid.Scenarios;
+using ScenarioGrid.Engine.Simulation;
 
-namespace ScenarioGrid.Tests.Scenarios;
+namespace ScenarioGrid.Tests.Engine.Simulation;
 
 public class PathTrackTests
 {

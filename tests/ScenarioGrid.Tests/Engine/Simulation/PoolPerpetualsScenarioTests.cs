@@ -1,4 +1,4 @@
-namespace ScenarioGrid.Tests.Scenarios;
+namespace ScenarioGrid.Tests.Engine.Simulation;
 
 /// <summary>Whoever opens a position S at an oracle's price and then moves that price by a share e in a pool with R a
 /// side gains S (e - 2 fee), and pays R e^2 / 4 to arbitrageurs and the pool's fee on both ways.</summary>

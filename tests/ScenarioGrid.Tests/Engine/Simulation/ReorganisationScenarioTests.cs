@@ -1,4 +1,4 @@
-namespace ScenarioGrid.Tests.Scenarios;
+namespace ScenarioGrid.Tests.Engine.Simulation;
 
 /// <summary>A chain that undoes blocks, and who had relied on them.</summary>
 public class ReorganisationScenarioTests

@@ -1,4 +1,4 @@
-namespace ScenarioGrid.Tests.Scenarios;
+namespace ScenarioGrid.Tests.Engine.Simulation;
 
 /// <summary>A rollup, its prover and the council that may change its contracts.</summary>
 public class RollupScenarioTests

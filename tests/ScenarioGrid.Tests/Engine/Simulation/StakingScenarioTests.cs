@@ -1,4 +1,4 @@
-namespace ScenarioGrid.Tests.Scenarios;
+namespace ScenarioGrid.Tests.Engine.Simulation;
 
 /// <summary>A chain, its stake, and the token that both are paid in.</summary>
 public class StakingScenarioTests

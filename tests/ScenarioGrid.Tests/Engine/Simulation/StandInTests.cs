@@ -1,9 +1,11 @@
-using ScenarioGrid.Campaigns;
-using ScenarioGrid.Measures;
-using ScenarioGrid.Models.Kernel;
-using ScenarioGrid.Scenarios;
+using ScenarioGrid.Engine.Campaigns;
+using ScenarioGrid.Engine.Diagnostics;
+using ScenarioGrid.Engine.Loading;
+using ScenarioGrid.Engine.Simulation;
+using ScenarioGrid.Engine.Statistics;
+using ScenarioGrid.Kernel.Components;
 
-namespace ScenarioGrid.Tests.Scenarios;
+namespace ScenarioGrid.Tests.Engine.Simulation;
 
 public class StandInTests
 {

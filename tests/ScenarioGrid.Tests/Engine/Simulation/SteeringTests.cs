@@ -1,10 +1,12 @@
-using ScenarioGrid.Campaigns;
-using ScenarioGrid.Measures;
-using ScenarioGrid.Models.Formulas.Probability;
-using ScenarioGrid.Models.Kernel;
-using ScenarioGrid.Scenarios;
+using ScenarioGrid.Engine.Diagnostics;
+using ScenarioGrid.Engine.Loading;
+using ScenarioGrid.Engine.Simulation;
+using ScenarioGrid.Engine.Statistics;
+using ScenarioGrid.Kernel.Components;
+using ScenarioGrid.Kernel.Numerics;
+using ScenarioGrid.Kernel.Units;
 
-namespace ScenarioGrid.Tests.Scenarios;
+namespace ScenarioGrid.Tests.Engine.Simulation;
 
 /// <summary>Odds that no thousand plain paths would show, against closed forms.</summary>
 public class SteeringTests

@@ -1,4 +1,4 @@
-namespace ScenarioGrid.Tests.Scenarios;
+namespace ScenarioGrid.Tests.Engine.Simulation;
 
 /// <summary>Two years of life: a protocol spends 17M USD a year, and has 158M of its own tokens, ether for 39M USD and
 /// no dollars. It proposed to sell 20M tokens for 29.0M USD.</summary>

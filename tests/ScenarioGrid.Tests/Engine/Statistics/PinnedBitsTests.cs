@@ -1,7 +1,7 @@
-using ScenarioGrid.Frontiers;
-using ScenarioGrid.Measures;
+using ScenarioGrid.Analysis.Pareto;
+using ScenarioGrid.Engine.Statistics;
 
-namespace ScenarioGrid.Tests.Measures;
+namespace ScenarioGrid.Tests.Engine.Statistics;
 
 public class PinnedBitsTests
 {

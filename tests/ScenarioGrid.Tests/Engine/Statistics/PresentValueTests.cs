@@ -1,6 +1,6 @@
-using ScenarioGrid.Measures;
+using ScenarioGrid.Engine.Statistics;
 
-namespace ScenarioGrid.Tests.Measures;
+namespace ScenarioGrid.Tests.Engine.Statistics;
 
 public class PresentValueTests
 {

@@ -1,7 +1,7 @@
-using ScenarioGrid.Measures;
-using ScenarioGrid.Models.Formulas.Probability;
+using ScenarioGrid.Engine.Statistics;
+using ScenarioGrid.Kernel.Numerics;
 
-namespace ScenarioGrid.Tests.Measures;
+namespace ScenarioGrid.Tests.Engine.Statistics;
 
 public class ProbabilityTests
 {

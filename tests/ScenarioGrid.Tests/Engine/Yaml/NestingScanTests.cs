@@ -1,6 +1,6 @@
-using ScenarioGrid.Campaigns;
+using ScenarioGrid.Tests.Engine.Loading;
 
-namespace ScenarioGrid.Tests.Campaigns;
+namespace ScenarioGrid.Tests.Engine.Yaml;
 
 public class NestingScanTests
 {

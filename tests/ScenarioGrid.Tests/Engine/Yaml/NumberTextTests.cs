@@ -1,7 +1,7 @@
 using System.Globalization;
-using ScenarioGrid.Campaigns;
+using ScenarioGrid.Engine.Yaml;
 
-namespace ScenarioGrid.Tests.Campaigns;
+namespace ScenarioGrid.Tests.Engine.Yaml;
 
 public class NumberTextTests
 {

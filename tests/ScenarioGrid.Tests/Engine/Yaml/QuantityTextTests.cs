@@ -1,6 +1,6 @@
-using ScenarioGrid.Campaigns;
+using ScenarioGrid.Engine.Yaml;
 
-namespace ScenarioGrid.Tests.Campaigns;
+namespace ScenarioGrid.Tests.Engine.Yaml;
 
 public class QuantityTextTests
 {

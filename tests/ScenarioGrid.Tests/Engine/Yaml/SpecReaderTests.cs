@@ -1,7 +1,8 @@
 using System.Text;
-using ScenarioGrid.Campaigns;
+using ScenarioGrid.Engine.Yaml;
+using ScenarioGrid.Tests.Engine.Loading;
 
-namespace ScenarioGrid.Tests.Campaigns;
+namespace ScenarioGrid.Tests.Engine.Yaml;
 
 public class SpecReaderTests
 {

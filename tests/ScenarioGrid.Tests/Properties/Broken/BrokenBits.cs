@@ -1,6 +1,7 @@
-using ScenarioGrid.Models.Kernel;
+using ScenarioGrid.Kernel.Components;
+using ScenarioGrid.Kernel.Units;
 
-namespace ScenarioGrid.Tests.Laws.Broken;
+namespace ScenarioGrid.Tests.Properties.Broken;
 
 /// <summary>Counts over all instances of the process: a second run goes on where the first ended.</summary>
 [Component("broken-shared-state", Family = "Lending")]

@@ -1,6 +1,7 @@
-using ScenarioGrid.Models.Kernel;
+using ScenarioGrid.Kernel.Components;
+using ScenarioGrid.Kernel.Units;
 
-namespace ScenarioGrid.Tests.Laws.Broken;
+namespace ScenarioGrid.Tests.Properties.Broken;
 
 /// <summary>Carries the dial that the shocks of this folder turn.</summary>
 [Component("dialled", Family = "Lending")]

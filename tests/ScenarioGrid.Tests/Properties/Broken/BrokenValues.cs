@@ -1,6 +1,7 @@
-using ScenarioGrid.Models.Kernel;
+using ScenarioGrid.Kernel.Components;
+using ScenarioGrid.Kernel.Units;
 
-namespace ScenarioGrid.Tests.Laws.Broken;
+namespace ScenarioGrid.Tests.Properties.Broken;
 
 /// <summary>Divides by a flow that is 0 most of the time.</summary>
 [Component("broken-division", Family = "Lending")]

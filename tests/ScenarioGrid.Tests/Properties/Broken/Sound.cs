@@ -1,6 +1,7 @@
-using ScenarioGrid.Models.Kernel;
+using ScenarioGrid.Kernel.Components;
+using ScenarioGrid.Kernel.Units;
 
-namespace ScenarioGrid.Tests.Laws.Broken;
+namespace ScenarioGrid.Tests.Properties.Broken;
 
 /// <summary>A store of dollars that obeys every law: the others of this folder differ from it by one fault
 /// each.</summary>

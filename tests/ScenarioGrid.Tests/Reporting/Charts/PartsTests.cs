@@ -1,6 +1,6 @@
-using ScenarioGrid.Reports.Charts;
+using ScenarioGrid.Reporting.Charts;
 
-namespace ScenarioGrid.Tests.Reports.Charts;
+namespace ScenarioGrid.Tests.Reporting.Charts;
 
 public class PartsTests
 {

@@ -1,9 +1,9 @@
 using System.Text.Json;
-using ScenarioGrid.Measures;
-using ScenarioGrid.Reports;
-using ScenarioGrid.Reports.Charts;
+using ScenarioGrid.Engine.Statistics;
+using ScenarioGrid.Reporting.Charts;
+using ScenarioGrid.Reporting.Summary;
 
-namespace ScenarioGrid.Tests.Reports.Charts;
+namespace ScenarioGrid.Tests.Reporting.Charts;
 
 public class TellingChartsTests
 {

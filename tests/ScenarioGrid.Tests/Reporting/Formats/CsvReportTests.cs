@@ -1,8 +1,9 @@
 using System.Globalization;
 using System.Text;
-using ScenarioGrid.Reports;
+using ScenarioGrid.Analysis.Assessment;
+using ScenarioGrid.Reporting.Formats;
 
-namespace ScenarioGrid.Tests.Reports;
+namespace ScenarioGrid.Tests.Reporting.Formats;
 
 public class CsvReportTests
 {

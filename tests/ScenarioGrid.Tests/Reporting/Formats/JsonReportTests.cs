@@ -1,7 +1,8 @@
 using System.Text.Json.Nodes;
-using ScenarioGrid.Reports;
+using ScenarioGrid.Analysis.Assessment;
+using ScenarioGrid.Reporting.Formats;
 
-namespace ScenarioGrid.Tests.Reports;
+namespace ScenarioGrid.Tests.Reporting.Formats;
 
 public class JsonReportTests
 {

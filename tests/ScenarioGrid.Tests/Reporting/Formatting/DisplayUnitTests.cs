@@ -1,7 +1,7 @@
-using ScenarioGrid.Models.Kernel;
-using ScenarioGrid.Reports;
+using ScenarioGrid.Kernel.Units;
+using ScenarioGrid.Reporting.Formatting;
 
-namespace ScenarioGrid.Tests.Reports;
+namespace ScenarioGrid.Tests.Reporting.Formatting;
 
 public class DisplayUnitTests
 {

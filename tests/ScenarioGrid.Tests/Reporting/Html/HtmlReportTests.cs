@@ -2,9 +2,10 @@ using System.Security.Cryptography;
 using System.Text;
 using System.Text.RegularExpressions;
 using System.Xml.Linq;
-using ScenarioGrid.Reports;
+using ScenarioGrid.Analysis.Assessment;
+using ScenarioGrid.Reporting.Formats;
 
-namespace ScenarioGrid.Tests.Reports;
+namespace ScenarioGrid.Tests.Reporting.Html;
 
 public partial class HtmlReportTests
 {

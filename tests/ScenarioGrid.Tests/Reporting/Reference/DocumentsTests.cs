@@ -1,7 +1,8 @@
-using ScenarioGrid.Models.Kernel;
-using ScenarioGrid.Reports;
+using ScenarioGrid.Kernel.Components;
+using ScenarioGrid.Kernel.Units;
+using ScenarioGrid.Reporting.Reference;
 
-namespace ScenarioGrid.Tests.Reports;
+namespace ScenarioGrid.Tests.Reporting.Reference;
 
 public class DocumentsTests
 {

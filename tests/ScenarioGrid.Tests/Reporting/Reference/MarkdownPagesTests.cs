@@ -1,7 +1,7 @@
-using ScenarioGrid.Models.Kernel;
-using ScenarioGrid.Reports.Explanations;
+using ScenarioGrid.Kernel.Components;
+using ScenarioGrid.Reporting.Reference;
 
-namespace ScenarioGrid.Tests.Reports.Explanations;
+namespace ScenarioGrid.Tests.Reporting.Reference;
 
 public class MarkdownPagesTests
 {

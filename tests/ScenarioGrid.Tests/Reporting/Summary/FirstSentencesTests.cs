@@ -1,9 +1,9 @@
-using ScenarioGrid.Campaigns;
-using ScenarioGrid.Frontiers;
-using ScenarioGrid.Measures;
-using ScenarioGrid.Reports;
+using ScenarioGrid.Analysis.Assessment;
+using ScenarioGrid.Analysis.Selection;
+using ScenarioGrid.Engine.Statistics;
+using ScenarioGrid.Reporting.Summary;
 
-namespace ScenarioGrid.Tests.Reports;
+namespace ScenarioGrid.Tests.Reporting.Summary;
 
 public class FirstSentencesTests
 {

@@ -1,7 +1,10 @@
 using System.Text;
-using ScenarioGrid.Reports;
+using ScenarioGrid.Analysis.Attribution;
+using ScenarioGrid.Reporting.Formats;
+using ScenarioGrid.Reporting.Summary;
+using ScenarioGrid.Tests.Reporting.Html;
 
-namespace ScenarioGrid.Tests.Reports;
+namespace ScenarioGrid.Tests.Reporting.Summary;
 
 public class SpiralsTests
 {
