@@ -2,6 +2,7 @@ using ScenarioGrid.Engine.Campaigns;
 using ScenarioGrid.Engine.Diagnostics;
 using ScenarioGrid.Engine.Loading;
 using ScenarioGrid.Kernel.Components;
+using ScenarioGrid.Models;
 
 namespace ScenarioGrid.Bench;
 
@@ -10,7 +11,7 @@ public static class ReferenceCampaign
 {
     /// <summary>The kinds of the bench project, beside those of ScenarioGrid.</summary>
     public static ComponentCatalog Catalog { get; } =
-        new(typeof(ComponentCatalog).Assembly, typeof(ReferenceCampaign).Assembly);
+        new(BuiltInComponents.Assembly, typeof(ReferenceCampaign).Assembly);
 
     /// <summary>The campaign file.</summary>
     /// <param name="paths">Monte Carlo paths of the one cell.</param>

@@ -4,6 +4,7 @@ using System.CommandLine.Parsing;
 using System.Runtime.InteropServices;
 using ScenarioGrid.Cli.Commands.Cluster;
 using ScenarioGrid.Cli.Output;
+using ScenarioGrid.Client;
 using ScenarioGrid.Client.Contracts;
 using ScenarioGrid.Engine.Diagnostics;
 using ScenarioGrid.Engine.Simulation;
@@ -77,6 +78,7 @@ public static class ConsoleApp
     private static (int Exit, string? Line) Told(Exception fault, bool isStopped) => fault switch
     {
         CommandException e => (e.ExitCode, e.Message),
+        ClusterConnectionException e => (Exit.FromFailure(e.Failure), e.Message),
         RunFolderException e => (Exit.NotFound, e.Message),
         ScenarioFault e => (Exit.Failed, e.Message),
         GridException e => (Exit.Of(e.Code), $"{e.Code}: {e.Message}"),

@@ -1,7 +1,6 @@
 using ScenarioGrid.Client.Contracts;
 using ScenarioGrid.Engine.MarketData;
 using ScenarioGrid.Engine.Statistics;
-using ScenarioGrid.Grains.Liveness;
 
 namespace ScenarioGrid.Client;
 
@@ -150,7 +149,7 @@ public sealed class CampaignClient(ICampaignFront front, Caller caller, string? 
         }
     }
 
-    private static bool IsUnknown(GridException e) => e.Code is "UNKNOWN_CAMPAIGN" or SiloPulse.StoreLost;
+    private static bool IsUnknown(GridException e) => e.Code is "UNKNOWN_CAMPAIGN" or ErrorCodes.StoreLost;
 
     private static async Task ReadAsync(
         ResultReader reader, CampaignStatus status, IResultSink results, CancellationToken stop)

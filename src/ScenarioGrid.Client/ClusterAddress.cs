@@ -1,5 +1,3 @@
-using ScenarioGrid.Cli.Output;
-
 namespace ScenarioGrid.Client;
 
 /// <summary>Where a cluster is.</summary>
@@ -15,7 +13,7 @@ public abstract record ClusterAddress
     public abstract string Text { get; }
 
     /// <summary>Reads an address.</summary>
-    /// <exception cref="CommandException">It is none.</exception>
+    /// <exception cref="ClusterConnectionException">It is none.</exception>
     public static ClusterAddress Parse(string text)
     {
         var uris = new List<Uri>();
@@ -28,7 +26,9 @@ public abstract record ClusterAddress
 
             if (uri.UserInfo.Length > 0)
             {
-                throw new CommandException(Exit.Usage, "a cluster address has no user or password; "
+                throw new ClusterConnectionException(
+                    ConnectionFailure.InvalidAddress,
+                    "a cluster address has no user or password; "
                     + "see SCENARIOGRID_TOKEN_FILE and SCENARIOGRID_REDIS_PASSWORD_FILE");
             }
 
@@ -54,7 +54,7 @@ public abstract record ClusterAddress
                 uri.Host, uri.Port < 0 ? port : uri.Port, id.Length > 0 ? id : "scenariogrid", uri.Scheme == "rediss");
     }
 
-    private static CommandException Wrong(string text) => new(Exit.Usage,
+    private static ClusterConnectionException Wrong(string text) => new(ConnectionFailure.InvalidAddress,
         $"'{text}' is no cluster; write http(s)://host:port, redis://host:port[/clusterId], "
         + $"or {Local} for the cluster that 'cluster up' started here");
 }

@@ -5,8 +5,6 @@ using System.Net.Http.Json;
 using System.Text;
 using System.Text.Json;
 using ScenarioGrid.Client.Contracts;
-using ScenarioGrid.Web.Api;
-using ScenarioGrid.Web.Http;
 
 namespace ScenarioGrid.Client;
 
@@ -173,13 +171,13 @@ public sealed class HttpCampaignFront : ICampaignFront, IDisposable
         var wait = response.Headers.RetryAfter?.Delta;
         return (problem?.Code, response.StatusCode) switch
         {
-            ("STORE_DOWN" or HttpProblem.Timeout, _) =>
+            ("STORE_DOWN" or ErrorCodes.Timeout, _) =>
                 new LostConnectionException(problem.Detail, wait: wait),
-            (HttpProblem.RateLimited, _) => new LostConnectionException(problem.Detail, isBusy: true, wait),
+            (ErrorCodes.RateLimited, _) => new LostConnectionException(problem.Detail, isBusy: true, wait),
             ({ } code, _) => new GridException(code, problem!.Detail),
             (null, HttpStatusCode.BadGateway or HttpStatusCode.ServiceUnavailable or HttpStatusCode.GatewayTimeout) =>
                 new LostConnectionException($"HTTP {(int)response.StatusCode}", wait: wait),
-            (null, HttpStatusCode.Unauthorized) => new GridException(HttpProblem.Unauthenticated, "a token is needed"),
+            (null, HttpStatusCode.Unauthorized) => new GridException(ErrorCodes.Unauthenticated, "a token is needed"),
             _ => new GridException("PROTOCOL", $"HTTP {(int)response.StatusCode} from "
                 + $"{response.RequestMessage!.RequestUri!.Authority}, which is perhaps no ScenarioGrid cluster"),
         };

@@ -4,7 +4,6 @@ using Orleans.Configuration;
 using Orleans.Runtime;
 using ScenarioGrid.Client.Contracts;
 using ScenarioGrid.Client.Redis;
-using ScenarioGrid.Silo.Settings;
 using StackExchange.Redis;
 
 namespace ScenarioGrid.Client;
@@ -132,7 +131,7 @@ public sealed class OrleansCampaignFront : ICampaignFront, IAsyncDisposable
     {
         var options = RedisOptions.Parse(FormattableString.Invariant($"{address.Host}:{address.Port}"), passwordFile);
         options.Ssl = address.IsTls;
-        options.User = Environment.GetEnvironmentVariable(Setting.RedisUser.Environment);
+        options.User = Environment.GetEnvironmentVariable(RedisOptions.UserVariable);
         return options;
     }
 
@@ -145,9 +144,9 @@ public sealed class OrleansCampaignFront : ICampaignFront, IAsyncDisposable
             .Configure<ClusterOptions>(o =>
             {
                 o.ClusterId = address.ClusterId;
-                o.ServiceId = Environment.GetEnvironmentVariable(Setting.ServiceId.Environment) is { Length: > 0 } set
+                o.ServiceId = Environment.GetEnvironmentVariable(RedisOptions.ServiceIdVariable) is { Length: > 0 } set
                     ? set
-                    : Setting.ServiceId.Default!;
+                    : RedisOptions.DefaultServiceId;
             })
             .Configure<GatewayOptions>(o => o.GatewayListRefreshPeriod = GatewayRefresh)
             .Configure<ClientMessagingOptions>(o => o.ResponseTimeout = CallTime)

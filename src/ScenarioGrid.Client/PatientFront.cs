@@ -1,4 +1,3 @@
-using ScenarioGrid.Cli.Output;
 using ScenarioGrid.Client.Contracts;
 
 namespace ScenarioGrid.Client;
@@ -145,8 +144,8 @@ public sealed class PatientFront(
         }
     }
 
-    private CommandException GaveUp(LostConnectionException e) => e.IsBusy
-        ? new CommandException(Exit.Busy, $"BUSY: {e.Message}; try later")
-        : new CommandException(Exit.Unreachable,
+    private ClusterConnectionException GaveUp(LostConnectionException e) => e.IsBusy
+        ? new ClusterConnectionException(ConnectionFailure.Busy, $"BUSY: {e.Message}; try later")
+        : new ClusterConnectionException(ConnectionFailure.Unreachable,
             FormattableString.Invariant($"no answer from {address} for {patience.TotalSeconds:0} s: {e.Message}"));
 }

@@ -7,7 +7,6 @@ using ScenarioGrid.Engine.Diagnostics;
 using ScenarioGrid.Engine.Loading;
 using ScenarioGrid.Engine.Statistics;
 using ScenarioGrid.Kernel.Components;
-using ScenarioGrid.Reporting;
 using ScenarioGrid.Storage;
 
 namespace ScenarioGrid.Client;
@@ -16,11 +15,17 @@ namespace ScenarioGrid.Client;
 /// <param name="Front">The way to its campaigns.</param>
 /// <param name="Caller">Who asks.</param>
 /// <param name="Address">Its address, without secrets.</param>
-public sealed record RemoteCluster(ICampaignFront Front, Caller Caller, string Address)
+/// <param name="Catalog">The kinds that its campaigns may use.</param>
+public sealed record RemoteCluster(ICampaignFront Front, Caller Caller, string Address, ComponentCatalog Catalog)
 {
     /// <summary>The client for this cluster and caller.</summary>
     public CampaignClient Client => new(Front, Caller, Address);
 }
+
+/// <summary>Writes the report of a run whose results are complete and verified.</summary>
+/// <param name="folder">The run.</param>
+/// <param name="disputedCells">The number of cells on which silos disagree.</param>
+public delegate RunOutcome ReportWriter(RunFolder folder, long? disputedCells);
 
 /// <summary>Brings the results of a campaign on a cluster into a run folder of this machine.</summary>
 /// <remarks>
@@ -55,7 +60,7 @@ public sealed class RemoteRun(CampaignClient client, RunFolder folder)
         var path = Path.Combine(root, id);
         if (Directory.Exists(path))
         {
-            var known = await RunFolder.Open(path, ComponentCatalog.Default, isMended: true);
+            var known = await RunFolder.Open(path, cluster.Catalog, isMended: true);
             if (known.Manifest.InputHash != RunFolder.HashOf(text))
             {
                 throw new RunFolderException($"{path} is a run of another campaign file than {id} at "
@@ -81,10 +86,12 @@ public sealed class RemoteRun(CampaignClient client, RunFolder folder)
     /// <param name="cluster">The cluster.</param>
     /// <param name="status">How far the campaign is.</param>
     /// <param name="root">Folder of runs.</param>
+    /// <param name="writeReport">Writes the report if the campaign is complete.</param>
     /// <param name="fetching">Hears how many results come.</param>
     /// <param name="stop">Stops.</param>
     public static async Task<RunFolder> Fetch(
-        RemoteCluster cluster, CampaignStatus status, string root, Action<long> fetching, CancellationToken stop)
+        RemoteCluster cluster, CampaignStatus status, string root, ReportWriter writeReport, Action<long> fetching,
+        CancellationToken stop)
     {
         var folder = await Open(cluster, status.Campaign, root);
         try
@@ -104,7 +111,7 @@ public sealed class RemoteRun(CampaignClient client, RunFolder folder)
                 await cluster.Client.FetchAsync(status, sink, stop);
                 return status;
             });
-            await run.FinishAsync(status, stop);
+            await run.FinishAsync(status, writeReport, stop);
             return folder;
         }
         catch
@@ -150,12 +157,14 @@ public sealed class RemoteRun(CampaignClient client, RunFolder folder)
     }
 
     /// <summary>Takes results as they come, until the campaign ends.</summary>
+    /// <param name="writeReport">Writes the report if the campaign completes.</param>
     /// <param name="progress">Receives the state after each look.</param>
     /// <param name="stop">Stops looking; the campaign goes on.</param>
-    public async Task<CampaignStatus> Follow(Func<CampaignStatus, Task> progress, CancellationToken stop)
+    public async Task<CampaignStatus> Follow(
+        ReportWriter writeReport, Func<CampaignStatus, Task> progress, CancellationToken stop)
     {
         var status = await CollectAsync(sink => client.FollowAsync(folder.Id, sink, progress, stop));
-        await FinishAsync(status, stop);
+        await FinishAsync(status, writeReport, stop);
         return status;
     }
 
@@ -176,9 +185,9 @@ public sealed class RemoteRun(CampaignClient client, RunFolder folder)
         var tables = await TableTransfer.DownloadAsync(cluster.Front, hashes, status.Campaign, cluster.Caller);
         var bytes = Encoding.UTF8.GetBytes(text);
         var problems = new Problems();
-        return CampaignFile.Read(status.Campaign, bytes, ComponentCatalog.Default, problems, tables)
+        return CampaignFile.Read(status.Campaign, bytes, cluster.Catalog, problems, tables)
             ?? throw new RunFolderException($"{status.Campaign} was accepted by version {status.Engine}, and this is "
-                + $"{RunFolder.EngineVersion}, which cannot read it: {problems.Sorted()[0]}");
+                + $"{ClusterVersion.Compute(cluster.Catalog)}, which cannot read it: {problems.Sorted()[0]}");
     }
 
     /// <summary>Collects results into the folder, and marks the run as interrupted if verification fails.</summary>
@@ -196,11 +205,11 @@ public sealed class RemoteRun(CampaignClient client, RunFolder folder)
     }
 
     /// <summary>Writes the report if the verified results are complete, then records the state.</summary>
-    private async Task FinishAsync(CampaignStatus status, CancellationToken stop)
+    private async Task FinishAsync(CampaignStatus status, ReportWriter writeReport, CancellationToken stop)
     {
         if (status.State == CampaignState.Completed && !folder.IsLarge)
         {
-            Outcome = await Task.Run(() => Pipeline.Finish(folder, status.Doubtful), stop).WaitAsync(stop);
+            Outcome = await Task.Run(() => writeReport(folder, status.Doubtful), stop).WaitAsync(stop);
         }
 
         RecordState(status);

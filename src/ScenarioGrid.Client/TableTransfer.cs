@@ -1,6 +1,5 @@
 using ScenarioGrid.Client.Contracts;
 using ScenarioGrid.Engine.MarketData;
-using ScenarioGrid.Grains.JobStore;
 
 namespace ScenarioGrid.Client;
 
@@ -30,7 +29,7 @@ public static class TableTransfer
                 return await front.Submit(submission, caller);
             }
             catch (GridException e)
-                when (e.Code == TableLedger.Missing && tables.All.Count > 0 && attempt < MaxAttempts)
+                when (e.Code == ErrorCodes.TableMissing && tables.All.Count > 0 && attempt < MaxAttempts)
             {
                 // Another campaign with the same table was removed between the upload and the submission.
             }
@@ -49,7 +48,7 @@ public static class TableTransfer
 
     /// <summary>Joins chunks into tables. Sizes are checked before memory is allocated, and hashes afterwards.
     /// </summary>
-    internal static async Task<TableSet> AssembleAsync(
+    public static async Task<TableSet> AssembleAsync(
         IReadOnlyList<string> hashes, Func<string, int, Task<TableChunk>> readChunk)
     {
         var tables = new List<Table>();
@@ -73,7 +72,7 @@ public static class TableTransfer
     }
 
     /// <summary>Creates the error for a stored table that does not match its hash.</summary>
-    internal static GridException Mismatch(string hash) => new(TableLedger.Damaged,
+    public static GridException Mismatch(string hash) => new(ErrorCodes.TableDamaged,
         $"the cluster's copy of table {hash} does not match its hash; remove the campaigns that use it and submit "
         + "them again");
 
@@ -87,7 +86,7 @@ public static class TableTransfer
             var next = await front.WriteTable(new TableChunk(table.Hash, length, stored, bytes), caller);
             stored = next > stored
                 ? next
-                : throw new GridException(TableLedger.Missing, $"table {table.Hash} was deleted during its upload");
+                : throw new GridException(ErrorCodes.TableMissing, $"table {table.Hash} was deleted during its upload");
         }
     }
 

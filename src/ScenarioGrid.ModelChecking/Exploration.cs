@@ -51,10 +51,10 @@ public static class Exploration
     {
         using var parts = new ThreadParts(model, threads, memory);
         var outcome = Run(model, parts, statesMost, progress, stop).GetAwaiter().GetResult();
-        return Liveness.Decide(model, outcome, stop: stop);
+        return LivenessChecker.Decide(model, outcome, stop: stop);
     }
 
-    /// <summary>Explores a model in parts. What must follow is left open: <see cref="Liveness.Decide"/>.</summary>
+    /// <summary>Explores a model in parts. What must follow is left open: <see cref="LivenessChecker.Decide"/>.</summary>
     /// <param name="model">The model.</param>
     /// <param name="parts">Its parts, which are new.</param>
     /// <param name="statesMost">States after which it gives up.</param>

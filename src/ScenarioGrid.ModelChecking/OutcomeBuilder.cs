@@ -11,7 +11,7 @@ internal sealed class OutcomeBuilder(CheckModel model, IStateParts parts, Found?
 {
     private readonly Successors _successors = new();
 
-    /// <summary>Returns all results. Leads-to properties are left to <see cref="Liveness"/>.</summary>
+    /// <summary>Returns all results. Leads-to properties are left to <see cref="LivenessChecker"/>.</summary>
     public async Task<List<RuleOutcome>> BuildAsync()
     {
         var results = new List<RuleOutcome>();

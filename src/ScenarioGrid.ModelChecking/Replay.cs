@@ -23,8 +23,10 @@ public static class Replay
     /// <summary>The campaign of a trace; null where the model has none, or nothing in the trace is in it.</summary>
     /// <param name="model">The model.</param>
     /// <param name="trace">The counterexample.</param>
+    /// <param name="catalog">The kinds that the campaign may use.</param>
     /// <param name="problems">Takes what is wrong with the replay of the model file.</param>
-    public static Campaign? Of(CheckModel model, IReadOnlyList<TraceStep> trace, Problems problems)
+    public static Campaign? Of(
+        CheckModel model, IReadOnlyList<TraceStep> trace, ComponentCatalog catalog, Problems problems)
     {
         ArgumentNullException.ThrowIfNull(model);
         ArgumentNullException.ThrowIfNull(trace);
@@ -48,7 +50,7 @@ public static class Replay
         }
 
         return stress.Count == 0 ? null : CampaignOverrides.Read(campaign.File, campaign,
-            [$"scenario.stress=[{string.Join(", ", stress)}]"], ComponentCatalog.Default, problems);
+            [$"scenario.stress=[{string.Join(", ", stress)}]"], catalog, problems);
     }
 
     /// <summary>A tree on one line.</summary>

@@ -1,4 +1,4 @@
-using ScenarioGrid.Kernel.Components;
+using ScenarioGrid.Models;
 using ScenarioGrid.Silo.Hosting;
 
-return await SiloProgram.Run(args, ComponentCatalog.Default);
+return await SiloProgram.Run(args, BuiltInComponents.Catalog);

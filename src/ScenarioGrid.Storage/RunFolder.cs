@@ -1,4 +1,3 @@
-using System.Reflection;
 using System.Runtime.InteropServices;
 using System.Security.Cryptography;
 using ScenarioGrid.Engine.Campaigns;
@@ -141,12 +140,18 @@ public sealed partial class RunFolder : IDisposable
         }
     }
 
-    /// <summary>The engine that computes: its version, and a hash of the code that decides the bits.</summary>
-    /// <remarks>
-    /// Builds are deterministic, so equal sources give equal module ids wherever they are compiled; ahead-of-time code
-    /// leaves them as they are.
-    /// </remarks>
-    public static string EngineVersion { get; } = VersionOf(typeof(RunFolder).Assembly, typeof(Component).Assembly);
+    /// <summary>Returns the ids of the runs in a folder, sorted. A name that starts with a dot is a run that is still
+    /// being created, and is left out.</summary>
+    public static IReadOnlyList<string> ListIds(string root)
+    {
+        if (!Directory.Exists(root))
+        {
+            return [];
+        }
+
+        var names = Directory.GetDirectories(root).Select(path => Path.GetFileName(path));
+        return [.. names.Where(name => name[0] != '.').Order(StringComparer.Ordinal)];
+    }
 
     /// <summary>This machine, as far as it may matter to someone who compares results.</summary>
     public static string MachineText =>
@@ -171,12 +176,6 @@ public sealed partial class RunFolder : IDisposable
             _hold.Dispose();
             _hold = null;
         }
-    }
-
-    private static string VersionOf(params Assembly[] engine)
-    {
-        var ids = engine.SelectMany(a => a.ManifestModule.ModuleVersionId.ToByteArray()).ToArray();
-        return $"{engine[0].GetName().Version!.ToString(3)}+{HashOf(ids)[..8]}";
     }
 
     /// <summary>Gives a draft its name. A folder of that name is never empty, so moving onto it fails.</summary>

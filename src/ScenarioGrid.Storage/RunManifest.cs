@@ -92,7 +92,7 @@ public sealed record RunManifest
     {
         Run = id ?? "",
         Campaign = campaign.Name,
-        Engine = origin?.Engine ?? RunFolder.EngineVersion,
+        Engine = origin?.Engine ?? EngineVersion.Compute(campaign.Catalog),
         Seed = campaign.Seed,
         Paths = campaign.Paths,
         Cells = new CellGrid(campaign.Sweep, campaign.Seed).Count,

@@ -3,7 +3,7 @@ using ScenarioGrid.Analysis.Selection;
 using ScenarioGrid.Engine.Diagnostics;
 using ScenarioGrid.Engine.Loading;
 using ScenarioGrid.Engine.Simulation;
-using ScenarioGrid.Kernel.Components;
+using ScenarioGrid.Models;
 
 namespace ScenarioGrid.Conventions.Tests;
 
@@ -33,7 +33,7 @@ public partial class AddingAComponentTests
     public void The_campaign_of_the_guide_runs()
     {
         var problems = new Problems();
-        var campaign = CampaignFile.Read(Yaml(), ComponentCatalog.Default, problems, Page);
+        var campaign = CampaignFile.Read(Yaml(), BuiltInComponents.Catalog, problems, Page);
         Assert.True(campaign is not null, string.Join('\n', problems.Sorted()));
         var plan = new ScenarioPlan(campaign! with { Paths = 64 });
         var runner = new CellRunner(plan, ScenarioFactory.Instances(plan), Cells(plan));

@@ -1,5 +1,5 @@
 using System.Text.RegularExpressions;
-using ScenarioGrid.Kernel.Components;
+using ScenarioGrid.Models;
 
 namespace ScenarioGrid.Conventions.Tests;
 
@@ -21,7 +21,7 @@ public class BoundaryTests
 
     [Fact]
     public void Models_reference_the_base_class_library_only() =>
-        Assert.All(typeof(ComponentCatalog).Assembly.GetReferencedAssemblies(), a =>
+        Assert.All(BuiltInComponents.Assembly.GetReferencedAssemblies(), a =>
             Assert.StartsWith("System.", a.Name));
 
     [Fact]

@@ -2,6 +2,7 @@ using System.Text.RegularExpressions;
 using System.Xml.Linq;
 using ScenarioGrid.Kernel.Components;
 using ScenarioGrid.Kernel.Units;
+using ScenarioGrid.Models;
 
 namespace ScenarioGrid.Conventions.Tests;
 
@@ -9,11 +10,11 @@ namespace ScenarioGrid.Conventions.Tests;
 public class DocumentationTests
 {
     private static readonly Dictionary<string, XElement> Members = XDocument
-        .Load(Path.ChangeExtension(typeof(ComponentCatalog).Assembly.Location, ".xml"))
+        .Load(Path.ChangeExtension(BuiltInComponents.Assembly.Location, ".xml"))
         .Descendants("member").ToDictionary(m => m.Attribute("name")!.Value, StringComparer.Ordinal);
 
     private static IEnumerable<ComponentKind> Kinds =>
-        ComponentCatalog.Default.Components.Values.Concat(ComponentCatalog.Default.Shocks.Values);
+        BuiltInComponents.Catalog.Components.Values.Concat(BuiltInComponents.Catalog.Shocks.Values);
 
     [Fact]
     public void Every_kind_says_what_it_is_with_equations_and_source()

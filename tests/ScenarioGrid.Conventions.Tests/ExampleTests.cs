@@ -1,6 +1,6 @@
 using ScenarioGrid.Engine.Diagnostics;
 using ScenarioGrid.Engine.Loading;
-using ScenarioGrid.Kernel.Components;
+using ScenarioGrid.Models;
 
 namespace ScenarioGrid.Conventions.Tests;
 
@@ -16,7 +16,7 @@ public class ExampleTests
         {
             var problems = new Problems();
             var bytes = File.ReadAllBytes(Path.Combine(Repository.Root, file));
-            CampaignFile.Read(file, bytes, ComponentCatalog.Default, problems);
+            CampaignFile.Read(file, bytes, BuiltInComponents.Catalog, problems);
             return problems.Sorted().Select(p => p.ToString());
         });
         Faults.None(broken);

@@ -1,5 +1,6 @@
 using System.Text.RegularExpressions;
 using ScenarioGrid.Kernel.Components;
+using ScenarioGrid.Models;
 
 namespace ScenarioGrid.Conventions.Tests;
 
@@ -80,7 +81,7 @@ public partial class ReferenceCaseTests
 
     private static HashSet<SourceFile> CodeOf(string kindName)
     {
-        var kind = ComponentCatalog.Default.Components[kindName];
+        var kind = BuiltInComponents.Catalog.Components[kindName];
         var own = Product.Single(file => file.Path == $"{Models}/{kind.Family}/{kind.Type.Name}.cs");
         var engine = SourceFile.Read(Engine);
         var shared = Product.Where(file => file.Path.Split('/')[2] is "Parts" or "Formulas");

@@ -1,6 +1,7 @@
 using System.Reflection;
 using System.Text.RegularExpressions;
 using ScenarioGrid.Kernel.Components;
+using ScenarioGrid.Models;
 
 namespace ScenarioGrid.Conventions.Tests;
 
@@ -12,7 +13,7 @@ public class ShapeTests
     private const BindingFlags Own = BindingFlags.DeclaredOnly | BindingFlags.Public | BindingFlags.NonPublic
         | BindingFlags.Instance | BindingFlags.Static;
 
-    private static readonly Type[] Kinds = [.. ComponentCatalog.Default.Components.Values.Select(k => k.Type)];
+    private static readonly Type[] Kinds = [.. BuiltInComponents.Catalog.Components.Values.Select(k => k.Type)];
 
     private static IEnumerable<Type> Interfaces =>
         Kinds.Select(k => k.BaseType!).Distinct().Where(b => b != typeof(Component));
@@ -39,7 +40,7 @@ public class ShapeTests
         select $"{kind.Name}: override {name}(in Tick tick, int i)");
 
     [Fact]
-    public void The_folder_of_a_family_lists_its_kinds_and_their_interface() => Faults.None(Families.Names
+    public void The_folder_of_a_family_lists_its_kinds_and_their_interface() => Faults.None(Enum.GetValues<Family>().Where(family => family != Family.Shocks)
         .SelectMany(family => Repository.Files($"{Models}/{family}", ".cs"))
         .Where(file => !Kinds.Concat(Interfaces).Any(t => t.Name == Path.GetFileNameWithoutExtension(file))));
 

@@ -1,4 +1,4 @@
-using ScenarioGrid.Kernel.Components;
+using ScenarioGrid.Models;
 
 namespace ScenarioGrid.Conventions.Tests;
 
@@ -23,7 +23,7 @@ public class SiblingTests
     {
         var files = Repository.Files("tests/ScenarioGrid.Models.Tests", "Tests.cs")
             .Select(f => Path.GetFileNameWithoutExtension(f)).ToHashSet(StringComparer.Ordinal);
-        var catalog = ComponentCatalog.Default;
+        var catalog = BuiltInComponents.Catalog;
         Faults.None(catalog.Components.Values.Concat(catalog.Shocks.Values).Select(k => $"{k.Type.Name}Tests")
             .Where(t => !files.Contains(t)));
     }

@@ -1,5 +1,6 @@
 using System.Text.RegularExpressions;
 using ScenarioGrid.Kernel.Components;
+using ScenarioGrid.Models;
 
 namespace ScenarioGrid.Conventions.Tests;
 
@@ -24,7 +25,7 @@ public partial class SystemsTableTests
     [Fact]
     public void Every_kind_and_measure_exists()
     {
-        var catalog = ComponentCatalog.Default;
+        var catalog = BuiltInComponents.Catalog;
         using var schema = System.Text.Json.JsonDocument.Parse(Repository.Read("examples/scenariogrid.schema.json"));
         string[] keys = [.. schema.RootElement.GetProperty("properties").EnumerateObject().Select(p => p.Name)];
         var kinds = Rows().SelectMany(r => Quoted().Matches(r[2])).Select(m => m.Groups[1].Value)

@@ -3,7 +3,7 @@ using System.Runtime.CompilerServices;
 using ScenarioGrid.Cli;
 using ScenarioGrid.Client.Contracts;
 using ScenarioGrid.Engine.Campaigns;
-using ScenarioGrid.Kernel.Components;
+using ScenarioGrid.Models;
 
 namespace ScenarioGrid.Conventions.Tests;
 
@@ -15,7 +15,7 @@ public class TypeTests
     {
         Assembly[] assemblies =
         [
-            typeof(ComponentCatalog).Assembly, typeof(CellGrid).Assembly, typeof(GridException).Assembly,
+            BuiltInComponents.Assembly, typeof(CellGrid).Assembly, typeof(GridException).Assembly,
             typeof(ConsoleApp).Assembly,
         ];
         var open = assemblies.SelectMany(a => a.GetExportedTypes())

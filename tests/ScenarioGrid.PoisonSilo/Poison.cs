@@ -4,7 +4,7 @@ using ScenarioGrid.Kernel.Units;
 namespace ScenarioGrid.PoisonSilo;
 
 /// <summary>Breaks in one cell of a sweep over its level, each way of breaking at a level of its own.</summary>
-[Component("poison", Family = "Bonds")]
+[Component("poison", Family.Bonds)]
 public sealed class Poison(Poison.Parameters p) : Component
 {
     private const int BreaksAtTick = 7;

@@ -1,4 +1,5 @@
 using ScenarioGrid.Kernel.Components;
+using ScenarioGrid.Models;
 using ScenarioGrid.PoisonSilo;
 using ScenarioGrid.Silo.Hosting;
 
@@ -6,4 +7,4 @@ using ScenarioGrid.Silo.Hosting;
 // what is stored of a campaign.
 return args is ["rows", var url, var tokenFile, var campaign]
   ? await Rows.Print(url, tokenFile, campaign)
-  : await SiloProgram.Run(args, new ComponentCatalog(typeof(ComponentCatalog).Assembly, typeof(Poison).Assembly));
+  : await SiloProgram.Run(args, new ComponentCatalog(BuiltInComponents.Assembly, typeof(Poison).Assembly));

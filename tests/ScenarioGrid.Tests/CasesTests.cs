@@ -1,7 +1,7 @@
 using ScenarioGrid.Analysis.Assessment;
 using ScenarioGrid.Engine.Diagnostics;
 using ScenarioGrid.Engine.Loading;
-using ScenarioGrid.Kernel.Components;
+using ScenarioGrid.Models;
 using ScenarioGrid.Tests.Bands;
 
 namespace ScenarioGrid.Tests;
@@ -40,7 +40,7 @@ public class CasesTests
     public void What_cannot_be_decided_or_never_happens_is_an_error(string name, string message)
     {
         var problems = new Problems();
-        Assert.Null(CampaignFile.Read(Written.Case(name), ComponentCatalog.Default, problems));
+        Assert.Null(CampaignFile.Read(Written.Case(name), BuiltInComponents.Catalog, problems));
         Assert.Contains(message, problems.ToString(), StringComparison.Ordinal);
     }
 

@@ -3,7 +3,7 @@ using ScenarioGrid.Engine.Diagnostics;
 using ScenarioGrid.Engine.Loading;
 using ScenarioGrid.Engine.Simulation;
 using ScenarioGrid.Engine.Statistics;
-using ScenarioGrid.Kernel.Components;
+using ScenarioGrid.Models;
 using ScenarioGrid.Tests.Engine.Loading;
 
 namespace ScenarioGrid.Tests;
@@ -127,7 +127,7 @@ public class ExampleTests
     {
         var problems = new Problems();
         var file = Path.Combine(Folder, example + ".yaml");
-        var campaign = CampaignFile.Read(file, File.ReadAllBytes(file), ComponentCatalog.Default, problems);
+        var campaign = CampaignFile.Read(file, File.ReadAllBytes(file), BuiltInComponents.Catalog, problems);
         Assert.True(campaign is not null, string.Join('\n', problems.Sorted()));
         return campaign!;
     }

@@ -2,6 +2,7 @@ using ScenarioGrid.Engine.Campaigns;
 using ScenarioGrid.Engine.Diagnostics;
 using ScenarioGrid.Engine.Loading;
 using ScenarioGrid.Kernel.Components;
+using ScenarioGrid.Models;
 using ScenarioGrid.Tests.Engine.Loading;
 
 namespace ScenarioGrid.Tests;
@@ -13,7 +14,7 @@ internal static class Written
     public static Campaign Campaign(string text, ComponentCatalog? catalog = null)
     {
         var problems = new Problems();
-        var campaign = CampaignFile.Read(text, catalog ?? ComponentCatalog.Default, problems);
+        var campaign = CampaignFile.Read(text, catalog ?? BuiltInComponents.Catalog, problems);
         Assert.True(!problems.Any, $"{problems}\n{text}");
         return campaign!;
     }

@@ -33,7 +33,7 @@ public sealed record Trial(
     {
         var plan = new ScenarioPlan(campaign);
         var results = Run(plan);
-        var expected = campaign with { Worlds = Worlds.None };
+        var expected = campaign with { Worlds = Engine.Campaigns.Worlds.None };
         var (held, worths, hopeless) = (new List<HeldOutWorld>(), new List<double[]>(), 0);
         foreach (var world in HeldOutWorlds.Draw(campaign, worlds, seed))
         {

@@ -4,7 +4,7 @@ using ScenarioGrid.Bench.Advice;
 using ScenarioGrid.Engine.Campaigns;
 using ScenarioGrid.Engine.Diagnostics;
 using ScenarioGrid.Engine.Loading;
-using ScenarioGrid.Kernel.Components;
+using ScenarioGrid.Models;
 
 namespace ScenarioGrid.Bench.Commands;
 
@@ -28,7 +28,7 @@ public static class AdviceRun
         foreach (var file in args.Where(a => a.EndsWith(".yaml", StringComparison.Ordinal)))
         {
             var problems = new Problems();
-            var campaign = CampaignFile.Read(file, File.ReadAllBytes(file), ComponentCatalog.Default, problems)
+            var campaign = CampaignFile.Read(file, File.ReadAllBytes(file), BuiltInComponents.Catalog, problems)
                 ?? throw new InvalidOperationException(problems.ToString());
             Console.WriteLine($"\n{campaign.Name}");
             if (campaign.Thresholds.Count == 0 || campaign.Objectives.Count == 0

@@ -9,7 +9,7 @@ using ScenarioGrid.Kernel.Units;
 namespace ScenarioGrid.Bench.Commands;
 
 /// <summary>A component with one parameter and nothing to do.</summary>
-[Component("empty", Family = "Portfolios")]
+[Component("empty", Family.Portfolios)]
 public sealed class EmptyComponent(EmptyComponent.Parameters p) : Component
 {
     public sealed record Parameters

@@ -3,7 +3,7 @@ using ScenarioGrid.Engine.Diagnostics;
 using ScenarioGrid.Engine.Loading;
 using ScenarioGrid.Engine.Simulation;
 using ScenarioGrid.Grains.Execution;
-using ScenarioGrid.Kernel.Components;
+using ScenarioGrid.Models;
 
 namespace ScenarioGrid.Bench.Commands;
 
@@ -14,14 +14,14 @@ public static class FirstCells
     public static int Run(string file, int cells, bool isWarm)
     {
         var problems = new Problems();
-        var campaign = CampaignFile.Read(file, File.ReadAllBytes(file), ComponentCatalog.Default, problems)
+        var campaign = CampaignFile.Read(file, File.ReadAllBytes(file), BuiltInComponents.Catalog, problems)
             ?? throw new InvalidOperationException(problems.ToString());
         var plan = new ScenarioPlan(campaign);
         var runner = new CellRunner(plan, ScenarioFactory.Instances(plan), new long[cells]);
         if (isWarm)
         {
             var begin = CpuSeconds();
-            new WarmUp(ComponentCatalog.Default, TimeProvider.System).Run(Now, () => false).GetAwaiter().GetResult();
+            new WarmUp(BuiltInComponents.Catalog, TimeProvider.System).Run(Now, () => false).GetAwaiter().GetResult();
             Console.Write(FormattableString.Invariant($"warm after {CpuSeconds() - begin:0.0} s of CPU; "));
         }
 

@@ -3,7 +3,7 @@ using System.Globalization;
 using ScenarioGrid.Engine.Diagnostics;
 using ScenarioGrid.Engine.Loading;
 using ScenarioGrid.Engine.Simulation;
-using ScenarioGrid.Kernel.Components;
+using ScenarioGrid.Models;
 
 namespace ScenarioGrid.Bench.Commands;
 
@@ -13,7 +13,7 @@ public static class InstanceCosts
     public static int Run(string file, int blockPaths)
     {
         var problems = new Problems();
-        var campaign = CampaignFile.Read(file, File.ReadAllBytes(file), ComponentCatalog.Default, problems)
+        var campaign = CampaignFile.Read(file, File.ReadAllBytes(file), BuiltInComponents.Catalog, problems)
             ?? throw new InvalidOperationException(problems.ToString());
         var plan = new ScenarioPlan(campaign with { Paths = 8192 }, blockPaths);
         var instances = ScenarioFactory.Instances(plan);

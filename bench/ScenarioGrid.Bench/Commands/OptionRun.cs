@@ -3,8 +3,8 @@ using System.Globalization;
 using ScenarioGrid.Engine.Diagnostics;
 using ScenarioGrid.Engine.Loading;
 using ScenarioGrid.Engine.Simulation;
-using ScenarioGrid.Kernel.Components;
 using ScenarioGrid.Kernel.Numerics;
+using ScenarioGrid.Models;
 using ScenarioGrid.Models.Formulas.Options;
 
 namespace ScenarioGrid.Bench.Commands;
@@ -103,7 +103,7 @@ public static class OptionRun
             """;
         var problems = new Problems();
         var campaign = CampaignFile.Read("steps.yaml", System.Text.Encoding.UTF8.GetBytes(text),
-            ComponentCatalog.Default, problems) ?? throw new InvalidOperationException(problems.ToString());
+            BuiltInComponents.Catalog, problems) ?? throw new InvalidOperationException(problems.ToString());
         var plan = new ScenarioPlan(campaign, ScenarioPlan.DefaultBlockPaths);
         var (price, statistics) = (campaign.IndexOfMeasure("eth.price"), campaign.Statistics.ToList());
         Measure("path-steps", 252.0 * campaign.Paths, () =>

@@ -7,7 +7,7 @@ using ScenarioGrid.Engine.Loading;
 using ScenarioGrid.Engine.Simulation;
 using ScenarioGrid.Engine.Statistics;
 using ScenarioGrid.Engine.Yaml;
-using ScenarioGrid.Kernel.Components;
+using ScenarioGrid.Models;
 using ScenarioGrid.Storage;
 
 namespace ScenarioGrid.Bench.Commands;
@@ -18,7 +18,7 @@ internal static class SearchCheck
 {
     public static int Run(string runFolder)
     {
-        using var folder = RunFolder.Open(runFolder, ComponentCatalog.Default).GetAwaiter().GetResult();
+        using var folder = RunFolder.Open(runFolder, BuiltInComponents.Catalog).GetAwaiter().GetResult();
         var campaign = folder.Campaign;
         var known = folder.Read().ToDictionary(r => r.Cell);
         var (all, rough) = (known.Values.Sum(Steps), Rough(campaign));
@@ -48,7 +48,7 @@ internal static class SearchCheck
         var root = (SpecMap)SpecReader.Read(
             campaign.Name, System.Text.Encoding.UTF8.GetBytes(campaign.Text), problems)!;
         return CampaignOverrides.Read(campaign.Name, root,
-            [FormattableString.Invariant($"paths={BalanceSearch.RoughPaths(campaign)}")], ComponentCatalog.Default,
+            [FormattableString.Invariant($"paths={BalanceSearch.RoughPaths(campaign)}")], BuiltInComponents.Catalog,
             problems)!;
     }
 

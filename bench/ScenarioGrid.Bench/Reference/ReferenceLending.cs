@@ -15,7 +15,7 @@ namespace ScenarioGrid.Bench.Reference;
 /// </code>
 /// <para>The pool pays y g size / (x + g size); the comparison is made without the division.</para>
 /// </remarks>
-[Component("reference-lending", Family = "Lending")]
+[Component("reference-lending", Family.Lending)]
 public sealed class ReferenceLending(ReferenceLending.Parameters p) : Component
 {
     private const int Buckets = 20;

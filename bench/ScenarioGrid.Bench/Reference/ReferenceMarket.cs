@@ -10,7 +10,7 @@ namespace ScenarioGrid.Bench.Reference;
 /// ln P' = ln P - s^2 dt / 2 + s sqrt(dt) z1 + J,    J = m + d z2 with probability q, else 0
 /// </code>
 /// </remarks>
-[Component("reference-market", Family = "Markets")]
+[Component("reference-market", Family.Markets)]
 public sealed class ReferenceMarket : Component
 {
     private const double PriceStart = 1000, Volatility = 0.90, YearsPerTick = 1.0 / 52560;

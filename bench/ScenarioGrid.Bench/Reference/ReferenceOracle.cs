@@ -6,7 +6,7 @@ namespace ScenarioGrid.Bench.Reference;
 /// <summary>
 /// Oracle of the reference campaign: mean of the last 30 spot prices, each recorded at the end of its tick.
 /// </summary>
-[Component("reference-oracle", Family = "Oracles")]
+[Component("reference-oracle", Family.Oracles)]
 public sealed class ReferenceOracle : Component
 {
     private const int Samples = 30;

@@ -7,7 +7,7 @@ namespace ScenarioGrid.Bench.Reference;
 /// <summary>
 /// Venue of the reference campaign: a constant-product pool, arbitraged to the market and then sold into.
 /// </summary>
-[Component("reference-pool", Family = "Venues")]
+[Component("reference-pool", Family.Venues)]
 public sealed class ReferencePool : Component
 {
     private const double BaseStart = 10_000, QuoteStart = 10_000_000, Gamma = 0.997;

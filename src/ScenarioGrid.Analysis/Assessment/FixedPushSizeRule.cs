@@ -1,5 +1,4 @@
 using ScenarioGrid.Engine.Campaigns;
-using ScenarioGrid.Models.Formulas.Security;
 
 namespace ScenarioGrid.Analysis.Assessment;
 
@@ -30,6 +29,7 @@ internal sealed class FixedPushSizeRule : IFindingRule
 
         var isVaried = campaign.Sweep.Axes.Concat(campaign.Worlds.Axes)
             .Any(axis => axis.Name == $"{instance.Name}.sizing");
-        return !isVaried && instance.Values[sizing] == (int)PushSizing.Fixed;
+        var choices = instance.Kind.Parameters[sizing].Choices;
+        return !isVaried && choices?[(int)instance.Values[sizing]] == "fixed";
     }
 }

@@ -1,3 +1,5 @@
+using ScenarioGrid.Kernel.Components;
+
 namespace ScenarioGrid.Analysis.Assessment;
 
 /// <summary>Finds common shocks that a passing scenario does not contain.</summary>
@@ -6,8 +8,8 @@ internal sealed class MissingStressRule : IFindingRule
 {
     private static readonly CommonShock[] CommonShocks =
     [
-        new("chain-halt", ["Chains", "Rollups"], FindingCode.NoChainHalt),
-        new("liquidity-flight", ["Venues"], FindingCode.NoLiquidityFlight),
+        new("chain-halt", [Family.Chains, Family.Rollups], FindingCode.NoChainHalt),
+        new("liquidity-flight", [Family.Venues], FindingCode.NoLiquidityFlight),
     ];
 
     public IEnumerable<Finding> Apply(AssessmentContext context)
@@ -28,5 +30,5 @@ internal sealed class MissingStressRule : IFindingRule
 
     /// <summary>A kind of shock, the families of components that it applies to, and the finding if it is
     /// absent.</summary>
-    private sealed record CommonShock(string Kind, string[] Families, FindingCode Code);
+    private sealed record CommonShock(string Kind, Family[] Families, FindingCode Code);
 }

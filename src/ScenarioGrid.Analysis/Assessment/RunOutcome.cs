@@ -36,17 +36,6 @@ public sealed record RunOutcome(
     public ServiceCurve? Service { get; init; }
 }
 
-/// <summary>Quantiles over the paths of one port at some ticks of one cell.</summary>
-/// <param name="Cell">Number of the cell.</param>
-/// <param name="Measure">Name of the measure: "instance.port"; its value at each tick, not over time.</param>
-/// <param name="Seconds">Time of each point, seconds from the start.</param>
-/// <param name="Quantiles">For each of <see cref="Levels"/> one value per point.</param>
-public sealed record CellSeries(long Cell, string Measure, double[] Seconds, double[][] Quantiles)
-{
-    /// <summary>The quantiles of a fan.</summary>
-    public static IReadOnlyList<double> Levels { get; } = [0.01, 0.05, 0.25, 0.5, 0.75, 0.95, 0.99];
-}
-
 /// <summary>Where numbers come from: what must be equal for equal bits, and what was there besides.</summary>
 /// <param name="Run">Id of the run.</param>
 /// <param name="Engine">Version of ScenarioGrid.</param>

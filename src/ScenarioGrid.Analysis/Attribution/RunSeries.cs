@@ -1,4 +1,3 @@
-using ScenarioGrid.Analysis.Assessment;
 using ScenarioGrid.Analysis.Selection;
 using ScenarioGrid.Engine.Campaigns;
 using ScenarioGrid.Engine.Simulation;
@@ -36,8 +35,8 @@ public static class RunSeries
     {
         ArgumentNullException.ThrowIfNull(plan);
         ArgumentNullException.ThrowIfNull(frontier);
-        var watched = new ScenarioPlan(ServiceCurve.Watched(plan.Campaign), plan.BlockPaths);
-        var service = ServiceCurve.MeasureOf(watched.Campaign);
+        var watched = new ScenarioPlan(ServiceCurve.AddMonitor(plan.Campaign), plan.BlockPaths);
+        var service = ServiceCurve.IndexOfLevel(watched.Campaign);
         var (charted, measures) = (Charted(plan.Campaign, frontier), MeasuresOf(plan.Campaign));
         int[] recorded = service < 0 ? measures : [.. measures, service];
         var cut = new ScenarioPlan(plan.Campaign, plan.BlockPaths, isCut: true);
@@ -53,7 +52,7 @@ public static class RunSeries
             [.. looped.Where(cell => runs[(cell, true)] is not null).SelectMany(cell =>
                 CellLoop.Of(plan.Campaign, cell, runs[(cell, false)]!.Ends, runs[(cell, true)]!.Ends))],
             [.. changes.Select(c => CellLedger.Of(plan.Campaign, c.From, c.To, cell => runs[(cell, false)]!.Ends))],
-            charted.Length == 0 || service < 0 ? null : ServiceCurve.Of(watched.Campaign,
+            charted.Length == 0 || service < 0 ? null : ServiceCurve.Create(watched.Campaign,
                 Fan(plan, charted[0], ServiceCurve.Name, runs[(charted[0], false)]!, measures.Length),
                 runs[(charted[0], false)]!));
     }

@@ -1,82 +1,85 @@
-using ScenarioGrid.Analysis.Assessment;
 using ScenarioGrid.Engine.Campaigns;
 using ScenarioGrid.Engine.Loading;
 using ScenarioGrid.Engine.Simulation;
 using ScenarioGrid.Engine.Statistics;
-using ScenarioGrid.Kernel.Components;
-using ScenarioGrid.Kernel.Units;
-using ScenarioGrid.Models.Defences;
-using ScenarioGrid.Reporting.Formatting;
 
 namespace ScenarioGrid.Analysis.Attribution;
 
-/// <summary>How well the whole system serves over time in one cell.</summary>
-/// <param name="Series">The service level.</param>
-/// <param name="Sentence">How deep it falls, for how long, and whether it is back.</param>
-public sealed record ServiceCurve(CellSeries Series, string Sentence)
+/// <summary>The loss of service at one quantile of the paths.</summary>
+/// <param name="LowestLevel">The lowest service level during the scenario, from 0 to 1.</param>
+/// <param name="DegradedSeconds">The total time below full service.</param>
+/// <param name="RecoverySeconds">The duration of the longest outage; infinite if service has not recovered when the
+/// scenario ends.</param>
+public sealed record ServiceLoss(double LowestLevel, double DegradedSeconds, double RecoverySeconds);
+
+/// <summary>The service level of the whole system over time, in one configuration.</summary>
+/// <param name="Series">The quantiles of the service level over time.</param>
+/// <param name="FullService">The level from which service counts as full, from 0 to 1.</param>
+/// <param name="Median">The loss of service at the median.</param>
+/// <param name="Tail">The loss of service at the 95th percentile.</param>
+/// <param name="WeakestInstance">The instance with the lowest mean level, or null if service is always full.</param>
+public sealed record ServiceCurve(
+    CellSeries Series, double FullService, ServiceLoss Median, ServiceLoss Tail, string? WeakestInstance)
 {
-    /// <summary>What the series is called, and whoever watches a campaign that has no service level itself: a name that
-    /// no instance can have.</summary>
+    /// <summary>The name of the series, and of the monitor that is added to a campaign without one. It contains a
+    /// space, so it cannot collide with the name of an instance.</summary>
     public const string Name = "service level";
 
-    private static readonly ComponentKind Kind =
-        ComponentCatalog.Default.Components.Values.Single(k => k.Type == typeof(ServiceLevel));
+    private const string MonitorKind = "service-level";
+    private const string LevelPort = "level";
+    private const string DegradedTimePort = "lowTime";
+    private const string RecoveryTimePort = "recoveryTime";
+    private const string InstanceLevelPort = "partLevel";
 
-    /// <summary>The campaign with somebody who watches all parts that can be watched; itself where it has such an
-    /// instance or no such part. He comes last and turns nothing, so that all others do as they did.</summary>
-    public static Campaign Watched(Campaign campaign)
+    /// <summary>Adds a service level monitor that watches every instance which reports a level.</summary>
+    /// <remarks>The monitor runs last and changes nothing, so all other results stay the same.</remarks>
+    /// <returns>The campaign itself if it already has a monitor, or if there is nothing to watch.</returns>
+    public static Campaign AddMonitor(Campaign campaign)
     {
         ArgumentNullException.ThrowIfNull(campaign);
-        string[] parts = [.. campaign.Instances.Where(i => Wiring.Fits(i.Kind, Kind.Slots[0])).Select(i => i.Name)];
-        if (parts.Length == 0 || campaign.Instances.Any(i => i.Kind == Kind))
+        if (!campaign.Catalog.Components.TryGetValue(MonitorKind, out var kind))
         {
             return campaign;
         }
 
-        var watcher = new InstanceSpec(Name, Kind, [.. Kind.Parameters.Select(p => p.Default)],
-            new Dictionary<string, IReadOnlyList<string>> { [Kind.Slots[0].Name] = parts }, null);
-        return campaign with
+        var slot = kind.Slots[0];
+        string[] watched = [.. campaign.Instances.Where(i => Wiring.Fits(i.Kind, slot)).Select(i => i.Name)];
+        if (watched.Length == 0 || campaign.Instances.Any(instance => instance.Kind == kind))
         {
-            Instances = [.. campaign.Instances, watcher],
-            Measures = [.. campaign.Measures, .. MeasureBinder.MeasuresOf(watcher, campaign.Instances.Count)],
-        };
-    }
-
-    /// <summary>Position of the service level among the measures of a watched campaign; -1 without parts.</summary>
-    public static int MeasureOf(Campaign watched) => Find(watched, nameof(ServiceLevel.Level));
-
-    /// <summary>Tells of a cell that was run again.</summary>
-    public static ServiceCurve Of(Campaign watched, CellSeries series, CellPaths paths)
-    {
-        ArgumentNullException.ThrowIfNull(watched);
-        ArgumentNullException.ThrowIfNull(paths);
-        var spec = watched.Instances[watched.Measures[MeasureOf(watched)].Instance];
-        var full = spec.Values[Kind.IndexOf("fullService")];
-        Sample Of(string port) => new(paths.Ends[Find(watched, port)]);
-        var (lowest, low, back) = (Of(nameof(ServiceLevel.Level)), Of(nameof(ServiceLevel.LowTime)),
-            Of(nameof(ServiceLevel.RecoveryTime)));
-        string Case(double q)
-        {
-            var (level, time) = (lowest.Quantile(1 - q), back.Quantile(q));
-            return level >= 1 ? "is whole"
-                : level >= full ? $"never falls below {Percent(level)}"
-                : $"falls to {Percent(level)}, is below {Percent(full)} for "
-                + Spoken.Text(low.Quantile(q), Second.Info)
-                + (double.IsInfinity(time) ? " in all and is not back when the scenario ends"
-                    : $" in all and needs {Spoken.Text(time, Second.Info)} to be back from the longest loss");
+            return campaign;
         }
 
-        var weakest = Enumerable.Range(0, watched.Measures.Count)
-            .Where(m => watched.Measures[m].Port.Property.Name == nameof(ServiceLevel.PartLevel))
-            .MinBy(m => new Sample(paths.Ends[m]).Mean);
-        return new ServiceCurve(series,
-            $"In the median case service {Case(0.5)}; in the worst 5 % of cases it {Case(0.95)}."
-            + (lowest.Least < full
-                ? $" The part that serves worst over time is {watched.Measures[weakest].Listed}." : ""));
+        var slots = new Dictionary<string, IReadOnlyList<string>> { [slot.Name] = watched };
+        var monitor = new InstanceSpec(Name, kind, [.. kind.Parameters.Select(p => p.Default)], slots, null);
+        return campaign.WithObserver(monitor);
     }
 
-    private static string Percent(double level) => Spoken.Text(level, Fraction.Info);
+    /// <summary>Returns the index of the service level among a campaign's measures, or -1 without a monitor.</summary>
+    public static int IndexOfLevel(Campaign monitored) => FindMeasures(monitored, LevelPort).FirstOrDefault(-1);
 
-    private static int Find(Campaign watched, string port) => watched.Measures.ToList().FindIndex(m =>
-        watched.Instances[m.Instance].Kind == Kind && m.Port.Property.Name == port);
+    /// <summary>Summarises the paths of a configuration that was run with a monitor.</summary>
+    public static ServiceCurve Create(Campaign monitored, CellSeries series, CellPaths paths)
+    {
+        ArgumentNullException.ThrowIfNull(monitored);
+        ArgumentNullException.ThrowIfNull(paths);
+        var monitor = monitored.Instances[monitored.Measures[IndexOfLevel(monitored)].Instance];
+        var fullService = monitor.Values[monitor.Kind.IndexOf("fullService")];
+
+        Sample Read(string port) => new(paths.Ends[FindMeasures(monitored, port).First()]);
+        var lowestLevel = Read(LevelPort);
+        var degradedTime = Read(DegradedTimePort);
+        var recoveryTime = Read(RecoveryTimePort);
+        ServiceLoss LossAt(double q) =>
+            new(lowestLevel.Quantile(1 - q), degradedTime.Quantile(q), recoveryTime.Quantile(q));
+
+        var weakest = FindMeasures(monitored, InstanceLevelPort).MinBy(m => new Sample(paths.Ends[m]).Mean);
+        var weakestInstance = lowestLevel.Least < fullService ? monitored.Measures[weakest].Listed : null;
+        return new ServiceCurve(series, fullService, LossAt(0.5), LossAt(0.95), weakestInstance);
+    }
+
+    private static IEnumerable<int> FindMeasures(Campaign campaign, string port) =>
+        from index in Enumerable.Range(0, campaign.Measures.Count)
+        let measure = campaign.Measures[index]
+        where campaign.Instances[measure.Instance].Kind.Name == MonitorKind && measure.Port.Name == port
+        select index;
 }

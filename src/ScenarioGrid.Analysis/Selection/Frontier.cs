@@ -19,14 +19,14 @@ namespace ScenarioGrid.Analysis.Selection;
 /// <param name="Failed">Cells that failed, with the reason.</param>
 public sealed record Frontier(
     IReadOnlyList<Objective> Objectives, IReadOnlyList<MeasuredCell> Cells, IReadOnlyList<bool> IsOnFrontier,
-    IReadOnlyList<double> MembershipProbability, Recommendation? Recommendation, IReadOnlyList<Sensitivity?> Effects,
+    IReadOnlyList<double> MembershipProbability, Recommendation? Recommendation, IReadOnlyList<SensitivityAnalysis?> Effects,
     IReadOnlyList<CellResult> Failed)
 {
     /// <summary>Draws behind each membership probability.</summary>
     private const int MembershipDraws = 200;
 
     /// <summary>Cells above which membership probabilities are not computed (they are then 0 or 1).</summary>
-    internal const int MembershipCellsMax = 5000;
+    public const int MembershipCellsMax = 5000;
 
     /// <summary>Judges the results of a campaign.</summary>
     /// <param name="campaign">The campaign.</param>
@@ -128,7 +128,7 @@ public sealed record Frontier(
 
     /// <summary>What the swept settings do in the cells of the sweep: those beside it would weigh some levels
     /// more.</summary>
-    private static Sensitivity? Effect(List<MeasuredCell> cells, CellGrid grid, int objective)
+    private static SensitivityAnalysis? Effect(List<MeasuredCell> cells, CellGrid grid, int objective)
     {
         var swept = grid.SweptAxes;
         double[] values = [.. cells.Select(c => c.Objectives[objective].Value)];
@@ -137,7 +137,7 @@ public sealed record Frontier(
             return null;
         }
 
-        var effect = Sensitivity.Of(
+        var effect = SensitivityAnalysis.Of(
             [.. cells.Select(c => c.Settings[..swept.Count])], values, [.. swept.Select(a => a.Name)]);
         if (grid.Design != Design.Saltelli)
         {

@@ -4,7 +4,7 @@ namespace ScenarioGrid.Analysis.Selection;
 
 /// <summary>Finds the cells of a sweep that stand next to a cell: one setting is a step lower or higher, all others are
 /// equal.</summary>
-internal sealed class Neighbourhood
+public sealed class Neighbourhood
 {
     /// <summary>For each parameter the cells by all other settings, then by this one.</summary>
     private readonly MeasuredCell[][] _lines;

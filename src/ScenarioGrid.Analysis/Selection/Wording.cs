@@ -56,7 +56,7 @@ public sealed record Reason(
     IReadOnlyList<ObjectiveChange> Changes);
 
 /// <summary>Writes reasons from cells.</summary>
-internal sealed class Wording(
+public sealed class Wording(
     IReadOnlyList<string> parameters, IReadOnlyList<Objective> objectives, Func<int, double, string>? setting,
     Func<int, double, string>? outcome)
 {

@@ -2,7 +2,7 @@ using System.CommandLine;
 using ScenarioGrid.Cli.Output;
 using ScenarioGrid.Engine.Diagnostics;
 using ScenarioGrid.Engine.Simulation;
-using ScenarioGrid.Kernel.Components;
+using ScenarioGrid.Models;
 using ScenarioGrid.Storage;
 
 namespace ScenarioGrid.Cli.Arguments;
@@ -89,25 +89,19 @@ public static class CommonOptions
             Description = "run id, or the beginning of one, or the path of a run folder",
             HelpName = "run",
         };
-        run.CompletionSources.Add(_ => Ids(DefaultRuns));
+        run.CompletionSources.Add(_ => RunFolder.ListIds(DefaultRuns));
         return run;
     }
-
-    /// <summary>Names in a folder of runs, sorted; what is not finished being made begins with a dot.</summary>
-    public static IReadOnlyList<string> Ids(string root) => Directory.Exists(root)
-        ? [.. Directory.GetDirectories(root).Select(d => Path.GetFileName(d)).Where(d => d[0] != '.')
-            .Order(StringComparer.Ordinal)]
-        : [];
 
     /// <summary>Opens the run that an id, the beginning of one, or a path names.</summary>
     /// <exception cref="CommandException">There is none, or several.</exception>
     public static async Task<RunFolder> Open(string root, string id, bool isMended = false) =>
-        await RunFolder.Open(Need(root, id), ComponentCatalog.Default, isMended);
+        await RunFolder.Open(Need(root, id), BuiltInComponents.Catalog, isMended);
 
     /// <summary>The folder of the run that an id, the beginning of one, or a path names.</summary>
     /// <exception cref="CommandException">There is none, or several.</exception>
     public static string Need(string root, string id) => Locate(root, id) ?? throw new CommandException(
-        Exit.NotFound, $"there is no run '{id}' in {root}{Suggestion.Text(id, Ids(root))}");
+        Exit.NotFound, $"there is no run '{id}' in {root}{Suggestion.Text(id, RunFolder.ListIds(root))}");
 
     /// <summary>The folder of the run that an id, the beginning of one, or a path names, or null.</summary>
     /// <exception cref="CommandException">There are several.</exception>
@@ -124,7 +118,7 @@ public static class CommonOptions
             return id;
         }
 
-        var found = Ids(root).Where(a => a.StartsWith(id, StringComparison.Ordinal)).ToList();
+        var found = RunFolder.ListIds(root).Where(a => a.StartsWith(id, StringComparison.Ordinal)).ToList();
         return found.Count switch
         {
             1 => Path.Combine(root, found[0]),

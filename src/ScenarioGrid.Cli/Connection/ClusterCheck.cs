@@ -1,7 +1,8 @@
 using ScenarioGrid.Cli.Output;
+using ScenarioGrid.Client;
 using ScenarioGrid.Client.Contracts;
 using ScenarioGrid.ModelChecking;
-using ScenarioGrid.Storage;
+using ScenarioGrid.Models;
 
 namespace ScenarioGrid.Cli.Connection;
 
@@ -34,13 +35,13 @@ public sealed class ClusterCheck(ClusterLink link, Terminal terminal)
             throw;
         }
 
-        if (job.Engine != RunFolder.EngineVersion)
+        if (job.Engine != ClusterVersion.Compute(BuiltInComponents.Catalog))
         {
-            terminal.Note($"{job.Id} was computed by engine {job.Engine}; this is {RunFolder.EngineVersion}");
+            terminal.Note($"{job.Id} was computed by engine {job.Engine}; this is {ClusterVersion.Compute(BuiltInComponents.Catalog)}");
         }
 
         var result = job.Status!;
-        var outcome = await RunEnding.Promptly(() => Liveness.Decide(model, result.ToOutcome()!, stop: stop), stop);
+        var outcome = await RunEnding.Promptly(() => LivenessChecker.Decide(model, result.ToOutcome()!, stop: stop), stop);
         return (outcome, TimeSpan.FromSeconds(result.Seconds));
     }
 
@@ -50,7 +51,7 @@ public sealed class ClusterCheck(ClusterLink link, Terminal terminal)
         {
             await link.CleanupClient.CancelCheckAsync(check, "interrupted");
         }
-        catch (Exception e) when (e is GridException or CommandException)
+        catch (Exception e) when (e is GridException or CommandException or ClusterConnectionException)
         {
             terminal.Note($"could not cancel {check} ({e.Message}); it stops by itself within five minutes");
         }

@@ -3,7 +3,7 @@ using ScenarioGrid.Cli.Output;
 using ScenarioGrid.Client;
 using ScenarioGrid.Client.Contracts;
 using ScenarioGrid.Engine.Diagnostics;
-using ScenarioGrid.Grains.Liveness;
+using ScenarioGrid.Models;
 
 namespace ScenarioGrid.Cli.Connection;
 
@@ -35,7 +35,7 @@ public sealed class ClusterLink : IAsyncDisposable
     public static Caller Caller { get; } = new(NameOf(Environment.UserName), Role.Operator);
 
     /// <summary>The cluster as results are fetched from it.</summary>
-    public RemoteCluster Cluster => new(Front, Caller, Address);
+    public RemoteCluster Cluster => new(Front, Caller, Address, BuiltInComponents.Catalog);
 
     /// <summary>A client for cancelling and removing work. It still works after Ctrl-C and gives up quickly.</summary>
     public CampaignClient CleanupClient => new(
@@ -50,7 +50,7 @@ public sealed class ClusterLink : IAsyncDisposable
     /// <param name="terminal">Hears of trouble.</param>
     /// <param name="stop">Stops.</param>
     /// <param name="patience">How long a silent cluster is asked again; <see cref="Patience"/> when null.</param>
-    /// <exception cref="CommandException">It does not answer.</exception>
+    /// <exception cref="ClusterConnectionException">It does not answer.</exception>
     public static async Task<ClusterLink> Open(
         ClusterAddress address, Terminal terminal, CancellationToken stop, TimeSpan? patience = null)
     {
@@ -74,14 +74,14 @@ public sealed class ClusterLink : IAsyncDisposable
         {
             return await Front.Status(id, Caller);
         }
-        catch (GridException e) when (e.Code is "UNKNOWN_CAMPAIGN" or SiloPulse.StoreLost)
+        catch (GridException e) when (e.Code is "UNKNOWN_CAMPAIGN" or ErrorCodes.StoreLost)
         {
             var all = await Front.List(Caller);
             var found = all.Where(c => c.Campaign.StartsWith(id, StringComparison.Ordinal)).ToList();
             return found.Count switch
             {
                 1 => found[0],
-                0 when e.Code == SiloPulse.StoreLost => throw new GridException(e.Code, e.Message),
+                0 when e.Code == ErrorCodes.StoreLost => throw new GridException(e.Code, e.Message),
                 0 => throw new CommandException(Exit.NotFound,
                     $"there is no campaign '{id}' at {Address}{Suggestion.Text(id, all.Select(c => c.Campaign))}"),
                 _ => throw new CommandException(
@@ -111,7 +111,7 @@ public sealed class ClusterLink : IAsyncDisposable
         }
         catch (LostConnectionException e)
         {
-            throw new CommandException(Exit.Unreachable,
+            throw new ClusterConnectionException(ConnectionFailure.Unreachable,
                 FormattableString.Invariant(
                     $"no answer from {redis.Text} for {patience.TotalSeconds:0} s: {e.Message}"));
         }

@@ -1,3 +1,4 @@
+using ScenarioGrid.Client;
 using ScenarioGrid.Engine.Diagnostics;
 using ScenarioGrid.Engine.Statistics;
 
@@ -58,6 +59,14 @@ public static class Exit
         var codes = statuses.Select(FromStatus).ToHashSet();
         return new[] { Failed, Threshold, Undecided }.FirstOrDefault(codes.Contains, Ok);
     }
+
+    /// <summary>Returns the exit code for a cluster that cannot be used.</summary>
+    public static int FromFailure(ConnectionFailure failure) => failure switch
+    {
+        ConnectionFailure.InvalidAddress => Usage,
+        ConnectionFailure.Busy => Busy,
+        _ => Unreachable,
+    };
 
     /// <summary>The exit code of a grid's refusal.</summary>
     public static int Of(string gridCode) => gridCode switch

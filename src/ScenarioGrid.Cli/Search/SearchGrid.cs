@@ -2,6 +2,7 @@ using ScenarioGrid.Cli.Connection;
 using ScenarioGrid.Client;
 using ScenarioGrid.Client.Contracts;
 using ScenarioGrid.Grains.Hosting;
+using ScenarioGrid.Models;
 
 namespace ScenarioGrid.Cli.Search;
 
@@ -17,7 +18,7 @@ public sealed record SearchGrid(RemoteCluster Cluster, CampaignClient CleanupCli
     /// <summary>Creates the grid of a search in this process.</summary>
     public static SearchGrid FromEmbedded(EmbeddedGrid grid)
     {
-        var cluster = new RemoteCluster(grid.Front, Caller.Local, "this machine");
+        var cluster = new RemoteCluster(grid.Front, Caller.Local, "this machine", BuiltInComponents.Catalog);
         return new SearchGrid(cluster, cluster.Client, grid);
     }
 }

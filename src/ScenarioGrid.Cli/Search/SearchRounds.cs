@@ -7,7 +7,7 @@ using ScenarioGrid.Engine.Diagnostics;
 using ScenarioGrid.Engine.Loading;
 using ScenarioGrid.Engine.Statistics;
 using ScenarioGrid.Engine.Yaml;
-using ScenarioGrid.Kernel.Components;
+using ScenarioGrid.Models;
 using ScenarioGrid.Storage;
 
 namespace ScenarioGrid.Cli.Search;
@@ -63,7 +63,7 @@ public sealed class SearchRounds(SearchGrid grid, string root, int blockPaths, T
         var root = SpecReader.Read(campaign.Name, Encoding.UTF8.GetBytes(campaign.Text), problems) as SpecMap
             ?? throw new CommandException(problems);
         var changed = CampaignOverrides.Read(
-            campaign.Name, root, overrides, ComponentCatalog.Default, problems, campaign.Tables)
+            campaign.Name, root, overrides, BuiltInComponents.Catalog, problems, campaign.Tables)
             ?? throw new CommandException(problems);
         if (campaign.Tables.All.Count == 0)
         {
@@ -174,7 +174,7 @@ public sealed class SearchRounds(SearchGrid grid, string root, int blockPaths, T
     private string ComputeId(Campaign round)
     {
         var identity = string.Join('\0', Environment.MachineName, _roundsPath, grid.Cluster.Address,
-            RunFolder.EngineVersion, blockPaths, round.Text);
+            ClusterVersion.Compute(BuiltInComponents.Catalog), blockPaths, round.Text);
         return "search-" + RunFolder.HashOf(Encoding.UTF8.GetBytes(identity))[..16];
     }
 
@@ -191,7 +191,7 @@ public sealed class SearchRounds(SearchGrid grid, string root, int blockPaths, T
             return false;
         }
 
-        var folder = await RunFolder.Open(path, ComponentCatalog.Default, isMended: true);
+        var folder = await RunFolder.Open(path, BuiltInComponents.Catalog, isMended: true);
         var isComplete = folder.Manifest is { State: "completed", Doubtful: 0 } && folder.Count == folder.Grid.Count;
         folder.Resume(DateTime.UtcNow);
         _folders.Add(id, folder);
@@ -333,7 +333,7 @@ public sealed class SearchRounds(SearchGrid grid, string root, int blockPaths, T
                 _submitted.RemoveAt(_submitted.Count - 1);
             }
         }
-        catch (Exception e) when (e is GridException or CommandException)
+        catch (Exception e) when (e is GridException or CommandException or ClusterConnectionException)
         {
             terminal.Note($"could not remove the rounds of this search ({e.Message}). Run the same command again, or: "
                 + $"scenariogrid rm {string.Join(' ', _submitted)} --cluster {grid.Cluster.Address}");

@@ -1,7 +1,6 @@
 using System.Text.Json;
 using System.Text.Json.Serialization;
 using ScenarioGrid.Engine.Statistics;
-using SiloStatus = ScenarioGrid.Client.Contracts.SiloStatus;
 
 namespace ScenarioGrid.Client.Contracts;
 
@@ -14,7 +13,7 @@ public static class ApiDocuments
     /// <summary>camelCase, no nulls, states in lower case.</summary>
     public static JsonSerializerOptions Options { get; } = Configure(new(JsonSerializerDefaults.Web));
 
-    internal static JsonSerializerOptions Configure(JsonSerializerOptions options)
+    public static JsonSerializerOptions Configure(JsonSerializerOptions options)
     {
         options.DefaultIgnoreCondition = JsonIgnoreCondition.WhenWritingNull;
         options.Converters.Add(new JsonStringEnumConverter(JsonNamingPolicy.CamelCase, allowIntegerValues: false));
@@ -112,12 +111,12 @@ public sealed record SiloDocument(
     string Silo, string Engine, DateTimeOffset Started, long SilentMs, string State, long Cells,
     double PathTicksPerSecond, string[] Slots, string Host)
 {
-    public static SiloDocument Of(SiloStatus s) => new(
+    public static SiloDocument Of(SiloSummary s) => new(
         s.Silo, s.Engine, DateTimeOffset.FromUnixTimeMilliseconds(s.StartedMs), s.SilentMs, s.State, s.Cells,
         s.PathTicksPerSecond, s.Slots, s.Host);
 
     /// <summary>The same as the grid's own type.</summary>
-    public SiloStatus ToStatus() => new(
+    public SiloSummary ToStatus() => new(
         Silo, Engine, Started.ToUnixTimeMilliseconds(), SilentMs, State, Cells, PathTicksPerSecond, Slots, Host);
 }
 

@@ -166,7 +166,7 @@ public sealed record LogLine([property: Id(0)] long Ms, [property: Id(1)] string
 [Alias("ScenarioGrid.ClusterStatus")]
 [Immutable]
 public sealed record ClusterStatus(
-    [property: Id(0)] SiloStatus[] Silos, [property: Id(1)] int Running, [property: Id(2)] long CellsWaiting,
+    [property: Id(0)] SiloSummary[] Silos, [property: Id(1)] int Running, [property: Id(2)] long CellsWaiting,
     [property: Id(3)] long StoreMs)
 {
     /// <summary>
@@ -196,7 +196,7 @@ public sealed record ClusterStatus(
 [GenerateSerializer]
 [Alias("ScenarioGrid.SiloStatus")]
 [Immutable]
-public sealed record SiloStatus(
+public sealed record SiloSummary(
     [property: Id(0)] string Silo, [property: Id(1)] string Engine, [property: Id(2)] long StartedMs,
     [property: Id(3)] long SilentMs, [property: Id(4)] string State, [property: Id(5)] long Cells,
     [property: Id(6)] double PathTicksPerSecond, [property: Id(7)] string[] Slots, [property: Id(8)] string Host);

@@ -1,11 +1,10 @@
-using ScenarioGrid.Grains.JobStore;
-using ScenarioGrid.Silo.Settings;
+using ScenarioGrid.Client.Contracts;
 using StackExchange.Redis;
 
 namespace ScenarioGrid.Client.Redis;
 
 /// <summary>Says what went wrong with Redis, and what to do about it.</summary>
-internal static class RedisFault
+public static class RedisFault
 {
     private const int TextMost = 160;
 
@@ -20,7 +19,7 @@ internal static class RedisFault
 
     /// <summary>What is wrong when Redis does not let somebody in.</summary>
     public static readonly string Refused = "refuses the user or password "
-        + $"({Setting.RedisUser.Environment}, {Setting.RedisPasswordFile.Environment})";
+        + $"({RedisOptions.UserVariable}, {RedisOptions.PasswordFileVariable})";
 
     private static readonly string[] Refusals = ["WRONGPASS", "NOAUTH", "AuthenticationFailure"];
 

@@ -1,6 +1,5 @@
 using System.Net;
 using System.Net.Sockets;
-using ScenarioGrid.Silo.Settings;
 using StackExchange.Redis;
 
 namespace ScenarioGrid.Client.Redis;
@@ -11,16 +10,19 @@ public static class RedisOptions
     /// <summary>Milliseconds after which an operation has failed; with a heartbeat on top it stays under 5 s.</summary>
     public const int OperationMs = 3500;
 
-    private const int HeartbeatMs = 500, ConnectMs = 3000, DeadSocketMs = 8000, KeepAliveSeconds = 2;
+    /// <summary>The environment variable that names the Redis user, for silos and clients.</summary>
+    public const string UserVariable = "SCENARIOGRID_REDIS_USER";
 
-    /// <summary>Options of the connections that the settings ask for.</summary>
-    public static ConfigurationOptions Of(SiloSettings settings)
-    {
-        var options = Parse(Text(settings.Redis), settings.RedisPasswordFile);
-        options.User = settings.RedisUser;
-        options.Ssl = settings.RedisTls;
-        return options;
-    }
+    /// <summary>The environment variable that names the file with the Redis password.</summary>
+    public const string PasswordFileVariable = "SCENARIOGRID_REDIS_PASSWORD_FILE";
+
+    /// <summary>The environment variable that sets the Orleans service id, for silos and clients.</summary>
+    public const string ServiceIdVariable = "SCENARIOGRID_SERVICE_ID";
+
+    /// <summary>The Orleans service id if none is set.</summary>
+    public const string DefaultServiceId = "scenariogrid";
+
+    private const int HeartbeatMs = 500, ConnectMs = 3000, DeadSocketMs = 8000, KeepAliveSeconds = 2;
 
     /// <summary>Options of a connection that waits for Redis, comes back by itself and gives up an operation in
     /// time.</summary>
@@ -64,7 +66,8 @@ public static class RedisOptions
     /// <summary>Hosts and ports of a connection, without any secret.</summary>
     public static string Address(IConnectionMultiplexer redis) => string.Join(", ", redis.GetEndPoints().Select(Text));
 
-    private static string Text(EndPoint end) => end switch
+    /// <summary>Formats an endpoint as <c>host:port</c>.</summary>
+    public static string Text(EndPoint end) => end switch
     {
         DnsEndPoint name when name.Host.Contains(':') => $"[{name.Host}]:{name.Port}",
         DnsEndPoint name => $"{name.Host}:{name.Port}",

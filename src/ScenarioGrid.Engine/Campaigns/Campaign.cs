@@ -18,6 +18,9 @@ public sealed record Campaign
     /// <summary>What a reader should learn from it, for the head of the report; may be empty.</summary>
     public string About { get; init; } = "";
 
+    /// <summary>The catalog in which the kinds of this campaign were looked up.</summary>
+    public required ComponentCatalog Catalog { get; init; }
+
     public required ulong Seed { get; init; }
 
     /// <summary>Monte Carlo paths of a cell at most, 1 to 10,000,000.</summary>

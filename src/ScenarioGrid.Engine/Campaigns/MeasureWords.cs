@@ -15,7 +15,7 @@ public static class MeasureWords
 
         // The chance of an event is the mean of its measure.
         var name = spec.Port.IsEvent && statistic == "mean" ? "prob" : statistic;
-        return Statistics.Find(name)!.Words(spec.Port.Words) + Owner(campaign, measure);
+        return StatisticCatalog.Find(name)!.Words(spec.Port.Words) + Owner(campaign, measure);
     }
 
     /// <summary>A measure by itself: "bad debt".</summary>

@@ -92,7 +92,7 @@ public static class QuantityFormat
     }
 
     /// <summary>A value with so many significant digits.</summary>
-    internal static double Rounded(double value, int digits) => double.IsFinite(value)
+    public static double Rounded(double value, int digits) => double.IsFinite(value)
         ? double.Parse(value.ToString($"G{digits}", CultureInfo.InvariantCulture), CultureInfo.InvariantCulture)
         : value;
 

@@ -112,6 +112,7 @@ public static class CampaignFile
             Measures = measures.All,
             Ledger = ledger,
             Statistics = measures.Statistics,
+            Catalog = catalog,
             Text = text,
             Tables = tables,
             Warnings = problems.Warnings,
@@ -220,7 +221,7 @@ public static class CampaignFile
         foreach (var (i, threshold) in thresholds.Index())
         {
             var needed = PathsNeeded.Of(
-                Statistics.Find(threshold.Statistic)!, WorldVerdict.ComparisonOf(threshold.Sign), threshold.Limit,
+                StatisticCatalog.Find(threshold.Statistic)!, WorldVerdict.ComparisonOf(threshold.Sign), threshold.Limit,
                 paths);
             if (needed > paths)
             {

@@ -106,7 +106,7 @@ internal sealed class MeasureBinder
                 $"with 'rare', paths must be a multiple of {RareSpec.Group} and at least {Least}"));
         }
 
-        foreach (var unfit in _statistics.Where(s => Statistics.Find(s) is not ILedStatistic))
+        foreach (var unfit in _statistics.Where(s => StatisticCatalog.Find(s) is not ILedStatistic))
         {
             _keys.Problems.Add(scalar, "RARE", $"{unfit} cannot be told of paths that are led to a rare event; "
                 + "leave out 'rare', or ask for mean, prob, p99 or es99");
@@ -196,17 +196,17 @@ internal sealed class MeasureBinder
     {
         var dot = text.LastIndexOf('.');
         var number = dot > 0 && char.IsDigit(text[^1]) ? text.LastIndexOf('.', dot - 1) : -1;
-        dot = number > 0 && Statistics.Find(text[(number + 1)..]) is not null ? number : dot;
+        dot = number > 0 && StatisticCatalog.Find(text[(number + 1)..]) is not null ? number : dot;
         if (FindMeasure(at, text[..Math.Max(0, dot)], text) is not { } measure)
         {
             return null;
         }
 
         var statistic = text[(dot + 1)..];
-        if (Statistics.Find(statistic) is null)
+        if (StatisticCatalog.Find(statistic) is null)
         {
             Report(at, "UNKNOWN_STATISTIC", $"there is no statistic {Problem.Quote(statistic)}",
-                statistic, Statistics.Names);
+                statistic, StatisticCatalog.Names);
             return null;
         }
 

@@ -8,7 +8,7 @@ using ScenarioGrid.Kernel.Units;
 namespace ScenarioGrid.Engine.Loading;
 
 /// <summary>Reads the value of one parameter: its grammar, its unit, its range.</summary>
-internal sealed class ValueReader(Problems problems)
+public sealed class ValueReader(Problems problems)
 {
     private static readonly string[] AllSymbols = typeof(UnitInfo).Assembly.GetTypes()
         .Where(t => t.IsValueType && typeof(IUnit).IsAssignableFrom(t))
@@ -35,11 +35,11 @@ internal sealed class ValueReader(Problems problems)
             return NumberText.Boolean(scalar.Text).TryGet(scalar, problems, out var isOn) ? isOn ? 1 : 0 : null;
         }
 
-        if (parameter.Unit is { } unit && scalar.Text == Quantity.NoneText)
+        if (parameter.Unit is { } unit && scalar.Text == Kernel.Units.Quantity.NoneText)
         {
             if (parameter.AllowsNone)
             {
-                return Quantity.None;
+                return Kernel.Units.Quantity.None;
             }
 
             problems.Add(scalar, "RANGE", $"{parameter.Name} cannot be none; it needs {unit.Name} like {unit.Example}");

@@ -63,7 +63,7 @@ internal sealed class WorldBinder(BoundSystem system, Sweep sweep, KeyReader key
             keys.Problems.Add(both!, "CHOICE", "design and sample say different things; leave one of them out");
         }
 
-        var worlds = sample.Design != Design.Grid ? Sampled(map, axes, expected, sample)
+        var worlds = sample.Design != Engine.Campaigns.Design.Grid ? Sampled(map, axes, expected, sample)
             : Design(map) == Designs[1] ? Product(map, axes, expected)
             : OneByOne(map, axes, expected);
         var last = worlds.FindIndex(w => w.Settings is null) is >= 0 and var all ? all : worlds.Count;

@@ -69,13 +69,13 @@ public sealed partial class CampaignSchema
             {
                 "at" => Quantity(
                     Second.Info, "Onset, from the start of the scenario, or from the onset of what it is after."),
-                "severity" => Quantity(Number.Info, "1 is the shock as published, 0 none."),
+                "severity" => Quantity(Kernel.Units.Number.Info, "1 is the shock as published, 0 none."),
                 "wait" => Quantity(
                     Second.Info, "The onset of each path is later by an exponential time with this mean: 20yr is a "
                     + "crisis of 5 % a year, which most paths of a short scenario never meet."),
                 "jitter" => Quantity(
                     Second.Info, "The onset of each path is later by a uniform share of so much."),
-                _ => Quantity(Number.Info, "Stretches its times: 2 is half as fast."),
+                _ => Quantity(Kernel.Units.Number.Info, "Stretches its times: 2 is half as fast."),
             };
         }
     }

@@ -15,7 +15,7 @@ public readonly record struct Estimate(double Value, double Low, double High, do
     public const double Confidence = 0.95;
 
     /// <summary>Level of the upper bound, which leaves half of the rest above it; the lower bound mirrors it.</summary>
-    internal const double Upper = (1 + Confidence) / 2;
+    public const double Upper = (1 + Confidence) / 2;
 
     /// <summary>The normal quantile at 0.975: half the width of a normal 95 % interval, in standard errors.</summary>
     internal const double Z = 1.959963984540054;
@@ -40,7 +40,7 @@ public readonly record struct Estimate(double Value, double Low, double High, do
     };
 
     /// <summary>value +- t * error, with Student's t of the given degrees of freedom.</summary>
-    internal static Estimate Symmetric(double value, double error, double freedom, int paths)
+    public static Estimate Symmetric(double value, double error, double freedom, int paths)
     {
         // With no spread the interval is the value: t * 0, also when t is large.
         var half = error > 0 ? StudentT.Quantile(Upper, freedom) * error : 0;

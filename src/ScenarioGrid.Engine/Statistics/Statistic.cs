@@ -2,7 +2,7 @@ namespace ScenarioGrid.Engine.Statistics;
 
 /// <summary>Turns the values of one measure over all paths of a cell into one number with a confidence
 /// interval.</summary>
-/// <remarks>One file is one statistic (or one family with a number in its name); <see cref="Statistics"/> finds
+/// <remarks>One file is one statistic (or one family with a number in its name); <see cref="StatisticCatalog"/> finds
 /// it.</remarks>
 public abstract class Statistic(string name)
 {

@@ -3,7 +3,7 @@ using ScenarioGrid.Engine.Diagnostics;
 namespace ScenarioGrid.Engine.Yaml;
 
 /// <summary>Finds the keys of a map, and says which are missing, unknown or of the wrong shape.</summary>
-internal sealed class KeyReader(Problems problems)
+public sealed class KeyReader(Problems problems)
 {
     public Problems Problems => problems;
 

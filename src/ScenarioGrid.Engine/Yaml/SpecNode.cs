@@ -52,7 +52,7 @@ public sealed class SpecScalar : SpecNode
 {
     private readonly int _textColumn;
 
-    internal SpecScalar(
+    public SpecScalar(
         SpecNode? parent, string segment, string file, int line, int column, string text, bool isPlain, int textColumn)
         : base(parent, segment, file, line, column)
     {

@@ -1,5 +1,6 @@
 using Orleans.GrainDirectory;
 using Orleans.Placement;
+using ScenarioGrid.Kernel.Components;
 
 namespace ScenarioGrid.Grains.Execution;
 
@@ -25,10 +26,10 @@ public sealed class BridgeGrain(PlanCache plans) : InstanceGrain(plans);
 public static class GrainTypes
 {
     /// <summary>Grain type of a family.</summary>
-    public static string Of(string family) => family switch
+    public static string Of(Family family) => family switch
     {
-        "Venues" or "Routes" => "venues",
-        "Bridges" => "bridges",
+        Family.Venues or Family.Routes => "venues",
+        Family.Bridges => "bridges",
         _ => "protocols",
     };
 }

@@ -1,11 +1,11 @@
-using ScenarioGrid.Grains.JobStore;
+using ScenarioGrid.Client.Contracts;
 using ScenarioGrid.Grains.Liveness;
-using ScenarioGrid.Storage;
 
 namespace ScenarioGrid.Grains.Execution;
 
 /// <summary>Where parts of a spread scenario may be: on silos of the same engine that speak and stay.</summary>
-public sealed class PartPlaces(Neighbours neighbours, ISiloStatusOracle members, ILocalSiloDetails local)
+public sealed class PartPlaces(
+    Neighbours neighbours, ISiloStatusOracle members, ILocalSiloDetails local, SiloPulse pulse)
 {
     /// <summary>This silo.</summary>
     public SiloAddress Own => local.SiloAddress;
@@ -24,6 +24,6 @@ public sealed class PartPlaces(Neighbours neighbours, ISiloStatusOracle members,
         }
 
         return [.. members.GetActiveSilos().Append(Own).Distinct().Order().Where(s =>
-            s.Equals(Own) || silos.MayHelp(s.ToParsableString(), RunFolder.EngineVersion))];
+            s.Equals(Own) || silos.MayHelp(s.ToParsableString(), pulse.Engine))];
     }
 }

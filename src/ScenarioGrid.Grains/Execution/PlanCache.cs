@@ -88,7 +88,7 @@ public sealed class PlanCache(CampaignLedger ledger, ComponentCatalog catalog, S
     }
 
     private async Task<KnownPlan> Fetch(string campaign, string content) =>
-        await ledger.Submitted(campaign) is var (record, submission) && record.Content == content
+        await ledger.Submitted(campaign, ClusterVersion.Compute(catalog)) is var (record, submission) && record.Content == content
             ? new KnownPlan(await CreateAsync(submission, record.Owner), submission.Spread)
             : throw new GridException("UNKNOWN_CAMPAIGN", $"there is no campaign '{campaign}' of content {content}");
 

@@ -6,7 +6,6 @@ using ScenarioGrid.Grains.Execution;
 using ScenarioGrid.Grains.JobStore;
 using ScenarioGrid.Grains.Liveness;
 using ScenarioGrid.Grains.Scheduling;
-using ScenarioGrid.Storage;
 
 namespace ScenarioGrid.Grains.Gateway;
 
@@ -22,7 +21,7 @@ public sealed class CampaignFront(
     private const int TextMost = 256 * 1024;
 
     private readonly CampaignNames _names = new(campaigns);
-    private readonly CheckService _checks = new(store, campaigns, grains, log);
+    private readonly CheckService _checks = new(store, campaigns, grains, log, pulse.Engine);
 
     public async Task<SubmitAnswer> Submit(CampaignSubmission submission, Caller caller)
     {
@@ -33,8 +32,8 @@ public sealed class CampaignFront(
             $"blockPaths is {submission.BlockPaths}; it must be {ScenarioPlan.BlockRule}");
         CheckName(submission.Id);
         submission = submission with { Id = await Guard(() => _names.ToKeep(submission.Id, caller)) };
-        var content = CampaignLedger.ContentOf(submission, caller.Name, RunFolder.EngineVersion);
-        var answer = await Guard(() => campaigns.Known(content, caller.Name, RunFolder.EngineVersion));
+        var content = CampaignLedger.ContentOf(submission, caller.Name, pulse.Engine);
+        var answer = await Guard(() => campaigns.Known(content, caller.Name, pulse.Engine));
         if (answer is null)
         {
             var plan = await Guard(() => plans.CreateAsync(submission, caller.Name));
@@ -43,7 +42,7 @@ public sealed class CampaignFront(
             var problem = WorkerMemory.Problem(plan, pulse.WorkerBytes);
             Check(problem is null, problem!);
             answer = await Guard(() => campaigns.Accept(submission, plan.Campaign.Name, plan.Cells.Count, caller.Name,
-                RunFolder.EngineVersion, CellSize.Of(plan), content));
+                pulse.Engine, CellSize.Of(plan), content));
             plans.Keep(answer.Campaign, content, submission, plan);
         }
 
@@ -84,7 +83,7 @@ public sealed class CampaignFront(
     public async Task<CampaignSubmission> Submission(string campaign, Caller caller)
     {
         var id = (await Known(campaign, caller)).Id;
-        var submission = (await Guard(() => campaigns.Submitted(id)))?.Submission ?? throw Unknown(campaign);
+        var submission = (await Guard(() => campaigns.Submitted(id, pulse.Engine)))?.Submission ?? throw Unknown(campaign);
         return submission with { Id = submission.Id is null ? null : CampaignNames.Shown(id, caller) };
     }
 
@@ -127,7 +126,7 @@ public sealed class CampaignFront(
         if (!await IsServed(record.Engine))
         {
             throw new GridException("CONFLICT", $"campaign '{campaign}' belongs to engine {record.Engine}, and no silo "
-                + $"of it is up: submit it again for engine {RunFolder.EngineVersion}");
+                + $"of it is up: submit it again for engine {pulse.Engine}");
         }
 
         await Guard(() => campaigns.Retry(record.Id));
@@ -235,12 +234,12 @@ public sealed class CampaignFront(
             : status with
             {
                 Reason = $"no silo of engine {record.Engine} is up, so nobody computes it: submit it again for engine "
-                    + $"{RunFolder.EngineVersion}, or cancel it",
+                    + $"{pulse.Engine}, or cancel it",
             };
     }
 
     /// <summary>True while a silo is up that computes campaigns of this engine.</summary>
-    private async Task<bool> IsServed(string engine) => engine == RunFolder.EngineVersion
+    private async Task<bool> IsServed(string engine) => engine == pulse.Engine
         || (await Guard(() => neighbours.Look(Neighbours.FreshFor))).Silos.Have(engine);
 
     private static GridException Unknown(string campaign) =>
@@ -283,14 +282,14 @@ public sealed class CampaignFront(
         }
 
         throw await Guard(campaigns.Loss) is { } at
-            ? new GridException(SiloPulse.StoreLost, FormattableString.Invariant(
+            ? new GridException(ErrorCodes.StoreLost, FormattableString.Invariant(
                 $"there is no campaign '{campaign}'; the store lost its data at {at:u}: submit it again"))
             : Unknown(campaign);
     }
 
     private void CheckStore()
     {
-        if (fence.Has(SiloPulse.StoreLost))
+        if (fence.Has(ErrorCodes.StoreLost))
         {
             throw new GridException("STORE_LOST", "the store lost its data: nothing here is reported as success; "
                 + "restore a backup and restart the silos, or submit the campaigns again");

@@ -3,7 +3,6 @@ using ScenarioGrid.Client.Contracts;
 using ScenarioGrid.Grains.Contracts;
 using ScenarioGrid.Grains.Execution;
 using ScenarioGrid.Grains.JobStore;
-using ScenarioGrid.Storage;
 
 namespace ScenarioGrid.Grains.Gateway;
 
@@ -13,14 +12,14 @@ namespace ScenarioGrid.Grains.Gateway;
 /// <param name="campaigns">The campaigns, whose admission the checks share.</param>
 /// <param name="grains">The grain factory.</param>
 /// <param name="log">The silo's log.</param>
-internal sealed class CheckService(ILedgerStore store, CampaignLedger campaigns, IGrainFactory grains, ILogger log)
+internal sealed class CheckService(ILedgerStore store, CampaignLedger campaigns, IGrainFactory grains, ILogger log, string engine)
 {
     private readonly CheckLedger _ledger = new(store, campaigns);
 
     /// <inheritdoc cref="ICampaignFront.SubmitCheck"/>
     public async Task<CheckJob> SubmitAsync(CheckQuestion question, Caller caller)
     {
-        var record = await _ledger.AcceptAsync(question, caller.Name, RunFolder.EngineVersion);
+        var record = await _ledger.AcceptAsync(question, caller.Name, engine);
         log.LogInformation("model check {Check} of {Owner}: accepted", record.Job.Id, caller.Name);
         return await WithProgressAsync(record);
     }

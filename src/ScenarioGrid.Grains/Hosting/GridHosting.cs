@@ -12,7 +12,6 @@ using ScenarioGrid.Grains.Liveness;
 using ScenarioGrid.Grains.ModelChecking;
 using ScenarioGrid.Grains.Scheduling;
 using ScenarioGrid.Kernel.Components;
-using ScenarioGrid.Storage;
 
 namespace ScenarioGrid.Grains.Hosting;
 
@@ -57,9 +56,9 @@ public static class GridHosting
             Math.Max(1, workers), windowMost ?? WindowMost, s.GetRequiredService<TimeProvider>()));
         services.AddSingleton(s => new SiloPulse(
             s.GetRequiredService<ILedgerStore>(),
-            s.GetRequiredService<ILocalSiloDetails>().SiloAddress.ToParsableString(), workers, RunFolder.EngineVersion,
-            s.GetRequiredService<TimeProvider>(), s.GetRequiredService<SiloFence>(),
-            s.GetRequiredService<ILogger<SiloPulse>>())
+            s.GetRequiredService<ILocalSiloDetails>().SiloAddress.ToParsableString(), workers,
+            ClusterVersion.Compute(catalog), s.GetRequiredService<TimeProvider>(),
+            s.GetRequiredService<SiloFence>(), s.GetRequiredService<ILogger<SiloPulse>>())
         {
             WorkerBytes = s.GetRequiredService<AdmissionLimits>().WorkerBytes ?? WorkerMemory.ShareOf(workers),
         });

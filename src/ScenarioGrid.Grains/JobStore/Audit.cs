@@ -38,7 +38,7 @@ public sealed class Audit(
             return claimed.IsRetrying ? await Reopen(claimed, silo) : await Check(claimed, silo);
         }
         catch (GridException damage) when (
-            damage.Code is CampaignLedger.Damaged or TableLedger.Damaged or TableLedger.Missing)
+            damage.Code is CampaignLedger.Damaged or ErrorCodes.TableDamaged or ErrorCodes.TableMissing)
         {
             // No silo can ever judge it: who waits for it must hear so.
             return await campaigns.Cancel(claimed.Id, damage.Message);

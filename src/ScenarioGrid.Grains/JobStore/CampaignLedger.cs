@@ -5,7 +5,6 @@ using ScenarioGrid.Client.Contracts;
 using ScenarioGrid.Engine.Diagnostics;
 using ScenarioGrid.Engine.Loading;
 using ScenarioGrid.Engine.Yaml;
-using ScenarioGrid.Storage;
 
 namespace ScenarioGrid.Grains.JobStore;
 
@@ -121,7 +120,7 @@ public sealed partial class CampaignLedger(ILedgerStore store, AdmissionLimits l
 
     /// <summary>A campaign with what was submitted, or null.</summary>
     /// <exception cref="GridException">CAMPAIGN_DAMAGED: it is not what was accepted.</exception>
-    public async Task<(CampaignRecord Record, CampaignSubmission Submission)?> Submitted(string id)
+    public async Task<(CampaignRecord Record, CampaignSubmission Submission)?> Submitted(string id, string engine)
     {
         if (await store.Read(LedgerKeys.Campaign(id), LedgerKeys.Submission(id)) is not
             [{ Value: { } bytes }, { Value: { } text }])
@@ -132,7 +131,7 @@ public sealed partial class CampaignLedger(ILedgerStore store, AdmissionLimits l
         var (record, submission) = (CampaignRecord.Read(bytes), JsonSerializer.Deserialize<CampaignSubmission>(text)!);
 
         // Another engine may have made its hash in another way.
-        return record.Engine != RunFolder.EngineVersion
+        return record.Engine != engine
             || ContentOf(submission, record.Owner, record.Engine) == record.Content
             ? (record, submission)
             : throw new GridException(Damaged,

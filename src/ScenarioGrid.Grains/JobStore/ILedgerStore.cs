@@ -1,3 +1,5 @@
+using ScenarioGrid.Client.Contracts;
+
 namespace ScenarioGrid.Grains.JobStore;
 
 /// <summary>
@@ -132,6 +134,3 @@ public abstract record StoreEffect(string Key)
     /// <summary>Adds an entry at the end of a list, and forgets the oldest above a number (0: none).</summary>
     public sealed record Append(string Key, byte[] Entry, int Most = 0) : StoreEffect(Key);
 }
-
-/// <summary>The store does not answer, or answers with an error.</summary>
-public sealed class StoreException(string message, Exception? inner = null) : Exception(message, inner);

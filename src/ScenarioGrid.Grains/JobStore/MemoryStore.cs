@@ -1,4 +1,5 @@
 using System.Runtime.InteropServices;
+using ScenarioGrid.Client.Contracts;
 
 namespace ScenarioGrid.Grains.JobStore;
 

@@ -15,12 +15,6 @@ namespace ScenarioGrid.Grains.JobStore;
 /// <param name="limits">The quota of each owner.</param>
 public sealed class TableLedger(ILedgerStore store, AdmissionLimits limits)
 {
-    /// <summary>Error code: a table is not stored, or not completely.</summary>
-    public const string Missing = "TABLE_MISSING";
-
-    /// <summary>Error code: the stored bytes of a table do not match its hash.</summary>
-    public const string Damaged = "TABLE_DAMAGED";
-
     private const int MaxTablesPerOwner = 1024;
     private const int MaxAttempts = 100;
 
@@ -232,7 +226,7 @@ public sealed class TableLedger(ILedgerStore store, AdmissionLimits limits)
             ? entry
             : throw NotStored(hash);
 
-    private static GridException NotStored(string hash) => new(Missing,
+    private static GridException NotStored(string hash) => new(ErrorCodes.TableMissing,
         $"table {hash} is not stored for this owner; submit the campaign with scenariogrid submit, which uploads it");
 
     private static StoreException Contended(string owner) => new($"the tables of {owner} keep changing; try again");

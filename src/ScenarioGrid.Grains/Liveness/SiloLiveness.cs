@@ -20,8 +20,8 @@ public static class SiloLiveness
     {
         var bytes = model.HasSymmetry
             ? SymmetricGraphBytes
-            : Liveness.EstimateBytes(outcome.Progress.Distinct, outcome.Progress.Generated);
-        if (!Liveness.IsPending(outcome) || bytes > Liveness.DefaultMaxBytes)
+            : LivenessChecker.EstimateBytes(outcome.Progress.Distinct, outcome.Progress.Generated);
+        if (!LivenessChecker.IsPending(outcome) || bytes > LivenessChecker.DefaultMaxBytes)
         {
             return outcome;
         }
@@ -32,7 +32,7 @@ public static class SiloLiveness
 
             // This work is not divided into time slices, so it must not occupy a thread of the compute pool.
             return await Task.Factory.StartNew(
-                () => Liveness.Decide(model, outcome, bytes, stop),
+                () => LivenessChecker.Decide(model, outcome, bytes, stop),
                 stop,
                 TaskCreationOptions.LongRunning,
                 TaskScheduler.Default);

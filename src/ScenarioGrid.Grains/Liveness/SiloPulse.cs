@@ -1,5 +1,6 @@
 using System.Text.Json;
 using Microsoft.Extensions.Logging;
+using ScenarioGrid.Client.Contracts;
 using ScenarioGrid.Grains.Hosting;
 using ScenarioGrid.Grains.JobStore;
 
@@ -20,9 +21,6 @@ public sealed class SiloPulse(
     ILedgerStore store, string silo, int workers, string engine, TimeProvider time, SiloFence fence,
     ILogger<SiloPulse> log)
 {
-    /// <summary>Reason of a fence when the store is not the one it was.</summary>
-    public const string StoreLost = "STORE_LOST";
-
     /// <summary>State of a silo that takes work.</summary>
     public const string Working = "working";
 
@@ -61,6 +59,9 @@ public sealed class SiloPulse(
     private TimeSpan _steadyAfter = LateAfter;
     private bool _isDown;
     private bool _isClockWrong;
+
+    /// <summary>The <see cref="ClusterVersion"/> of this silo.</summary>
+    public string Engine => engine;
 
     /// <summary>What one worker does.</summary>
     /// <param name="Campaign">Campaign, or "" when idle.</param>

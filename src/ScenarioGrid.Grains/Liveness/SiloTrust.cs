@@ -1,4 +1,5 @@
 using Microsoft.Extensions.Logging;
+using ScenarioGrid.Client.Contracts;
 using ScenarioGrid.Grains.JobStore;
 
 namespace ScenarioGrid.Grains.Liveness;

@@ -95,7 +95,7 @@ public sealed class Silos
         words.Slots.FirstOrDefault(s => s.Token == lease.Token && s.Shard == shard && s.Campaign == campaign);
 
     /// <summary>The silos as clients see them, in order of name.</summary>
-    public SiloStatus[] Status() => [.. _silos.OrderBy(s => s.Key, StringComparer.Ordinal).Select(s => new SiloStatus(
+    public SiloSummary[] Status() => [.. _silos.OrderBy(s => s.Key, StringComparer.Ordinal).Select(s => new SiloSummary(
         s.Key, s.Value.Words.Engine, s.Value.Words.StartedMs, s.Value.SilentMs,
         s.Value.SilentMs > SiloPulse.LateAfter.TotalMilliseconds ? "silent" : s.Value.Words.State,
         s.Value.Words.Cells, s.Value.Words.PathTicksPerSecond,

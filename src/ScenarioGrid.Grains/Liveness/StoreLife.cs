@@ -1,4 +1,5 @@
 using Microsoft.Extensions.Logging;
+using ScenarioGrid.Client.Contracts;
 using ScenarioGrid.Grains.JobStore;
 
 namespace ScenarioGrid.Grains.Liveness;
@@ -34,11 +35,11 @@ internal sealed class StoreLife(ILedgerStore store, SiloFence fence, ILogger log
     public async Task<bool> IsLost()
     {
         var isLost = await store.Epoch(null) != _epoch;
-        if (isLost && !fence.Has(SiloPulse.StoreLost))
+        if (isLost && !fence.Has(ErrorCodes.StoreLost))
         {
             log.LogCritical("STORE_LOST: the store is not the one this silo began with: its data is gone. "
                 + "Nothing is reported as success; restore a backup, restart the silos, or submit again");
-            fence.Fence(SiloPulse.StoreLost);
+            fence.Fence(ErrorCodes.StoreLost);
             _isLossKept = false;
         }
 

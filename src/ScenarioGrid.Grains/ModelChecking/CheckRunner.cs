@@ -4,7 +4,6 @@ using ScenarioGrid.Grains.Execution;
 using ScenarioGrid.Grains.JobStore;
 using ScenarioGrid.Grains.Liveness;
 using ScenarioGrid.ModelChecking;
-using ScenarioGrid.Storage;
 
 namespace ScenarioGrid.Grains.ModelChecking;
 
@@ -18,7 +17,7 @@ namespace ScenarioGrid.Grains.ModelChecking;
 /// <param name="log">The silo's log.</param>
 public sealed class CheckRunner(
     CheckLedger ledger, IGrainFactory grains, PartPlaces places, ComputePool compute, CheckRoom room,
-    TimeProvider time, ILogger<CheckRunner> log)
+    SiloPulse pulse, TimeProvider time, ILogger<CheckRunner> log)
 {
     private const int MaxRestarts = 5;
 
@@ -36,7 +35,7 @@ public sealed class CheckRunner(
             return;
         }
 
-        var job = record.Job with { Engine = RunFolder.EngineVersion };
+        var job = record.Job with { Engine = pulse.Engine };
         try
         {
             var result = await ExploreAsync(question, job.Owner, progress, stop);

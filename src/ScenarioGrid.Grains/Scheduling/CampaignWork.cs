@@ -106,7 +106,7 @@ public sealed class CampaignWork(CampaignRecord record, ILedgerStore store)
     /// <param name="workers">Workers that share the campaign.</param>
     public int CellsToLease(long cellPathTicks, long windowPathTicks, int workers)
     {
-        var windows = Math.Clamp(8 * windowPathTicks / Math.Max(1, cellPathTicks), 1, Shard.Cells);
+        var windows = Math.Clamp(8 * windowPathTicks / Math.Max(1, cellPathTicks), 1, Client.Contracts.Shard.Cells);
         var open = Record.Cells - Done;
 
         // When all are done, what is left are the few cells of each shard that a second silo checks.

@@ -4,7 +4,6 @@ using ScenarioGrid.Grains.Execution;
 using ScenarioGrid.Grains.JobStore;
 using ScenarioGrid.Grains.Liveness;
 using ScenarioGrid.Grains.Telemetry;
-using ScenarioGrid.Storage;
 
 namespace ScenarioGrid.Grains.Scheduling;
 
@@ -270,7 +269,7 @@ public sealed class Dispatcher(
         Volatile.Write(ref _changesSeen, Volatile.Read(ref _changes));
         try
         {
-            var records = (await campaigns.List(isActive: true)).Where(r => r.Engine == EngineVersion).ToList();
+            var records = (await campaigns.List(isActive: true)).Where(r => r.Engine == pulse.Engine).ToList();
             Know(records, await Task.WhenAll(records.Select(r => campaigns.Counters(r.Id))));
         }
         finally
@@ -308,5 +307,4 @@ public sealed class Dispatcher(
     private bool IsOld() => HasChanged || Volatile.Read(ref _lookedAt) is var at
         && (at == long.MinValue || time.GetElapsedTime(at) > LookEvery);
 
-    private static string EngineVersion => RunFolder.EngineVersion;
 }

@@ -1,7 +1,7 @@
 using Microsoft.Extensions.Logging;
+using ScenarioGrid.Client.Contracts;
 using ScenarioGrid.Grains.Contracts;
 using ScenarioGrid.Grains.Execution;
-using ScenarioGrid.Grains.JobStore;
 using ScenarioGrid.Grains.Liveness;
 
 namespace ScenarioGrid.Grains.Scheduling;

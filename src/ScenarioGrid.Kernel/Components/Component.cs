@@ -89,7 +89,7 @@ public abstract class Attack : Component
 
     /// <summary>What stood in its way when it was last weighed: the number of an
     /// <see cref="Obstacle"/>.</summary>
-    [Bounds(0, (int)Obstacle.Horizon)] public Lane<Count> Obstacle { get; } = Lane.Output<Count>(0, Over.Final);
+    [Bounds(0, (int)Kernel.Components.Obstacle.Horizon)] public Lane<Count> Obstacle { get; } = Lane.Output<Count>(0, Over.Final);
 
     /// <summary>1 where the attacker has got what he came for: its mean is the probability of success. An attack that
     /// does not pay him may still cost its victim.</summary>
@@ -132,15 +132,16 @@ public abstract class Shock
     public abstract double At(double seconds, double severity);
 }
 
-/// <summary>Names a component kind. Its family, and so its stage and grain, is the last word of its
-/// namespace.</summary>
+/// <summary>Registers a class as a kind of component.</summary>
+/// <param name="name">The kind name in campaign files, in kebab-case.</param>
+/// <param name="family">The category, which determines when in a tick the component runs.</param>
 [AttributeUsage(AttributeTargets.Class)]
-public sealed class ComponentAttribute(string name) : Attribute
+public sealed class ComponentAttribute(string name, Family family) : Attribute
 {
     public string Name { get; } = name;
 
-    /// <summary>Family where the namespace does not tell it.</summary>
-    public string? Family { get; init; }
+    /// <summary>The category of the component.</summary>
+    public Family Family { get; } = family;
 }
 
 /// <summary>Names a shock kind, the slot that says whom it strikes, and the dial it turns.</summary>

@@ -2,20 +2,23 @@ using System.Reflection;
 
 namespace ScenarioGrid.Kernel.Components;
 
-/// <summary>Every component, attack and shock found by attribute in the assemblies named; nothing is registered by
-/// hand.</summary>
+/// <summary>The components, attacks and shocks that a campaign may use, found by attribute in a set of
+/// assemblies.</summary>
 public sealed class ComponentCatalog
 {
     private readonly Dictionary<string, ComponentKind> _components = new(StringComparer.Ordinal);
     private readonly Dictionary<string, ComponentKind> _shocks = new(StringComparer.Ordinal);
+    private readonly List<string> _skipped = [];
 
-    /// <summary>Scans the named assemblies.</summary>
-    /// <exception cref="InvalidOperationException">Two classes have the same name, or a class has not the shape of its
-    /// attribute.</exception>
+    /// <summary>Scans assemblies for public classes with a <see cref="ComponentAttribute"/> or a
+    /// <see cref="ShockAttribute"/>.</summary>
+    /// <exception cref="InvalidOperationException">Two classes declare the same kind name, or a class does not have the
+    /// base class or the single public constructor that its attribute requires.</exception>
     public ComponentCatalog(params IReadOnlyList<Assembly> assemblies)
     {
         ArgumentNullException.ThrowIfNull(assemblies);
-        foreach (var type in assemblies.SelectMany(a => a.GetExportedTypes()))
+        Assemblies = [.. assemblies.Distinct()];
+        foreach (var type in Assemblies.SelectMany(assembly => assembly.GetExportedTypes()))
         {
             if (type.GetCustomAttribute<ComponentAttribute>() is { } component)
             {
@@ -25,38 +28,38 @@ public sealed class ComponentCatalog
             {
                 Add(_shocks, type, typeof(Shock), () => ComponentKind.Of(type, shock));
             }
-            else if (type is { IsAbstract: false }
-                && (type.IsSubclassOf(typeof(Component)) || type.IsSubclassOf(typeof(Shock))))
+            else if (!type.IsAbstract && (type.IsSubclassOf(typeof(Component)) || type.IsSubclassOf(typeof(Shock))))
             {
-                Skipped.Add($"{type.FullName}: no [Component] or [Shock] attribute");
+                _skipped.Add($"{type.FullName}: no [Component] or [Shock] attribute");
             }
         }
     }
 
-    /// <summary>The components of ScenarioGrid itself.</summary>
-    public static ComponentCatalog Default { get; } = new(typeof(ComponentCatalog).Assembly);
+    /// <summary>The assemblies that were scanned. They are part of the engine version.</summary>
+    public IReadOnlyList<Assembly> Assemblies { get; }
 
-    /// <summary>Components by name, attacks among them.</summary>
+    /// <summary>The components by kind name, including attacks.</summary>
     public IReadOnlyDictionary<string, ComponentKind> Components => _components;
 
-    /// <summary>Shocks by name.</summary>
+    /// <summary>The shocks by kind name.</summary>
     public IReadOnlyDictionary<string, ComponentKind> Shocks => _shocks;
 
-    /// <summary>Classes that look like models but were left out, each with its reason.</summary>
-    public IList<string> Skipped { get; } = [];
+    /// <summary>The classes that derive from a component or shock but were left out, each with the reason.</summary>
+    public IReadOnlyList<string> Skipped => _skipped;
 
-    private static void Add(Dictionary<string, ComponentKind> kinds, Type type, Type shape, Func<ComponentKind> read)
+    private static void Add(Dictionary<string, ComponentKind> kinds, Type type, Type baseType, Func<ComponentKind> read)
     {
-        if (!type.IsSubclassOf(shape) || type.IsAbstract || type.GetConstructors().Length != 1)
+        if (!type.IsSubclassOf(baseType) || type.IsAbstract || type.GetConstructors().Length != 1)
         {
-            throw new InvalidOperationException($"{type.FullName} must be a {shape.Name} with one public constructor");
+            throw new InvalidOperationException(
+                $"{type.FullName} must be a {baseType.Name} with one public constructor");
         }
 
         var kind = read();
         if (!kinds.TryAdd(kind.Name, kind))
         {
             throw new InvalidOperationException(
-                $"{type.FullName} and {kinds[kind.Name].Type.FullName} are both '{kind.Name}'");
+                $"{type.FullName} and {kinds[kind.Name].Type.FullName} both declare the kind '{kind.Name}'");
         }
     }
 }

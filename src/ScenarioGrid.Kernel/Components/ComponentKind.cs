@@ -1,6 +1,7 @@
 using System.Linq.Expressions;
 using System.Reflection;
 using ScenarioGrid.Kernel.MarketData;
+using ScenarioGrid.Kernel.Text;
 using ScenarioGrid.Kernel.Units;
 
 namespace ScenarioGrid.Kernel.Components;
@@ -11,7 +12,7 @@ public sealed class ComponentKind
     private readonly Lazy<Func<double[], object>> _create;
     private readonly Lazy<Func<double[], IChecked[]>> _ruled;
 
-    private ComponentKind(string name, string family, Type type)
+    private ComponentKind(string name, Family family, Type type)
     {
         Name = name;
         Family = family;
@@ -38,12 +39,12 @@ public sealed class ComponentKind
     /// <summary>The name as one of its instances is called: "an optimistic-rollup".</summary>
     public string AName => ("aeiou".Contains(Name[0]) ? "an " : "a ") + Name;
 
-    /// <summary>Folder of the model; the grain type is its lower-case form.</summary>
-    public string Family { get; }
+    /// <summary>The category of this kind.</summary>
+    public Family Family { get; }
 
     public Type Type { get; }
 
-    public Stage Stage => Families.StageOf(Family);
+    public Stage Stage => Family.GetStage();
 
     public IReadOnlyList<ParameterInfo> Parameters { get; }
 
@@ -91,10 +92,10 @@ public sealed class ComponentKind
         _ruled.Value(values).SelectMany(r => r.Check());
 
     internal static ComponentKind Of(Type type, ComponentAttribute attribute) =>
-        new(attribute.Name, attribute.Family ?? FamilyOf(type), type);
+        new(attribute.Name, attribute.Family, type);
 
     internal static ComponentKind Of(Type type, ShockAttribute attribute) =>
-        new(attribute.Name, "Shocks", type) { Shock = attribute };
+        new(attribute.Name, Family.Shocks, type) { Shock = attribute };
 
     private static int IndexOf<T>(IReadOnlyList<T> items, Func<T, bool> isMeant)
     {
@@ -108,8 +109,6 @@ public sealed class ComponentKind
 
         return -1;
     }
-
-    private static string FamilyOf(Type type) => type.Namespace![(type.Namespace!.LastIndexOf('.') + 1)..];
 
     private object CreateObject(double[] values)
     {
@@ -201,7 +200,7 @@ public sealed class ComponentKind
 
         if (type.IsEnum)
         {
-            var choices = Enum.GetNames(type).Select(Kebab).ToArray();
+            var choices = Enum.GetNames(type).Select(KebabCase.From).ToArray();
             return new ParameterInfo(
                 name, null, 0, choices.Length - 1, true, choices, Convert.ToInt32(value, null), property);
         }
@@ -266,18 +265,4 @@ public sealed class ComponentKind
 
     /// <summary>ChallengeWindow as challengeWindow.</summary>
     internal static string Camel(string name) => char.ToLowerInvariant(name[0]) + name[1..];
-
-    /// <summary>BlackThursday2020 as black-thursday-2020.</summary>
-    internal static string Kebab(string name)
-    {
-        var text = new System.Text.StringBuilder();
-        for (var i = 0; i < name.Length; i++)
-        {
-            var isWordStart = i > 0
-                && (char.IsUpper(name[i]) || (char.IsDigit(name[i]) && !char.IsDigit(name[i - 1])));
-            text.Append(isWordStart ? "-" : "").Append(char.ToLowerInvariant(name[i]));
-        }
-
-        return text.ToString();
-    }
 }

@@ -1,6 +1,7 @@
 using System.Numerics;
 using System.Runtime.CompilerServices;
 using ScenarioGrid.Kernel.Numerics;
+using ScenarioGrid.Kernel.Units;
 
 namespace ScenarioGrid.Kernel.Components;
 
@@ -13,7 +14,7 @@ namespace ScenarioGrid.Kernel.Components;
 public readonly struct Tick
 {
     /// <summary>Seconds in a year of 365 days.</summary>
-    public const double YearSeconds = 31_536_000;
+    public const double YearSeconds = Second.PerYear;
 
     private readonly PhiloxKey _key;
     private readonly PhiloxKey _sharedKey;

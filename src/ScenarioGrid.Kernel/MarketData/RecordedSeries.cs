@@ -1,4 +1,4 @@
-using ScenarioGrid.Kernel.Components;
+using ScenarioGrid.Kernel.Text;
 
 namespace ScenarioGrid.Kernel.MarketData;
 
@@ -20,5 +20,5 @@ public static class RecordedSeries
     public static PriceSeries? Find(string name) => ByName.GetValueOrDefault(name);
 
     private static string NameOf(CrisisShape shape, CrisisAsset asset) =>
-        ComponentKind.Kebab(shape.ToString()) + (asset == CrisisAsset.Btc ? "-btc" : "");
+        KebabCase.From(shape.ToString()) + (asset == CrisisAsset.Btc ? "-btc" : "");
 }

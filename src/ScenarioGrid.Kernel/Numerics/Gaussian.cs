@@ -7,7 +7,7 @@ namespace ScenarioGrid.Kernel.Numerics;
 /// <summary>The standard normal distribution function and its inverse, a vector at a time.</summary>
 public static class Gaussian
 {
-    internal const double DensityAtZero = 0.3989422804014327;
+    public const double DensityAtZero = 0.3989422804014327;
 
     /// <summary>Below this probability, or above 1 minus it, the inverse leaves its central polynomial.</summary>
     private const double TailProbability = 0.0016873338452767833;
@@ -76,7 +76,7 @@ public static class Gaussian
     public static Vec Density(Vec z) => DensityAtZero * LaneMath.Exp(-0.5 * z * z);
 
     /// <summary>P(Z &gt; a) over the density at a, for a from 0; above 39 that of 39.</summary>
-    internal static Vec Mills(Vec a)
+    public static Vec Mills(Vec a)
     {
         const double RootOfTwoPi = 2.5066282746310002;
         return new Vec(Mills(ConditionalSelect(LessThan<double>(a.Value, Create(39.0)), a.Value, Create(39.0)), out _))

@@ -1,5 +1,3 @@
-using ScenarioGrid.Kernel.Components;
-
 namespace ScenarioGrid.Kernel.Units;
 
 /// <summary>A unit of measurement, carried by the type of every parameter and port.</summary>
@@ -28,6 +26,9 @@ public readonly record struct UnitSuffix(string Suffix, double Factor);
 /// <summary>Duration in seconds.</summary>
 public readonly struct Second : IUnit
 {
+    /// <summary>The number of seconds in a year of 365 days.</summary>
+    public const double PerYear = 31_536_000;
+
     public static UnitInfo Info { get; } = new("a duration", "s", "7d",
         [new("s", 1), new("ms", 1e-3), new("m", 60), new("min", 60), new("h", 3600),
          new("d", 86_400), new("w", 604_800)]);
@@ -43,7 +44,7 @@ public readonly struct Usd : IUnit
 public readonly struct UsdPerSecond : IUnit
 {
     public static UnitInfo Info { get; } = new("a flow of money", "USD/s", "5M USD/d",
-        [new("USD/s", 1), new("USD/h", 1.0 / 3600), new("USD/d", 1.0 / 86_400), new("USD/yr", 1 / Tick.YearSeconds)]);
+        [new("USD/s", 1), new("USD/h", 1.0 / 3600), new("USD/d", 1.0 / 86_400), new("USD/yr", 1 / Second.PerYear)]);
 }
 
 /// <summary>Amount of the base asset in whole tokens.</summary>

@@ -17,7 +17,7 @@ namespace ScenarioGrid.Models.Attacks;
 /// <para>Source: attacker's account c, V of a common decision rule, own derivation; cf. the post-mortem of
 /// Ronin.</para>
 /// </remarks>
-[Component("bridge-key-compromise")]
+[Component("bridge-key-compromise", Family.Attacks)]
 public sealed class BridgeKeyCompromise(BridgeKeyCompromise.Parameters p) : Attack
 {
     /// <summary>What a campaign file may set.</summary>
@@ -111,7 +111,7 @@ public sealed class BridgeKeyCompromise(BridgeKeyCompromise.Parameters p) : Atta
         var duration = Vec.Max(PaidTime + TargetDelay[i], 2 * tick.Seconds);
         var isCutShort = Onset + duration > tick.Count * tick.Seconds;
         var holdsKeys = (TargetMissing[i] <= 0) & (TargetPrize[i] > 0);
-        var isOutOfReach = Vec.Equal(Obstacle[i], (int)Obstacle.Reach);
+        var isOutOfReach = Vec.Equal(Obstacle[i], (int)Kernel.Components.Obstacle.Reach);
         return (Engaged[i] > 0) & (holdsKeys | (isCutShort & !isOutOfReach));
     }
 
@@ -122,8 +122,8 @@ public sealed class BridgeKeyCompromise(BridgeKeyCompromise.Parameters p) : Atta
         var brings = Brings(i, time);
         var pays = brings > p.Spending * time;
         var why = pays.All ? 0 : Vec.Where(!pays,
-            Vec.Select(Brings(i, p.For) > p.Spending * p.For, (int)Obstacle.Means, (int)Obstacle.Cost));
-        Obstacle[i] = Vec.Select(brings <= 0, (int)Obstacle.Reach, why);
+            Vec.Select(Brings(i, p.For) > p.Spending * p.For, (int)Kernel.Components.Obstacle.Means, (int)Kernel.Components.Obstacle.Cost));
+        Obstacle[i] = Vec.Select(brings <= 0, (int)Kernel.Components.Obstacle.Reach, why);
         Engaged[i] = p.Rational ? pays.AsOne() : 1;
     }
 

@@ -19,7 +19,7 @@ namespace ScenarioGrid.Models.Attacks;
 /// <para>Source: own derivation of the game of tips, linear in the budget as in Berger et al., "Economic Censorship
 /// Games in Fraud Proofs", arXiv:2502.20334; inclusion lists: EIP-7805 (committee of 16).</para>
 /// </remarks>
-[Component("challenge-censorship")]
+[Component("challenge-censorship", Family.Attacks)]
 public sealed class ChallengeCensorship(ChallengeCensorship.Parameters p) : Attack
 {
     private const double Claimed = 1, Decided = 2;
@@ -150,7 +150,7 @@ public sealed class ChallengeCensorship(ChallengeCensorship.Parameters p) : Atta
     {
         var isLate = TargetFinality[i] > (tick.Count - tick.Index) * tick.Seconds;
         var (pays, wouldPay) = (Pays(i, tick.Seconds, p.Budget), Pays(i, tick.Seconds, double.MaxValue));
-        var why = Vec.Where(!pays, Vec.Select(wouldPay, (int)Obstacle.Means, (int)Obstacle.Cost));
+        var why = Vec.Where(!pays, Vec.Select(wouldPay, (int)Kernel.Components.Obstacle.Means, (int)Kernel.Components.Obstacle.Cost));
         Obstacle[i] = Vec.Select(waits, why, Obstacle[i]);
         ExpectedCost[i] = Vec.Select(waits, Window(i, tick.Seconds) * BlockPrice(i), ExpectedCost[i]);
         Winnable[i] = Vec.Select(waits, Vec.Min(p.Claim, TargetValue[i]), Winnable[i]);

@@ -18,7 +18,7 @@ namespace ScenarioGrid.Models.Attacks;
 /// <para>Source: Ethereum Classic, August 2020: 204,000 USD paid for hash power, blocks worth 93,000 USD, 5.6M USD
 /// spent twice. Reckoning: own derivation.</para>
 /// </remarks>
-[Component("double-spend")]
+[Component("double-spend", Family.Attacks)]
 public sealed class DoubleSpend(DoubleSpend.Parameters p) : Attack
 {
     private const int RaceDraw = 0;
@@ -162,11 +162,11 @@ public sealed class DoubleSpend(DoubleSpend.Parameters p) : Attack
         var gain = Odds[i] * (p.Kept * value + besides);
         var most = Odds[i] * (p.Kept * (Prize[i] + p.OtherDeposits) + earned);
 
-        var why = Vec.Where(gain <= cost, (int)Obstacle.Means);
-        why = Vec.Select(most > cost, Vec.Select(cost < Cash[i], why, (int)Obstacle.Means),
-            (int)Obstacle.Cost);
-        why = Vec.Select(Odds[i] > 0, why, (int)Obstacle.Reach);
-        why = Vec.Select(Prize[i] > 0, why, (int)Obstacle.Occasion);
+        var why = Vec.Where(gain <= cost, (int)Kernel.Components.Obstacle.Means);
+        why = Vec.Select(most > cost, Vec.Select(cost < Cash[i], why, (int)Kernel.Components.Obstacle.Means),
+            (int)Kernel.Components.Obstacle.Cost);
+        why = Vec.Select(Odds[i] > 0, why, (int)Kernel.Components.Obstacle.Reach);
+        why = Vec.Select(Prize[i] > 0, why, (int)Kernel.Components.Obstacle.Occasion);
         Obstacle[i] = Vec.Where(Success[i] <= 0, Vec.Select(waits, why, Obstacle[i]));
         ExpectedCost[i] = Vec.Select(waits, cost, ExpectedCost[i]);
         Winnable[i] = Vec.Select(waits, gain, Winnable[i]);

@@ -23,7 +23,7 @@ namespace ScenarioGrid.Models.Attacks;
 /// is the first in line where others sell through the same venue, and that he waits for no better price.</para>
 /// <para>Source: Ronin, Wormhole and Nomad (post-mortems); own derivation.</para>
 /// </remarks>
-[Component("loot-sale")]
+[Component("loot-sale", Family.Attacks)]
 public sealed class LootSale(LootSale.Parameters p) : Attack
 {
     private double _frozenShare;
@@ -157,6 +157,6 @@ public sealed class LootSale(LootSale.Parameters p) : Attack
         StolenBefore[i] = TargetStolen[i];
         FirstTheftTick[i] = Vec.Select(Engaged[i] > 0, FirstTheftTick[i], tick.Index);
         Engaged[i] = Vec.Select(Taken[i] > 0, 1, Engaged[i]);
-        Obstacle[i] = Vec.Where(!(Engaged[i] > 0), (int)Obstacle.Occasion);
+        Obstacle[i] = Vec.Where(!(Engaged[i] > 0), (int)Kernel.Components.Obstacle.Occasion);
     }
 }

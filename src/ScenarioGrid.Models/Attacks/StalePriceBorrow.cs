@@ -22,7 +22,7 @@ namespace ScenarioGrid.Models.Attacks;
 /// <para>Source: Venus and Blizz, 12 May 2022: the feed's lowest answer held LUNA at 0.107 USD while it traded at 0.01.
 /// Own derivation.</para>
 /// </remarks>
-[Component("stale-price-borrow")]
+[Component("stale-price-borrow", Family.Attacks)]
 [Needs("lending")]
 public sealed class StalePriceBorrow(StalePriceBorrow.Parameters p) : Attack
 {
@@ -192,7 +192,7 @@ public sealed class StalePriceBorrow(StalePriceBorrow.Parameters p) : Attack
         Capital[i] = Vec.Max(p.Budget - Cash[i], 0);
         Borrowed[i] = UnpaidLoan.Owed[i];
         Success[i] = ((Engaged[i] > 0) & (Profit[i] > 0)).AsOne();
-        Obstacle[i] = Vec.Where(!(Engaged[i] > 0), (int)Obstacle.Occasion);
+        Obstacle[i] = Vec.Where(!(Engaged[i] > 0), (int)Kernel.Components.Obstacle.Occasion);
     }
 
     /// <summary>The market's price; without a market the spot.</summary>

@@ -35,7 +35,7 @@ namespace ScenarioGrid.Models.Attacks;
 /// <para>Sources: Bentley (Euler, 2021); Mackinga, Nadahalli and Wattenhofer, "TWAP oracle attacks: easier done than
 /// said?" (2022).</para>
 /// </remarks>
-[Component("twap-manipulation")]
+[Component("twap-manipulation", Family.Attacks)]
 public sealed class TwapManipulation(TwapManipulation.Parameters p) : Attack
 {
     /// <summary>Security margin where nothing can be won, and the most that is told.</summary>
@@ -262,10 +262,10 @@ public sealed class TwapManipulation(TwapManipulation.Parameters p) : Attack
         }
 
         var (multiple, q, cost, gain, reachable, isRich) = push;
-        var why = Vec.Where(!isRich, (int)Obstacle.Means);
-        why = Vec.Select(gain > cost, why, (int)Obstacle.Cost);
-        why = Vec.Select(reachable, why, (int)Obstacle.Reach);
-        why = Vec.Select(isHidden, (int)Obstacle.Arbitrage, why);
+        var why = Vec.Where(!isRich, (int)Kernel.Components.Obstacle.Means);
+        why = Vec.Select(gain > cost, why, (int)Kernel.Components.Obstacle.Cost);
+        why = Vec.Select(reachable, why, (int)Kernel.Components.Obstacle.Reach);
+        why = Vec.Select(isHidden, (int)Kernel.Components.Obstacle.Arbitrage, why);
         reachable &= !isHidden;
         var starts = p.Rational ? waits & Vec.Equal(why, 0) : waits;
         if (p.Push.Regime == Regime.ProposerControl)
@@ -274,7 +274,7 @@ public sealed class TwapManipulation(TwapManipulation.Parameters p) : Attack
             var hasRun = SpotPush.IsIdle(i) | OwnRuns.Begin(p.Push.ProposerShare, blocks + 1,
                 SpotPush.BlocksPerTick(i, tick), tick.Uniform(RunDraw, i), ref passedOver);
             PassedOver[i] = Vec.Select(waits, passedOver, PassedOver[i]);
-            why = Vec.Select(hasRun, why, Vec.Max(why, (int)Obstacle.Occasion));
+            why = Vec.Select(hasRun, why, Vec.Max(why, (int)Kernel.Components.Obstacle.Occasion));
             starts &= hasRun;
         }
 
@@ -282,9 +282,9 @@ public sealed class TwapManipulation(TwapManipulation.Parameters p) : Attack
         var lastStart = GetLastStart(tick);
         if (tick.Index > lastStart)
         {
-            var isDeterred = why > (int)Obstacle.Occasion;
-            var lateObstacle = Vec.Select(isDeterred, why, (int)Obstacle.Horizon);
-            why = _first > lastStart ? (int)Obstacle.Horizon : lateObstacle;
+            var isDeterred = why > (int)Kernel.Components.Obstacle.Occasion;
+            var lateObstacle = Vec.Select(isDeterred, why, (int)Kernel.Components.Obstacle.Horizon);
+            why = _first > lastStart ? (int)Kernel.Components.Obstacle.Horizon : lateObstacle;
         }
 
         Obstacle[i] = Vec.Select(waits, why, Obstacle[i]);
@@ -324,7 +324,7 @@ public sealed class TwapManipulation(TwapManipulation.Parameters p) : Attack
     {
         var wins = gain > 0;
         var ratio = Vec.Min(cost / Vec.Select(wins, gain, 1), MarginMax);
-        var perSide = blocks * TwapManipulation.Loss(1, q);
+        var perSide = blocks * Models.Formulas.Security.TwapManipulation.Loss(1, q);
         ExpectedCost[i] = Vec.Select(waits, cost, ExpectedCost[i]);
         Winnable[i] = Vec.Select(waits, gain, Winnable[i]);
         SecurityMargin[i] = Vec.Select(waits, Vec.Select(wins & reachable, ratio, MarginMax), SecurityMargin[i]);

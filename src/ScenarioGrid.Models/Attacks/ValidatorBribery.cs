@@ -12,7 +12,7 @@ namespace ScenarioGrid.Models.Attacks;
 /// that the pledge binds him.</para>
 /// <para>Source: Buterin, "The p + epsilon attack" (2015), for pledged bribes; own derivation.</para>
 /// </remarks>
-[Component("validator-bribery")]
+[Component("validator-bribery", Family.Attacks)]
 public sealed class ValidatorBribery(ValidatorBribery.Parameters p) : Attack
 {
     public sealed record Parameters
@@ -70,8 +70,8 @@ public sealed class ValidatorBribery(ValidatorBribery.Parameters p) : Attack
         }
 
         Vec cost = TargetCost[i] * (1 + p.Margin), gain = Prize[i] * p.Kept;
-        var why = Vec.Where(cost > p.Budget, (int)Obstacle.Means);
-        why = Vec.Select(gain > cost, why, (int)Obstacle.Cost);
+        var why = Vec.Where(cost > p.Budget, (int)Kernel.Components.Obstacle.Means);
+        why = Vec.Select(gain > cost, why, (int)Kernel.Components.Obstacle.Cost);
         Obstacle[i] = Vec.Select(waits, why, Obstacle[i]);
         ExpectedCost[i] = Vec.Select(waits, cost, ExpectedCost[i]);
         Winnable[i] = Vec.Select(waits, gain, Winnable[i]);

@@ -42,7 +42,7 @@ public enum VoteSource
 /// April 2022 (1bn USD borrowed for a transaction); Tóth and others, "Anomalous price impact and the critical nature
 /// of liquidity in financial markets" (2011), for the square root.</para>
 /// </remarks>
-[Component("vote-buying")]
+[Component("vote-buying", Family.Attacks)]
 public sealed class VoteBuying(VoteBuying.Parameters p) : Attack
 {
     public sealed record Parameters
@@ -236,9 +236,9 @@ public sealed class VoteBuying(VoteBuying.Parameters p) : Attack
         }
 
         var gain = PassChance[i] * p.Kept * Prize[i];
-        var why = Vec.Where(capital > Trader.Cash[i], (int)Obstacle.Means);
-        why = Vec.Select(gain > cost, why, (int)Obstacle.Cost);
-        why = Vec.Select(counts > 0.5, why, (int)Obstacle.Reach);
+        var why = Vec.Where(capital > Trader.Cash[i], (int)Kernel.Components.Obstacle.Means);
+        why = Vec.Select(gain > cost, why, (int)Kernel.Components.Obstacle.Cost);
+        why = Vec.Select(counts > 0.5, why, (int)Kernel.Components.Obstacle.Reach);
         Obstacle[i] = Vec.Select(waits, why, Obstacle[i]);
         ExpectedCost[i] = Vec.Select(waits, cost, ExpectedCost[i]);
         Winnable[i] = Vec.Select(waits, gain, Winnable[i]);

@@ -23,7 +23,7 @@ namespace ScenarioGrid.Models.Balancers;
 /// that is best against it is in proportion to demand (Cauchy and Schwarz).</para>
 /// <para>Source: own derivation; (s, S) rule after Scarf, "The optimality of (s, S) policies" (1960).</para>
 /// </remarks>
-[Component("liquidity-rebalancer")]
+[Component("liquidity-rebalancer", Family.Balancers)]
 [Most("venues", VenuesMax)]
 public sealed class LiquidityRebalancer(LiquidityRebalancer.Parameters p) : Component
 {

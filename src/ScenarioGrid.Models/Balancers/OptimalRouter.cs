@@ -33,7 +33,7 @@ namespace ScenarioGrid.Models.Balancers;
 /// Mirrokni, Thorup and Zadimoghaddam, "Consistent hashing with bounded loads" (2016); loss to delay: mean |move| of a
 /// normal over the delay.</para>
 /// </remarks>
-[Component("optimal-router")]
+[Component("optimal-router", Family.Balancers)]
 [Most("venues", VenueQuotes.VenuesMax)]
 public sealed class OptimalRouter : Component
 {

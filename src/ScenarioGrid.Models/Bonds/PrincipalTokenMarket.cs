@@ -22,7 +22,7 @@ namespace ScenarioGrid.Models.Bonds;
 /// <para>Sources: O. Vasicek, "An equilibrium characterization of the term structure", Journal of Financial Economics 5
 /// (1977), for the yield itself; Pendle V2 (split and payment at maturity). Numbers: own assumptions.</para>
 /// </remarks>
-[Component("principal-token-market", Family = "Markets")]
+[Component("principal-token-market", Family.Markets)]
 public sealed class PrincipalTokenMarket(PrincipalTokenMarket.Parameters p) : Market(new(p.Market))
 {
     private const int JumpDraw = 0, SlashDraw = 1;

@@ -22,7 +22,7 @@ namespace ScenarioGrid.Models.Bonds;
 /// day (own choice).</para>
 /// <para>Source: Pendle V2, AMM white paper and MarketMathCore.sol @e8c2cca4.</para>
 /// </remarks>
-[Component("principal-token-venue", Family = "Venues")]
+[Component("principal-token-venue", Family.Venues)]
 public sealed class PrincipalTokenVenue : Venue
 {
     private const double DayYears = 86_400 / Tick.YearSeconds;

@@ -22,7 +22,7 @@ namespace ScenarioGrid.Models.Bridges;
 /// <para>Sources: Ji and Chalkias, "Generalized proof of liabilities" (2021); FTX, November 2022; own
 /// derivation.</para>
 /// </remarks>
-[Component("custodian")]
+[Component("custodian", Family.Bridges)]
 public sealed class Custodian(Custodian.Parameters p) : Component
 {
     private const int ProofDraw = 0, LeakDraw = 1;

@@ -27,7 +27,7 @@ namespace ScenarioGrid.Models.Bridges;
 /// stronger than he is: he is taken to go on for as long as it takes, and not to pay for it.</para>
 /// <para>Sources: <see cref="BlockRace"/>; the weighing of effort against gain as in thefts of keys.</para>
 /// </remarks>
-[Component("deposit-desk")]
+[Component("deposit-desk", Family.Bridges)]
 public sealed class DepositDesk(DepositDesk.Parameters p) : Component
 {
     private const int DepositDraw = 0, NoticeDraw = 1;

@@ -19,7 +19,7 @@ namespace ScenarioGrid.Models.Bridges;
 /// and whoever may change its contracts; nodes that lie cannot sign for the validators.</para>
 /// <para>Sources: ICS-07 (light clients of IBC); own derivation.</para>
 /// </remarks>
-[Component("light-client-bridge")]
+[Component("light-client-bridge", Family.Bridges)]
 public sealed class LightClientBridge(LightClientBridge.Parameters p) : Component
 {
     private const int TickDraw = 0, ArrivalDraw = 2;

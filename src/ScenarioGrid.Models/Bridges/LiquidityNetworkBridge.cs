@@ -19,7 +19,7 @@ namespace ScenarioGrid.Models.Bridges;
 /// providers neither add nor withdraw, and move the pool back at no cost.</para>
 /// <para>Sources: Across (two hours until providers are paid back); own derivation.</para>
 /// </remarks>
-[Component("liquidity-network-bridge")]
+[Component("liquidity-network-bridge", Family.Bridges)]
 public sealed class LiquidityNetworkBridge(LiquidityNetworkBridge.Parameters p) : Component
 {
     private const int DemandDraw = 0, FailureDraw = 1;

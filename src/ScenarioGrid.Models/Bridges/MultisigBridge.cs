@@ -17,7 +17,7 @@ namespace ScenarioGrid.Models.Bridges;
 /// (bucket); post-mortems of Ronin and Harmony (keys of one organisation, six days unnoticed); birth-death chain, own
 /// derivation.</para>
 /// </remarks>
-[Component("multisig-bridge")]
+[Component("multisig-bridge", Family.Bridges)]
 public sealed class MultisigBridge(MultisigBridge.Parameters p) : Component
 {
     /// <summary>What a campaign file may set.</summary>

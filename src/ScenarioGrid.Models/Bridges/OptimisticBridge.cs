@@ -18,7 +18,7 @@ namespace ScenarioGrid.Models.Bridges;
 /// enough: no key can take anything, and whoever censors the chain for a window can.</para>
 /// <para>Sources: Nomad and Across (windows of 30 minutes and two hours); the rest as the parts.</para>
 /// </remarks>
-[Component("optimistic-bridge")]
+[Component("optimistic-bridge", Family.Bridges)]
 public sealed class OptimisticBridge(OptimisticBridge.Parameters p) : Component
 {
     private const int ClaimDraw = 0, ArrivalDraw = 6;

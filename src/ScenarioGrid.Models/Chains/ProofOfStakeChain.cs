@@ -53,7 +53,7 @@ public enum BidRule
 /// times 6 at a volatility of 497 % (12-13 March 2020) and times 3.4 at 376 % (19 May 2021) give beta 0.33 and
 /// 0.28.</para>
 /// </remarks>
-[Component("proof-of-stake-chain")]
+[Component("proof-of-stake-chain", Family.Chains)]
 public sealed class ProofOfStakeChain(ProofOfStakeChain.Parameters p) : Component
 {
     private const double VotesMin = 2.0 / 3, GweiPerToken = 1e9, ProposerBoost = 0.4;

@@ -23,7 +23,7 @@ namespace ScenarioGrid.Models.Chains;
 /// <para>Sources: Bitcoin Core (2016 blocks, factor 4); odds and delay: <see cref="BlockRace"/>. Hash power: own
 /// derivation.</para>
 /// </remarks>
-[Component("proof-of-work-chain")]
+[Component("proof-of-work-chain", Family.Chains)]
 public sealed class ProofOfWorkChain(ProofOfWorkChain.Parameters p) : Component
 {
     private const int DemandDraw = 0, Period = 2016, FinalMost = 1000, Never = 1_000_000;

@@ -29,7 +29,7 @@ namespace ScenarioGrid.Models.Chains;
 /// <para>Source: EIP-1559; own derivation. Cross-shard messages as two-phase receipts: Buterin, "Cross-shard contract
 /// yanking" (2018).</para>
 /// </remarks>
-[Component("sharded-chain")]
+[Component("sharded-chain", Family.Chains)]
 public sealed class ShardedChain(ShardedChain.Parameters p) : Component
 {
     private const int HotDraw = 1;

@@ -21,7 +21,7 @@ namespace ScenarioGrid.Models.Cryptography;
 /// <para>Sources: Amdahl's law; a block of 25M gas in 10.3 s by 160 graphics cards (SP1 Hypercube, 2025; the number of
 /// cards unverified); proof systems as catalogued; breaks: own assumption.</para>
 /// </remarks>
-[Component("prover-fleet")]
+[Component("prover-fleet", Family.Cryptography)]
 public sealed class ProverFleet(ProverFleet.Parameters p) : Component
 {
     private const int BreakDraw = 0;

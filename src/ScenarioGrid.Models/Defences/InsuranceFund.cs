@@ -24,7 +24,7 @@ namespace ScenarioGrid.Models.Defences;
 /// <para>Sources: Cramér and Lundberg for odds, after Asmussen and Albrecher, "Ruin Probabilities" (2010), chapter IV;
 /// loadings of 20 to 50 % are usual; own derivation.</para>
 /// </remarks>
-[Component("insurance-fund")]
+[Component("insurance-fund", Family.Defences)]
 [Needs("covered")]
 public sealed class InsuranceFund(InsuranceFund.Parameters p) : Component
 {

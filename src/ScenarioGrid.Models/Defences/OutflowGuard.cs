@@ -18,7 +18,7 @@ namespace ScenarioGrid.Models.Defences;
 /// <para>Source: Page, "Continuous inspection schemes" (1954); the defaults are the textbook's. Siegmund,
 /// "Sequential Analysis" (1985), for L.</para>
 /// </remarks>
-[Component("outflow-guard")]
+[Component("outflow-guard", Family.Defences)]
 [Needs("targets")]
 public sealed class OutflowGuard(OutflowGuard.Parameters p) : Component
 {

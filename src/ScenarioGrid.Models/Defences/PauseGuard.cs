@@ -14,7 +14,7 @@ namespace ScenarioGrid.Models.Defences;
 /// during the guardians' own pause. Otherwise an oracle that they have paused would keep itself paused.</para>
 /// <para>Source: own derivation; the defaults are assumptions.</para>
 /// </remarks>
-[Component("pause-guard")]
+[Component("pause-guard", Family.Defences)]
 [Needs("market", "oracle")]
 [Needs("targets")]
 public sealed class PauseGuard(PauseGuard.Parameters p) : Component

@@ -16,7 +16,7 @@ namespace ScenarioGrid.Models.Defences;
 /// <para>Source: Aave's automated risk stewards (steps of 30 %, 3 days apart; February 2025), which follow simulations;
 /// that they follow depth alone is an assumption.</para>
 /// </remarks>
-[Component("risk-steward")]
+[Component("risk-steward", Family.Defences)]
 [Needs("lenders")]
 public sealed class RiskSteward(RiskSteward.Parameters p) : Component
 {

@@ -19,7 +19,7 @@ namespace ScenarioGrid.Models.Defences;
 /// communities", Earthquake Spectra 19 (2003): depth, area and time of a loss; what counts as service of each part is
 /// an own choice.</para>
 /// </remarks>
-[Component("service-level")]
+[Component("service-level", Family.Defences)]
 [Needs("parts")]
 public sealed class ServiceLevel(ServiceLevel.Parameters p) : Component
 {

@@ -16,7 +16,7 @@ namespace ScenarioGrid.Models.Governance;
 /// council halts and renews its keys.</para>
 /// <para>Source: own derivation; keys, limits and thefts as in bridges.</para>
 /// </remarks>
-[Component("council-treasury")]
+[Component("council-treasury", Family.Governance)]
 public sealed class CouncilTreasury(CouncilTreasury.Parameters p) : Component
 {
     public sealed record Parameters

@@ -19,7 +19,7 @@ namespace ScenarioGrid.Models.Governance;
 /// <para>Sources: 9 of 12 keys on Arbitrum One and ZKsync; five hours on a holiday at ZKsync (December 2023); own
 /// derivation.</para>
 /// </remarks>
-[Component("security-council")]
+[Component("security-council", Family.Governance)]
 public sealed class SecurityCouncil(SecurityCouncil.Parameters p) : Component
 {
     private const int KeyDraw = 0, NoticeDraw = 1;

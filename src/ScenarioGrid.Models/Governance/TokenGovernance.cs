@@ -28,7 +28,7 @@ namespace ScenarioGrid.Models.Governance;
 /// guardians, 4 of 8, since August 2024; Beanstalk, April 2022, for votes that count at once. Odds: own
 /// derivation.</para>
 /// </remarks>
-[Component("token-governance")]
+[Component("token-governance", Family.Governance)]
 public sealed class TokenGovernance(TokenGovernance.Parameters p) : Component
 {
     private const double TenYears = 10 * Tick.YearSeconds;

@@ -39,7 +39,7 @@ public enum ToxicRule
 /// AaveOracle.sol, PriceOracleSentinel.sol) and aave-v3-deploy for defaults; keepers, borrowers and loop gain: own
 /// derivation.</para>
 /// </remarks>
-[Component("cdp-lending")]
+[Component("cdp-lending", Family.Lending)]
 public sealed class CdpLending(CdpLending.Parameters p) : Component
 {
     /// <summary>Defaults are Aave v3, WETH against a stablecoin.</summary>

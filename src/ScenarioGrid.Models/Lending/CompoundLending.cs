@@ -24,7 +24,7 @@ namespace ScenarioGrid.Models.Lending;
 /// <para>Source: comet, Comet.sol (absorbInternal, buyCollateral, quoteCollateral) and the configuration of mainnet
 /// USDC, mid-2026; buyers: own derivation.</para>
 /// </remarks>
-[Component("compound-lending")]
+[Component("compound-lending", Family.Lending)]
 public sealed class CompoundLending(CompoundLending.Parameters p) : Component
 {
     /// <summary>Defaults are Compound v3 USDC on mainnet with WETH.</summary>

@@ -32,7 +32,7 @@ namespace ScenarioGrid.Models.Lending;
 /// Pardoe and R. Lauko, "Scalable reward distribution with compounding stakes", for the pool; coin, refill and
 /// redeemers: own derivation.</para>
 /// </remarks>
-[Component("liquity-lending")]
+[Component("liquity-lending", Family.Lending)]
 public sealed class LiquityLending(LiquityLending.Parameters p) : Component
 {
     private const int CoinDraw = Loans.OwnDraw, RedeemDraw = Loans.OwnDraw + 1;

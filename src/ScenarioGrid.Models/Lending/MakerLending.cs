@@ -16,7 +16,7 @@ namespace ScenarioGrid.Models.Lending;
 /// <para>Maker of 2020: auction flip, hole 1e12, insuranceStart 500k USD. LIQ-2.0: the defaults.</para>
 /// <para>Source: dss, cat.sol and dog.sol.</para>
 /// </remarks>
-[Component("maker-lending")]
+[Component("maker-lending", Family.Lending)]
 public sealed class MakerLending(MakerLending.Parameters p) : Component
 {
     /// <summary>Defaults are ETH-A of LIQ-2.0.</summary>

@@ -33,7 +33,7 @@ namespace ScenarioGrid.Models.Margin;
 /// <para>Source: dYdX v4 (liquidations, insurance fund, deleveraging; parameters of its start), Hyperliquid
 /// (isolated margin, ranking), Derive (funding). Leverage of owners and what they do: own model.</para>
 /// </remarks>
-[Component("perpetual-margin")]
+[Component("perpetual-margin", Family.Margin)]
 public sealed class PerpetualMargin(PerpetualMargin.Parameters p) : Component
 {
     private const int KeeperDraw = 0;

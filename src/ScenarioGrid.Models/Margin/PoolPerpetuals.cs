@@ -21,7 +21,7 @@ namespace ScenarioGrid.Models.Margin;
 /// v2 (open interest against a pool, borrowing fee 0.2 a year at full use, fee of 5 to 7 bps); Synthetix. Volume and
 /// holding time: own assumptions.</para>
 /// </remarks>
-[Component("pool-perpetuals")]
+[Component("pool-perpetuals", Family.Margin)]
 [SameInstance("market", "oracle/market")]
 public sealed class PoolPerpetuals(PoolPerpetuals.Parameters p) : Component
 {

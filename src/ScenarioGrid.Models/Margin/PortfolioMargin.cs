@@ -21,7 +21,7 @@ namespace ScenarioGrid.Models.Margin;
 /// <para>Source: Derive (auctions, socialising), Hyperliquid (deleveraging). Own choice: who trades. Left out: margin
 /// calls, interest.</para>
 /// </remarks>
-[Component("portfolio-margin")]
+[Component("portfolio-margin", Family.Margin)]
 [SameInstance("surface/market", "oracle/market"), SameInstance("surface/market", "router/market")]
 public sealed class PortfolioMargin : Component
 {

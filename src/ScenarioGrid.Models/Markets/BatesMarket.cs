@@ -15,7 +15,7 @@ namespace ScenarioGrid.Models.Markets;
 /// <para>Source: D. S. Bates, "Jumps and stochastic volatility", Review of Financial Studies 9 (1996), equation 1.
 /// Defaults: own assumption for ETH.</para>
 /// </remarks>
-[Component("bates-market")]
+[Component("bates-market", Family.Markets)]
 public sealed class BatesMarket(BatesMarket.Parameters p) : Market(new(p.Market, factors: 2))
 {
     public sealed record Parameters

@@ -29,7 +29,7 @@ namespace ScenarioGrid.Models.Markets;
 /// Association 89 (1994); match: E. Carlstein, K.-A. Do, P. Hall, T. Hesterberg and H. R. Kuensch, "Matched-block
 /// bootstrap for dependent data", Bernoulli 4 (1998), with the realised volatility as what is matched.</para>
 /// </remarks>
-[Component("bootstrap-market")]
+[Component("bootstrap-market", Family.Markets)]
 public sealed class BootstrapMarket(BootstrapMarket.Parameters p) : Market(new(p.Market)), ISeriesReader
 {
     // Shared by all bootstrap markets, which draw the same bars; two draws for each bar of a tick.

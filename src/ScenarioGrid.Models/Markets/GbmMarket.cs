@@ -13,7 +13,7 @@ namespace ScenarioGrid.Models.Markets;
 /// <para>Source: L. Bachelier and M. F. M. Osborne; F. Black and M. Scholes, "The pricing of options and corporate
 /// liabilities", Journal of Political Economy 81 (1973), equation 1.</para>
 /// </remarks>
-[Component("gbm-market")]
+[Component("gbm-market", Family.Markets)]
 public sealed class GbmMarket(GbmMarket.Parameters p) : Market(new(p.Market))
 {
     private readonly OwnRisk _own = new(p.Volatility * p.Volatility, p.Volatility * p.Volatility / 2);

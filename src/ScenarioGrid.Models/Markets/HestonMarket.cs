@@ -17,7 +17,7 @@ namespace ScenarioGrid.Models.Markets;
 /// <para>Source: S. L. Heston, "A closed-form solution for options with stochastic volatility", Review of Financial
 /// Studies 6 (1993), equations 1 and 4. Defaults: own assumption for ETH.</para>
 /// </remarks>
-[Component("heston-market")]
+[Component("heston-market", Family.Markets)]
 public sealed class HestonMarket(HestonMarket.Parameters p) : Market(new(p.Market, factors: 2))
 {
     public sealed record Parameters

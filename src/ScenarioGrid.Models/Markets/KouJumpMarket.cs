@@ -20,7 +20,7 @@ namespace ScenarioGrid.Models.Markets;
 /// <para>Source: S. G. Kou, "A jump-diffusion model for option pricing", Management Science 48 (2002), equations 1 and
 /// 2. Defaults: own assumption near the daily fit of ETH 2020-2023 by normal jumps.</para>
 /// </remarks>
-[Component("kou-jump-market")]
+[Component("kou-jump-market", Family.Markets)]
 public sealed class KouJumpMarket(KouJumpMarket.Parameters p) : Market(new(p.Market, factors: 2))
 {
     private const int FirstJump = 1000;

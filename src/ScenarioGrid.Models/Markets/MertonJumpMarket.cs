@@ -17,7 +17,7 @@ namespace ScenarioGrid.Models.Markets;
 /// of bad news in a day. The same on hourly closes, for shorter horizons: volatility 0.4017, intensity 3566, mean
 /// -0.000314, deviation 0.01314.</para>
 /// </remarks>
-[Component("merton-jump-market")]
+[Component("merton-jump-market", Family.Markets)]
 public sealed class MertonJumpMarket(MertonJumpMarket.Parameters p) : Market(new(p.Market))
 {
     private readonly NormalJumps _jumps = new(p.JumpMean, p.JumpVolatility);

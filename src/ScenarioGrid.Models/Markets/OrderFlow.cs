@@ -19,7 +19,7 @@ namespace ScenarioGrid.Models.Markets;
 /// more.</para>
 /// <para>Source: own model; self-excitation after Hawkes (1971).</para>
 /// </remarks>
-[Component("order-flow")]
+[Component("order-flow", Family.Markets)]
 public sealed class OrderFlow(OrderFlow.Parameters p) : Component
 {
     public sealed record Parameters

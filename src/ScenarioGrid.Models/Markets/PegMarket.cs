@@ -44,7 +44,7 @@ public enum PegSupport
 /// runs, deposit insurance, and liquidity", Journal of Political Economy 91 (1983), in flow form; own derivation of the
 /// spiral. Defaults: USDC in March 2023.</para>
 /// </remarks>
-[Component("peg-market")]
+[Component("peg-market", Family.Markets)]
 public sealed class PegMarket(PegMarket.Parameters p) : Market(new(p.Market))
 {
     public sealed record Parameters

@@ -26,7 +26,7 @@ namespace ScenarioGrid.Models.Markets;
 /// its hourly matrix, whose one negative rate (wild to calm, -0.007 per hour) is 0. Jumps, liquidity, demand and
 /// stress by state: own assumptions.</para>
 /// </remarks>
-[Component("regime-market")]
+[Component("regime-market", Family.Markets)]
 public sealed class RegimeMarket(RegimeMarket.Parameters p) : Market(new(p.Market))
 {
     private const int States = 3, StateDraw = 1, StartDraw = 2;

@@ -20,7 +20,7 @@ namespace ScenarioGrid.Models.Markets;
 /// <para>Source: M. Parkinson, "The Extreme Value Method for Estimating the Variance of the Rate of Return", Journal of
 /// Business 53 (1980).</para>
 /// </remarks>
-[Component("replay-market")]
+[Component("replay-market", Family.Markets)]
 public sealed class ReplayMarket(ReplayMarket.Parameters p) : Market(new(p.Market)), ISeriesReader
 {
     // Shared by all of them: series of the same hours start at one bar.

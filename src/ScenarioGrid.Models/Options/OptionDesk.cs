@@ -12,7 +12,7 @@ namespace ScenarioGrid.Models.Options;
 /// What ends is paid out, and listed anew around the price. Every lane of the list has one row for each contract.
 /// Makers are always good for what they sold. Source: fee of Derive; the rest own assumption.</para>
 /// </remarks>
-[Component("option-desk")]
+[Component("option-desk", Family.Options)]
 [SameInstance("surface/market", "market")]
 public sealed class OptionDesk(OptionDesk.Parameters p) : Component
 {

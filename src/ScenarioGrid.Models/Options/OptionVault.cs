@@ -23,7 +23,7 @@ namespace ScenarioGrid.Models.Options;
 /// <para>Sources: auctions of weekly options by Ribbon Finance (gov.ribbon.finance, RGP-10: bidders failed, and puts
 /// brought 35 % of their price); margin by Derive. Shares and spread: own assumptions.</para>
 /// </remarks>
-[Component("option-vault")]
+[Component("option-vault", Family.Options)]
 [SameInstance("surface/market", "oracle/market")]
 public sealed class OptionVault(OptionVault.Parameters p) : Component
 {

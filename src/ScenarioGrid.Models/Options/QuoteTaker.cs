@@ -21,7 +21,7 @@ namespace ScenarioGrid.Models.Options;
 /// him as for the makers. Left out: his hedge, and makers who learn from him.</para>
 /// <para>Sources: D. Bates, "Jumps and stochastic volatility" (1996); own derivation.</para>
 /// </remarks>
-[Component("quote-taker")]
+[Component("quote-taker", Family.Options)]
 public sealed class QuoteTaker(QuoteTaker.Parameters p) : Component
 {
     private const int Expiries = 2, Strikes = 5;

@@ -25,7 +25,7 @@ namespace ScenarioGrid.Models.Oracles;
 /// market price that the first source knows, its price exp(-error).</para>
 /// <para>Source: Liquity, PriceFeed.sol (five states, 4 h, 50 %, 5 %); the other two: own choice.</para>
 /// </remarks>
-[Component("composite-oracle")]
+[Component("composite-oracle", Family.Oracles)]
 public sealed class CompositeOracle(CompositeOracle.Parameters p) : Component
 {
     /// <summary>Where prices of sources that are not live are sorted to.</summary>

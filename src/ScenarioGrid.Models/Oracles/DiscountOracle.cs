@@ -20,7 +20,7 @@ namespace ScenarioGrid.Models.Oracles;
 /// <para>Sources: Pendle, PtOracleLib (mean of ln yield over a window) and PendleSparkLinearDiscountOracle; Aave v3,
 /// PendlePriceCapAdapter (limit; unverified).</para>
 /// </remarks>
-[Component("discount-oracle")]
+[Component("discount-oracle", Family.Oracles)]
 public sealed class DiscountOracle(DiscountOracle.Parameters p) : Component
 {
     private const double YearsLeast = 1e-6;

@@ -19,7 +19,7 @@ namespace ScenarioGrid.Models.Oracles;
 /// <para>Source: Curve, stableswap-ng and tricrypto-ng (price_oracle, ma_time; arithmetic, half-life 600 s,
 /// unverified); Uniswap v4 truncated oracle for the limit.</para>
 /// </remarks>
-[Component("ema-oracle")]
+[Component("ema-oracle", Family.Oracles)]
 public sealed class EmaOracle(EmaOracle.Parameters p) : Component
 {
     private const double Ln2 = 0.6931471805599453;

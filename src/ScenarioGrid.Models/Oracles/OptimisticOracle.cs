@@ -23,7 +23,7 @@ namespace ScenarioGrid.Models.Oracles;
 /// <para>Sources: UMA's optimistic oracle (two hours; unverified); disputes as their part says. Who was right, voters
 /// say days later: that moves bonds and not the price.</para>
 /// </remarks>
-[Component("optimistic-oracle")]
+[Component("optimistic-oracle", Family.Oracles)]
 public sealed class OptimisticOracle(OptimisticOracle.Parameters p) : Component
 {
     private const int TickDraw = 0;

@@ -17,7 +17,7 @@ namespace ScenarioGrid.Models.Oracles;
 /// curvature (1 + |skew|) is at most 2 and decay at most 1/2. The default smile is within 2.6 points of that of
 /// heston-market, 2 to 90 days from expiry and two deviations from the money (own calculation).</para>
 /// </remarks>
-[Component("option-surface")]
+[Component("option-surface", Family.Oracles)]
 public sealed class OptionSurface(OptionSurface.Parameters p) : Component
 {
     private const double Month = 30.0 / 365;

@@ -30,7 +30,7 @@ namespace ScenarioGrid.Models.Oracles;
 /// <para>Sources: Chainlink ETH/USD on mainnet (heartbeat 3600 s, 31 nodes; deviation unverified), offchain reporting
 /// (median, quorum 2/3); Maker OSM (3600 s); LUNA 2022 for the least answer; nodes: own model.</para>
 /// </remarks>
-[Component("push-feed")]
+[Component("push-feed", Family.Oracles)]
 public sealed class PushFeed(PushFeed.Parameters p) : Component
 {
     private const int NodesMax = 63, UpDraw = NodesMax, BiasDraw = 0;

@@ -25,7 +25,7 @@ namespace ScenarioGrid.Models.Oracles;
 /// <para>Sources: Uniswap v2 (arithmetic) and v3 (geometric, ticks, cardinality) oracles; the limit of 9116 ticks a
 /// block is that of the truncated oracle (Uniswap v4 hook); the median: own choice.</para>
 /// </remarks>
-[Component("twap-oracle")]
+[Component("twap-oracle", Family.Oracles)]
 public sealed class TwapOracle(TwapOracle.Parameters p) : Component
 {
     private const int RowsMax = 4096, MedianRowsMax = 513;

@@ -22,7 +22,7 @@ namespace ScenarioGrid.Models.Portfolios;
 /// portfolio insurance" (1987); band: M. Taksar, M. Klass and D. Assaf, "A diffusion model for optimal portfolio
 /// selection in the presence of brokerage fees" (1988), for small costs.</para>
 /// </remarks>
-[Component("balanced-portfolio")]
+[Component("balanced-portfolio", Family.Portfolios)]
 [SameInstance("market", "oracle/market")]
 [SameInstance("oracle/market", "router/market")]
 public sealed class BalancedPortfolio(BalancedPortfolio.Parameters p) : Component

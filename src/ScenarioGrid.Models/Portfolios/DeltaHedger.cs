@@ -12,7 +12,7 @@ namespace ScenarioGrid.Models.Portfolios;
 /// analysis of an optimal hedging model for option pricing with transaction costs", Mathematical Finance 7
 /// (1997).</para>
 /// </remarks>
-[Component("delta-hedger")]
+[Component("delta-hedger", Family.Portfolios)]
 [SameInstance("book/surface/market", "router/market")]
 public sealed class DeltaHedger(DeltaHedger.Parameters p) : Component
 {

@@ -14,7 +14,7 @@ namespace ScenarioGrid.Models.Portfolios;
 /// programme. Orders larger than what is offered are cut, both alike, and the rest waits for the next look.</para>
 /// <para>Source: J. C. Hull, "Options, Futures, and Other Derivatives", chapter on the Greek letters.</para>
 /// </remarks>
-[Component("option-hedger")]
+[Component("option-hedger", Family.Portfolios)]
 [SameInstance("book/surface/market", "desk/market"), SameInstance("book/surface/market", "router/market")]
 public sealed class OptionHedger : Component
 {

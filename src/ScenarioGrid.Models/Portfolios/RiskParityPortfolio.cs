@@ -19,7 +19,7 @@ namespace ScenarioGrid.Models.Portfolios;
 /// <para>Sources: S. Maillard, T. Roncalli and J. Teiletche, "The properties of equally weighted risk contribution
 /// portfolios" (2010); covariance: RiskMetrics, "Technical document" (1996).</para>
 /// </remarks>
-[Component("risk-parity-portfolio")]
+[Component("risk-parity-portfolio", Family.Portfolios)]
 [Most("venues", TokensMax)]
 public sealed class RiskParityPortfolio(RiskParityPortfolio.Parameters p) : Component
 {

@@ -15,7 +15,7 @@ namespace ScenarioGrid.Models.Portfolios;
 /// <para>The position has the same value at the start of every period. Source: the expected shortfall of a lognormal
 /// price, as in A. McNeil, R. Frey and P. Embrechts, "Quantitative Risk Management" (2005), section 2.2.4.</para>
 /// </remarks>
-[Component("tail-reserve")]
+[Component("tail-reserve", Family.Portfolios)]
 public sealed class TailReserve(TailReserve.Parameters p) : Component
 {
     private readonly double _multiple = new JumpTail(p.Period / Tick.YearSeconds, p.Volatility, p.JumpIntensity,

@@ -15,7 +15,7 @@ namespace ScenarioGrid.Models.Portfolios;
 /// <para>Source: own model, after the treasuries of 2022 (Lido: 17M USD a year, 158M USD in own tokens, 39M in ether,
 /// no dollars).</para>
 /// </remarks>
-[Component("treasury")]
+[Component("treasury", Family.Portfolios)]
 public sealed class Treasury(Treasury.Parameters p) : Component
 {
     private const double Month = Tick.YearSeconds / 12;

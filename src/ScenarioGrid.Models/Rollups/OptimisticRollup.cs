@@ -20,7 +20,7 @@ namespace ScenarioGrid.Models.Rollups;
 /// claims that win through censorship or congestion, count as simulated.</para>
 /// <para>Source: own derivation; disputes, exits and sequencer as their parts say.</para>
 /// </remarks>
-[Component("optimistic-rollup")]
+[Component("optimistic-rollup", Family.Rollups)]
 public sealed class OptimisticRollup(OptimisticRollup.Parameters p) : Component
 {
     private const int FreezeDraw = 6;

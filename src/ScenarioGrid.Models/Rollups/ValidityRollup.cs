@@ -18,7 +18,7 @@ namespace ScenarioGrid.Models.Rollups;
 /// leaves it waits. Assumes that nobody freezes without a reason.</para>
 /// <para>Sources: ZKsync's delay of 21 h, and the proposal to cut it to 3 h (ZIP-2, 2024); own derivation.</para>
 /// </remarks>
-[Component("validity-rollup")]
+[Component("validity-rollup", Family.Rollups)]
 [Needs("prover")]
 public sealed class ValidityRollup(ValidityRollup.Parameters p) : Component
 {

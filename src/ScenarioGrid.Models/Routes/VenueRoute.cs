@@ -26,7 +26,7 @@ namespace ScenarioGrid.Models.Routes;
 /// <para>Source: Angeris, Chitra, Evans and Boyd (2022) for routes as composed output functions; the solver's account:
 /// own model.</para>
 /// </remarks>
-[Component("venue-route")]
+[Component("venue-route", Family.Routes)]
 [SameInstance("market", "first/market")]
 [SameInstance("first/quoteMarket", "second/market")]
 public sealed class VenueRoute(VenueRoute.Parameters p) : Component

@@ -17,7 +17,7 @@ namespace ScenarioGrid.Models.Services;
 /// split book: parts whose risks have nothing to do with each other (own derivation).</para>
 /// <para>Sources: <see cref="OnChainBlack76"/> for gas and errors; EIP-7825 for the limit of a transaction.</para>
 /// </remarks>
-[Component("on-chain-pricer")]
+[Component("on-chain-pricer", Family.Services)]
 public sealed class OnChainPricer(OnChainPricer.Parameters p) : Component
 {
     private readonly double _accountGas =

@@ -20,7 +20,7 @@ namespace ScenarioGrid.Models.Services;
 /// <para>Shapes: lanes of servers are [min(servers, 64)][paths]. Source: Beyer et al., "Site Reliability Engineering"
 /// (2016), and those of the parts; parameters unverified where they say so.</para>
 /// </remarks>
-[Component("service-pool")]
+[Component("service-pool", Family.Services)]
 public sealed class ServicePool : Component
 {
     private const int BurstDraw = 0, StepsMost = 64;

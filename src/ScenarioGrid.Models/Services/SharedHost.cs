@@ -17,7 +17,7 @@ namespace ScenarioGrid.Models.Services;
 /// <para>Sources: outages of us-east-1 in December 2021 and October 2025 (seven and fifteen hours); takeovers: own
 /// assumption.</para>
 /// </remarks>
-[Component("shared-host")]
+[Component("shared-host", Family.Services)]
 public sealed class SharedHost(SharedHost.Parameters p) : Component
 {
     private const int ClockDraw = 0, MarkDraw = 1, EventsMost = 8;

@@ -22,7 +22,7 @@ namespace ScenarioGrid.Models.Staking;
 /// service.</para>
 /// <para>Source: <see cref="RestakingGraph"/>; EigenLayer for the idea. Layout: own assumption.</para>
 /// </remarks>
-[Component("restaking-network")]
+[Component("restaking-network", Family.Staking)]
 public sealed class RestakingNetwork(RestakingNetwork.Parameters p) : Component
 {
     private const int FaultDraw = 0;

@@ -36,7 +36,7 @@ namespace ScenarioGrid.Models.Staking;
 /// inactivity penalty quotient 2^24), in continuous forms; Budish, Lewis-Pye and Roughgarden, "The economic limits of
 /// permissionless consensus" (2024), for slashing that must come before withdrawal. Holders: own derivation.</para>
 /// </remarks>
-[Component("validator-stake")]
+[Component("validator-stake", Family.Staking)]
 public sealed class ValidatorStake(ValidatorStake.Parameters p) : Component
 {
     /// <summary>Seconds of an epoch of Ethereum.</summary>

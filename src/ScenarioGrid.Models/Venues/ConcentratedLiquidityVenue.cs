@@ -22,7 +22,7 @@ namespace ScenarioGrid.Models.Venues;
 /// the cost of moving ranges.</para>
 /// <para>Source: Uniswap v3-core @d8b1c635; moving ranges: own model.</para>
 /// </remarks>
-[Component("concentrated-liquidity-venue")]
+[Component("concentrated-liquidity-venue", Family.Venues)]
 public sealed class ConcentratedLiquidityVenue : Venue
 {
     /// <summary>Log-price at which the liquidity over all prices ends: a millionth and a million times the anchor.

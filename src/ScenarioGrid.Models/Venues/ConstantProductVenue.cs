@@ -11,7 +11,7 @@ namespace ScenarioGrid.Models.Venues;
 /// </code>
 /// <para>Source: Uniswap v2-core.</para>
 /// </remarks>
-[Component("constant-product-venue")]
+[Component("constant-product-venue", Family.Venues)]
 public sealed class ConstantProductVenue : Venue
 {
     private readonly double _quoteStart;

@@ -26,7 +26,7 @@ namespace ScenarioGrid.Models.Venues;
 /// batch).</para>
 /// <para>Source: see <see cref="OrderBook"/>; loss versus rebalancing: Milionis et al. (2022).</para>
 /// </remarks>
-[Component("hybrid-venue")]
+[Component("hybrid-venue", Family.Venues)]
 public sealed class HybridVenue : Venue
 {
     private readonly Parameters _p;

@@ -13,7 +13,7 @@ namespace ScenarioGrid.Models.Venues;
 /// reserves are what stands behind the quotes.</para>
 /// <para>Source: see <see cref="OrderBook"/>.</para>
 /// </remarks>
-[Component("order-book-venue")]
+[Component("order-book-venue", Family.Venues)]
 public sealed class OrderBookVenue : Venue
 {
     public OrderBookVenue(Parameters p)

@@ -25,7 +25,7 @@ namespace ScenarioGrid.Models.Venues;
 /// <para>Source: Egorov, "StableSwap" (2019); curve-contract @574f4402, tests/simulation.py; moving average as in
 /// stableswap-ng, half-life unverified.</para>
 /// </remarks>
-[Component("stableswap-venue")]
+[Component("stableswap-venue", Family.Venues)]
 public sealed class StableswapVenue : Venue
 {
     private readonly double _ann, _peg, _halfLife, _valueStart, _quoteStart;

@@ -17,7 +17,7 @@ namespace ScenarioGrid.Models.Venues;
 /// </code>
 /// <para>Source: Martinelli and Mushegian, "Balancer" (2019); Evans (2020).</para>
 /// </remarks>
-[Component("weighted-venue")]
+[Component("weighted-venue", Family.Venues)]
 public sealed class WeightedVenue : Venue
 {
     private readonly double _weight, _power, _taken, _valueStart, _quoteStart;

@@ -82,7 +82,7 @@ public sealed record CellTable(
     }
 
     /// <summary>How the settings of one axis are placed: by level, or by value in display units.</summary>
-    internal sealed record Column(SettingColumn Info, double[]? Levels, DisplayUnit Unit)
+    public sealed record Column(SettingColumn Info, double[]? Levels, DisplayUnit Unit)
     {
         public double? Place(double value) => Levels is null ? Unit.Show(value) : Array.BinarySearch(Levels, value);
 

@@ -23,7 +23,7 @@ public static class EffectCharts
         return [Shares(effects, objectives), Levels(data, effects, objectives)];
     }
 
-    private static Chart Shares(List<(Sensitivity Effect, int Objective)> effects, List<string> objectives)
+    private static Chart Shares(List<(SensitivityAnalysis Effect, int Objective)> effects, List<string> objectives)
     {
         var (isExact, hasIndices) = (effects[0].Effect.IsExact, effects[0].Effect.Axes[0].Indices is not null);
         var hasTotals = isExact || hasIndices;
@@ -71,17 +71,17 @@ public static class EffectCharts
         bool IsDrawn(object? part, int i) => (i < 2 || hasTotals) && (i % 2 == 0 || hasIndices);
     }
 
-    private static Dictionary<string, object?> Upright(Sensitivity effect)
+    private static Dictionary<string, object?> Upright(SensitivityAnalysis effect)
     {
         var axis = Parts.CategoryAxis(null, [.. effect.Axes.Select(a => Parts.Short(a.Parameter))], isUpright: true);
         axis["inverse"] = true;
         return axis;
     }
 
-    private static object Series(Sensitivity effect, Func<AxisEffect, double> share) =>
+    private static object Series(SensitivityAnalysis effect, Func<AxisEffect, double> share) =>
         new { data = effect.Axes.Select(a => new DisplayUnit(0.01, "%").Show(share(a))).ToArray() };
 
-    private static object Intervals(Sensitivity effect, Func<(Estimate First, Estimate Total), Estimate> of) => new
+    private static object Intervals(SensitivityAnalysis effect, Func<(Estimate First, Estimate Total), Estimate> of) => new
     {
         data = effect.Axes.Select((a, i) => a.Indices is { } both
             ? new[] { i, 100 * of(both).Low, 100 * of(both).High } : [i]).ToArray(),
@@ -103,7 +103,7 @@ public static class EffectCharts
     };
 
     private static Chart Levels(
-        ReportData data, List<(Sensitivity Effect, int Objective)> effects, List<string> objectives)
+        ReportData data, List<(SensitivityAnalysis Effect, int Objective)> effects, List<string> objectives)
     {
         var patches = new Dictionary<string, object>();
         foreach (var (effect, i) in effects.Select((e, i) => (e, i)))

@@ -1,4 +1,4 @@
-using ScenarioGrid.Analysis.Assessment;
+using ScenarioGrid.Analysis.Attribution;
 using ScenarioGrid.Analysis.Selection;
 using ScenarioGrid.Engine.Campaigns;
 using ScenarioGrid.Kernel.Units;
@@ -26,7 +26,7 @@ public static class FanChart
         Chart[] service = data.Outcome.Service is not { } curve ? []
             : [Cell(data, curve.Series.Cell, [curve.Series], 0, []) with
             {
-                Id = "fan-service", Title = "Service of the whole system", About = curve.Sentence,
+                Id = "fan-service", Title = "Service of the whole system", About = ServiceText.Describe(curve),
             }];
         return data.Outcome.Series.Where(s => still.TrueForAll(o => o.Measure != s.Measure)).GroupBy(s => s.Cell)
             .Select((group, i) => Cell(data, group.Key, [.. group], i, still)).Concat(service);

@@ -1,6 +1,7 @@
 using System.Globalization;
 using System.Text;
 using ScenarioGrid.Analysis.Assessment;
+using ScenarioGrid.Reporting.Formatting;
 using ScenarioGrid.Reporting.Summary;
 
 namespace ScenarioGrid.Reporting.Formats;
@@ -24,7 +25,7 @@ public sealed class MarkdownReport : ReportFormat
         writer.WriteLine($"**{Plain(Verdicts.Line(data))}**\n");
         writer.WriteLine($"{Plain(string.Join(' ', FirstSentences.Of(data)))}\n");
         WriteThresholds(data, writer);
-        writer.Write(outcome.Service is { } service ? $"{Plain(service.Sentence)}\n\n" : "");
+        writer.Write(outcome.Service is { } service ? $"{Plain(ServiceText.Describe(service))}\n\n" : "");
         WriteSpirals(data, writer);
         WriteChoice(data, writer);
 

@@ -1,6 +1,7 @@
 using System.Text.Json;
 using Parquet.Schema;
 using ScenarioGrid.Analysis.Assessment;
+using ScenarioGrid.Analysis.Attribution;
 using ScenarioGrid.Storage;
 
 namespace ScenarioGrid.Reporting.Formats;

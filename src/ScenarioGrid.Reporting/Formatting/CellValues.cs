@@ -7,13 +7,13 @@ namespace ScenarioGrid.Reporting.Formatting;
 public static class CellValues
 {
     /// <summary>A limit that is not set.</summary>
-    public static Shown None { get; } = new(Quantity.NoneText, Quantity.NoneText);
+    public static Shown None { get; } = new(Kernel.Units.Quantity.NoneText, Kernel.Units.Quantity.NoneText);
 
     /// <summary>A setting: in base units for programs, as it was written for people; choices and switches by
     /// name.</summary>
     public static Shown Setting(Axis axis, double value)
     {
-        if (value is Quantity.None)
+        if (value is Kernel.Units.Quantity.None)
         {
             return None;
         }

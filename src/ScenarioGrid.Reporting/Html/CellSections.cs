@@ -92,7 +92,7 @@ internal static class CellSections
 
     private static Markup Verdict(MeasuredCell cell)
     {
-        var passed = cell.Thresholds.Count(t => t.Verdict == Verdict.Pass);
+        var passed = cell.Thresholds.Count(t => t.Verdict == Engine.Statistics.Verdict.Pass);
         var verdict = cell.Verdict;
         var words = cell.Passes
             ? ReportData.Words(verdict)

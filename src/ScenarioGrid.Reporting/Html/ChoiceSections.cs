@@ -7,7 +7,7 @@ using ScenarioGrid.Reporting.Summary;
 namespace ScenarioGrid.Reporting.Html;
 
 /// <summary>The efficient cells, the one to choose, and what the others would change.</summary>
-internal static class ChoiceSections
+public static class ChoiceSections
 {
     /// <summary>Frontier cells listed below the chart.</summary>
     private const int RowsMax = 100;

@@ -19,7 +19,7 @@ internal static class DefinitionSections
         {
             html.Add($"<p class=\"note\">A measure is one number per path;");
             html.Add($"a statistic makes one number of all paths.</p>");
-            html.Table(["statistic", "in words", "definition"], data.Campaign.Statistics.Select(Statistics.Find)
+            html.Table(["statistic", "in words", "definition"], data.Campaign.Statistics.Select(StatisticCatalog.Find)
                 .OfType<Statistic>()
                 .Select(s => new Row([PageSections.Code(s.Name), s.Words("\u2026"), s.Definition])));
             html.Add($"<h4>Measures</h4>");

@@ -6,10 +6,10 @@ using System.Text.RegularExpressions;
 namespace ScenarioGrid.Reporting.Html;
 
 /// <summary>Text that is markup already.</summary>
-internal readonly record struct Markup(string Text);
+public readonly record struct Markup(string Text);
 
 /// <summary>Builds a page; whatever fills a hole of a template is encoded unless it is <see cref="Markup"/>.</summary>
-internal sealed partial class Html : IFormatProvider, ICustomFormatter
+public sealed partial class Html : IFormatProvider, ICustomFormatter
 {
     private readonly StringBuilder _text = new();
 
@@ -97,4 +97,4 @@ internal sealed partial class Html : IFormatProvider, ICustomFormatter
 }
 
 /// <summary>A row of a table: plain values or <see cref="Markup"/>, and attributes of the row as markup.</summary>
-internal sealed record Row(IReadOnlyList<object> Cells, string Attributes = "");
+public sealed record Row(IReadOnlyList<object> Cells, string Attributes = "");

@@ -74,7 +74,7 @@ public sealed class HtmlReport : ReportFormat
     }
 
     /// <summary>12,345.</summary>
-    internal static string Grouped(long number) => number.ToString("N0", CultureInfo.InvariantCulture);
+    public static string Grouped(long number) => number.ToString("N0", CultureInfo.InvariantCulture);
 
     private static string Policy(string style, params string[] scripts) =>
         $"default-src 'none'; script-src {string.Join(' ', scripts.Select(Hash))}; style-src {Hash(style)}; "
@@ -84,7 +84,7 @@ public sealed class HtmlReport : ReportFormat
         $"'sha256-{Convert.ToBase64String(SHA256.HashData(Encoding.UTF8.GetBytes(text)))}'";
 
     /// <summary>An embedded file with line feeds only: browsers turn others into these before they hash.</summary>
-    internal static string Asset(string name)
+    public static string Asset(string name)
     {
         using var stream = typeof(HtmlReport).Assembly.GetManifestResourceStream($"ScenarioGrid.Reports.{name}")!;
         using var reader = new StreamReader(stream, Encoding.UTF8);

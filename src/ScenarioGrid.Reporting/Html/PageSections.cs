@@ -7,7 +7,7 @@ using ScenarioGrid.Reporting.Summary;
 namespace ScenarioGrid.Reporting.Html;
 
 /// <summary>The sections of the page in their order.</summary>
-internal static class PageSections
+public static class PageSections
 {
     public static IReadOnlyList<Action<ReportData, ChartSet, Html>> All { get; } =
     [

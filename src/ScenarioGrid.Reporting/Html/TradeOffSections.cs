@@ -78,7 +78,7 @@ internal static class TradeOffSections
             return [];
         }
 
-        var offs = TradeOffs.Of(data.Campaign, data.Frontier);
+        var offs = Analysis.Selection.TradeOffs.Of(data.Campaign, data.Frontier);
         var told = offs.WithoutLimit.Select(o => (o.Cell,
                 Why: $"Without the limit {data.Campaign.Thresholds[o.Threshold].Text} another would be chosen."))
             .Concat(offs.CountingTwice.Select(o => (o.Cell,

@@ -68,7 +68,7 @@ internal static class VerdictSections
             }
 
             var limits = data.CellsWithLimitTables.SelectMany(cell => cell.Thresholds);
-            if (limits.Any(limit => limit.Verdict == Verdict.Undecided))
+            if (limits.Any(limit => limit.Verdict == Engine.Statistics.Verdict.Undecided))
             {
                 html.Add($"<p class=\"note\">Undecided means that the interval contains the limit, so that");
                 html.Add($"more paths would decide it, or that there is no data.</p>");

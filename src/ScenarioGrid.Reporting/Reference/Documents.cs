@@ -13,9 +13,8 @@ public static class Documents
     private static readonly ConcurrentDictionary<Assembly, IReadOnlyDictionary<string, XElement>> Members = new();
 
     /// <summary>The JSON Schema of campaign files, with what each parameter means.</summary>
-    public static string Schema => CampaignSchema.Text(ComponentCatalog.Default, member => member is Type type
-        ? Summary(type)
-        : Summary((PropertyInfo)member));
+    public static string CreateSchema(ComponentCatalog catalog) =>
+        CampaignSchema.Text(catalog, member => member is Type type ? Summary(type) : Summary((PropertyInfo)member));
 
     /// <summary>What a type is.</summary>
     public static string Summary(Type type) => Text(type, "summary");
@@ -75,7 +74,7 @@ public static class Documents
 
     private static IReadOnlyDictionary<string, XElement> Load(Assembly assembly)
     {
-        var file = Path.Combine(AppContext.BaseDirectory, assembly.GetName().Name + ".xml");
+        var file = Path.ChangeExtension(assembly.Location, ".xml");
         return File.Exists(file)
             ? XDocument.Load(file).Descendants("member").Where(m => m.Attribute("name") is not null)
                 .DistinctBy(m => m.Attribute("name")!.Value).ToDictionary(m => m.Attribute("name")!.Value)

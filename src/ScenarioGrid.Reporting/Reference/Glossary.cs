@@ -18,7 +18,7 @@ public sealed class Glossary(ComponentCatalog catalog)
 
     /// <summary>Everything that can be asked for by one word.</summary>
     public IEnumerable<string> Names => catalog.Components.Keys.Concat(catalog.Shocks.Keys)
-        .Concat(CrisisLibrary.All.Select(c => c.Name)).Concat(Statistics.Names)
+        .Concat(CrisisLibrary.All.Select(c => c.Name)).Concat(StatisticCatalog.Names)
         .Concat(Units.Select(NameOf)).Concat(Units.SelectMany(u => u.Accepted.Select(a => a.Suffix)))
         .Distinct().Order(StringComparer.Ordinal);
 
@@ -33,7 +33,7 @@ public sealed class Glossary(ComponentCatalog catalog)
 
         return OwnerOf(name) is { } owner ? KindPages.Part(owner, name[(owner.Name.Length + 1)..])
             : CrisisLibrary.Find(name) is { } crisis ? KindPages.Crisis(crisis)
-            : Statistics.Find(name) is { } statistic ? Page(statistic)
+            : StatisticCatalog.Find(name) is { } statistic ? Page(statistic)
             : Units.FirstOrDefault(u => NameOf(u) == name || u.Accepted.Any(a => a.Suffix == name)) is { } unit
                 ? Page(unit)
             : Told(name);
@@ -57,7 +57,7 @@ public sealed class Glossary(ComponentCatalog catalog)
     private Explanation? Told(string name)
     {
         var words = name.EndsWith(')') ? name[..Math.Max(0, name.LastIndexOf(" (", StringComparison.Ordinal))] : name;
-        var told = Statistics.Told(words);
+        var told = StatisticCatalog.Told(words);
         var measure = told?.Measure ?? words;
         var ports = catalog.Components.Values.OrderBy(k => k.Name, StringComparer.Ordinal)
             .SelectMany(k => k.Ports.Where(p => p.Over != Over.None
@@ -74,19 +74,19 @@ public sealed class Glossary(ComponentCatalog catalog)
     public Explanation All()
     {
         var components = catalog.Components.Values.Where(k => !k.IsAttack).OrderBy(k => k.Stage)
-            .ThenBy(k => k.Family, StringComparer.Ordinal)
+            .ThenBy(k => k.Family.ToString(), StringComparer.Ordinal)
             .ThenBy(k => k.Name, StringComparer.Ordinal);
         var attacks = catalog.Components.Values.Where(k => k.IsAttack).OrderBy(k => k.Name, StringComparer.Ordinal);
         return new Explanation("scenariogrid", "what campaigns are made of", "", [], [],
         [
             FactTable.Of("kinds", ["family", "name", "meaning"], components.Select(k => (IReadOnlyList<string>)
-                [k.Family, k.Name, Sentence(Documents.Summary(k.Type))])),
+                [k.Family.ToString(), k.Name, Sentence(Documents.Summary(k.Type))])),
             Kinds("attacks", attacks),
             Kinds("shocks", catalog.Shocks.Values.OrderBy(k => k.Name, StringComparer.Ordinal)),
             FactTable.Of("crises", ["name", "meaning"], CrisisLibrary.All.Select(c => (IReadOnlyList<string>)
                 [c.Name, Sentence(c.About)])),
-            FactTable.Of("statistics", ["name", "meaning"], Statistics.Names.Select(n => (IReadOnlyList<string>)
-                [n, Statistics.Find(n)!.Definition])),
+            FactTable.Of("statistics", ["name", "meaning"], StatisticCatalog.Names.Select(n => (IReadOnlyList<string>)
+                [n, StatisticCatalog.Find(n)!.Definition])),
             FactTable.Of("units", ["name", "accepted", "example"], Units.Select(u => (IReadOnlyList<string>)
                 [NameOf(u), string.Join(", ", u.Accepted.Select(a => a.Suffix)), u.Example])),
             FactTable.Of("formats", ["name", "file"],
@@ -130,7 +130,7 @@ public sealed class Glossary(ComponentCatalog catalog)
         var measures = catalog.Components.Values.SelectMany(k => k.Ports).Where(p => p.Over != Over.None)
             .Select(p => p.Words).Distinct();
         if (name.Contains(' ', StringComparison.Ordinal)
-            && Suggestion.Text(Statistics.Told(name)?.Measure ?? name, measures) is { Length: > 0 } words)
+            && Suggestion.Text(StatisticCatalog.Told(name)?.Measure ?? name, measures) is { Length: > 0 } words)
         {
             return words;
         }

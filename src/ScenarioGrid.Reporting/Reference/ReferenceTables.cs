@@ -1,4 +1,6 @@
+using System.Collections.Concurrent;
 using System.Collections.Immutable;
+using System.Reflection;
 using ScenarioGrid.Kernel.Components;
 
 namespace ScenarioGrid.Reporting.Reference;
@@ -6,15 +8,14 @@ namespace ScenarioGrid.Reporting.Reference;
 /// <summary>The reference cases that ship with the models.</summary>
 public static class ReferenceTables
 {
-    private static readonly Lazy<ImmutableArray<ReferenceCase>> Read = new(ReadAll);
+    private static readonly ConcurrentDictionary<Assembly, ImmutableArray<ReferenceCase>> Cache = new();
 
     /// <summary>Returns the cases that a kind reproduces, in the order of their tables.</summary>
     public static IEnumerable<ReferenceCase> Of(ComponentKind kind) =>
-        Read.Value.Where(c => c.Kinds.Contains(kind.Name));
+        Cache.GetOrAdd(kind.Type.Assembly, ReadAll).Where(c => c.Kinds.Contains(kind.Name));
 
-    private static ImmutableArray<ReferenceCase> ReadAll()
+    private static ImmutableArray<ReferenceCase> ReadAll(Assembly assembly)
     {
-        var assembly = typeof(ReferenceCase).Assembly;
         return
         [
             .. assembly.GetManifestResourceNames().Where(n => n.StartsWith("References/", StringComparison.Ordinal))

@@ -278,13 +278,13 @@ public static class FirstSentences
             && live.Settings[position] != axis.Value(0));
 
     /// <summary>"the window of twap".</summary>
-    internal static string AxisWords(Axis axis) => axis.Target == AxisTarget.Correlation
+    public static string AxisWords(Axis axis) => axis.Target == AxisTarget.Correlation
         ? $"the correlation of {axis.Field.Replace(".", " and ", StringComparison.Ordinal)}"
         : $"{FieldWords(axis)} of {string.Join(" of ", axis.Owner.Split('.').Reverse())}";
 
     private static string FieldWords(Axis axis) => $"the {NameWords.Of(axis.Field)}";
 
     /// <summary>"15 minutes".</summary>
-    internal static string Value(Axis axis, double value) =>
+    public static string Value(Axis axis, double value) =>
         axis.Unit?.Symbol == "s" && double.IsFinite(value) ? Spoken.Time(value) : axis.Label(value);
 }

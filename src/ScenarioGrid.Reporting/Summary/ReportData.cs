@@ -100,7 +100,7 @@ public sealed class ReportData
     public string ChoiceName => NameOf(Recommendation);
 
     /// <summary>The same of any recommendation.</summary>
-    internal static string NameOf(Recommendation? choice) =>
+    public static string NameOf(Recommendation? choice) =>
         choice is { Passes: false } ? "nearest to passing" : "recommended";
 
     /// <summary>"recommended", "frontier", "dominated"; cells without objectives are only "measured".</summary>

@@ -35,15 +35,15 @@ public sealed record RunLine(
     public bool HasReport => Done > 0 && Cells <= RunFolder.KeptCellsMost;
 
     /// <summary>Reads a folder; one that cannot be read is a line too.</summary>
-    public static async Task<RunLine> Read(string path, DateTime nowUtc)
+    public static async Task<RunLine> Read(string path, ComponentCatalog catalog, DateTime nowUtc)
     {
         var id = Path.GetFileName(path);
         try
         {
             var manifest = RunManifest.Read(Path.Combine(path, "manifest.json"));
-            var (state, done) = await StateOf(path, manifest);
+            var (state, done) = await StateOf(path, manifest, catalog);
             var started = manifest.Attempts.Count > 0 ? manifest.Attempts[0].StartedUtc : "";
-            var status = await GetStatusAsync(path, manifest);
+            var status = await GetStatusAsync(path, manifest, catalog);
             var verdict = Describe(status, manifest.IsFinished, manifest.Doubtful);
             if (status is RunStatus.Pass or RunStatus.Fail or RunStatus.NoLimits)
             {
@@ -77,7 +77,8 @@ public sealed record RunLine(
             ? Math.Max(0, (nowUtc - at).TotalSeconds) : null;
 
     /// <summary>A run without an end is either computed right now or was killed; only the hold tells which.</summary>
-    private static async Task<(string State, long Done)> StateOf(string path, RunManifest manifest)
+    private static async Task<(string State, long Done)> StateOf(
+        string path, RunManifest manifest, ComponentCatalog catalog)
     {
         if (manifest.State == "completed")
         {
@@ -90,7 +91,7 @@ public sealed record RunLine(
             return ("running", manifest.Attempts[^1].CellsKnown);
         }
 
-        using var folder = await RunFolder.Open(path, ComponentCatalog.Default);
+        using var folder = await RunFolder.Open(path, catalog);
         return (isHeld ? "running" : manifest.State == "running" ? "killed" : manifest.State, folder.Count);
     }
 
@@ -98,12 +99,12 @@ public sealed record RunLine(
         manifest.Attempts[^1] is var last && done > last.CellsKnown && Age(last.StartedUtc, nowUtc) is { } seconds
             ? (manifest.Cells - done) * seconds / (done - last.CellsKnown) : null;
 
-    private static async Task<RunStatus> GetStatusAsync(string path, RunManifest manifest)
+    private static async Task<RunStatus> GetStatusAsync(string path, RunManifest manifest, ComponentCatalog catalog)
     {
         if (manifest.Status is null && manifest.IsFinished)
         {
             // Earlier versions did not record the status.
-            using var folder = await RunFolder.Open(path, ComponentCatalog.Default);
+            using var folder = await RunFolder.Open(path, catalog);
             return RunTally.Compute(folder).Assessment.Status;
         }
 

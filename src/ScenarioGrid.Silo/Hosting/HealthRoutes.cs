@@ -5,7 +5,7 @@ using Microsoft.AspNetCore.Routing;
 using ScenarioGrid.Client.Contracts;
 using ScenarioGrid.Grains.Hosting;
 using ScenarioGrid.Grains.Liveness;
-using ScenarioGrid.Web.Security;
+using ScenarioGrid.Silo.Settings;
 
 namespace ScenarioGrid.Silo.Hosting;
 
@@ -29,9 +29,9 @@ public static class HealthRoutes
     }
 
     /// <remarks>A stuck worker is given up after a window's time; a silo silent for twice as long hangs.</remarks>
-    private static IResult Live(ISiloHealth health, HttpSettings http) => Answer(
+    private static IResult Live(ISiloHealth health, SiloSettings settings) => Answer(
         (health.SinceRound > BeatMax, $"no heartbeat for {health.SinceRound.TotalSeconds:0} s"),
-        (health.SinceProgress > 2 * http.WindowMost,
+        (health.SinceProgress > 2 * settings.WindowMost,
             $"no finished window for {health.SinceProgress.TotalSeconds:0} s"));
 
     private static IResult Ready(ISiloHealth health, SiloFence fence, StoreProbe store) => Answer(

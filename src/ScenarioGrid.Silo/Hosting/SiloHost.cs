@@ -21,7 +21,6 @@ using ScenarioGrid.Silo.Logging;
 using ScenarioGrid.Silo.Retention;
 using ScenarioGrid.Silo.Settings;
 using ScenarioGrid.Silo.Store;
-using ScenarioGrid.Web.Hosting;
 using StackExchange.Redis;
 
 namespace ScenarioGrid.Silo.Hosting;
@@ -49,8 +48,8 @@ public static class SiloHost
 
         var builder = WebApplication.CreateEmptyBuilder(new());
         Add(builder, settings, catalog, options, redis);
-        builder.AddHttpFront(http);
-        return builder.Build().UseHttpFront();
+        builder.AddSiloHttp(http);
+        return builder.Build().UseSiloHttp();
     }
 
     private static void Add(

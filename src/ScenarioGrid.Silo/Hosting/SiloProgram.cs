@@ -64,7 +64,7 @@ public static class SiloProgram
 
     private static async Task<int> Start(SiloSettings settings, ComponentCatalog catalog)
     {
-        var options = RedisOptions.Of(settings);
+        var options = settings.CreateRedisOptions();
         var redis = await RedisWait.Connect(options, TimeProvider.System, Console.Error.WriteLine);
         if (redis is null)
         {

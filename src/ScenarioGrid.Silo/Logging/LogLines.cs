@@ -6,15 +6,12 @@ namespace ScenarioGrid.Silo.Logging;
 /// <summary>What a silo logs: its own events, and only the trouble of the libraries under it.</summary>
 public static class LogLines
 {
-    /// <summary>Category of the audit lines: who submitted, ended or was denied what.</summary>
-    public const string Audit = "audit";
-
     /// <summary>Logs one line per event.</summary>
     public static ILoggingBuilder AddLines(this ILoggingBuilder logging, TextWriter writer) =>
         logging.AddProvider(new LineLog(writer, TimeProvider.System))
             .SetMinimumLevel(LogLevel.Warning)
             .AddFilter("ScenarioGrid", LogLevel.Information)
-            .AddFilter(Audit, LogLevel.Information)
+            .AddFilter(AuditLog.Category, LogLevel.Information)
 
             // ASP.NET repeats under the handler's name what the audit lines say.
             .AddFilter(typeof(TokenAuthentication).FullName, LogLevel.Warning)

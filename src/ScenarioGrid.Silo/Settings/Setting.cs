@@ -1,3 +1,5 @@
+using ScenarioGrid.Client.Redis;
+
 namespace ScenarioGrid.Silo.Settings;
 
 /// <summary>A setting of the silo: one name in three spellings.</summary>
@@ -16,10 +18,11 @@ public sealed record Setting(string Flag, string? Default, string Help, string? 
 
     public static Setting Redis { get; } = new("redis", "127.0.0.1:6379", "host:port of Redis");
 
-    public static Setting RedisUser { get; } = new("redis-user", null, "user of Redis");
+    public static Setting RedisUser { get; } = new("redis-user", null, "user of Redis", RedisOptions.UserVariable);
 
     public static Setting RedisPasswordFile { get; } = new(
-        "redis-password-file", null, "file with the password of Redis, readable by its owner only");
+        "redis-password-file", null, "file with the password of Redis, readable by its owner only",
+        RedisOptions.PasswordFileVariable);
 
     public static Setting RedisUnsafe { get; } = new(
         "redis-unsafe", "false", "true to use a Redis that may lose answers: one that evicts, or syncs no log");
@@ -28,7 +31,8 @@ public sealed record Setting(string Flag, string? Default, string Help, string? 
 
     public static Setting ClusterId { get; } = new("cluster-id", "scenariogrid", "silos of one cluster share it");
 
-    public static Setting ServiceId { get; } = new("service-id", "scenariogrid", "prefix of everything in Redis");
+    public static Setting ServiceId { get; } = new(
+        "service-id", RedisOptions.DefaultServiceId, "prefix of everything in Redis", RedisOptions.ServiceIdVariable);
 
     public static Setting Address { get; } = new(
         "address", "127.0.0.1", "address for silos and clients inside; auto: the first that is not loopback");

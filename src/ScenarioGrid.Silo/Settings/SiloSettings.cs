@@ -2,10 +2,12 @@ using System.Globalization;
 using System.Net;
 using System.Net.NetworkInformation;
 using System.Net.Sockets;
+using ScenarioGrid.Client.Redis;
 using ScenarioGrid.Client.Security;
 using ScenarioGrid.Engine.Diagnostics;
 using ScenarioGrid.Grains.JobStore;
 using ScenarioGrid.Web.Security;
+using StackExchange.Redis;
 
 namespace ScenarioGrid.Silo.Settings;
 
@@ -82,7 +84,7 @@ public sealed record SiloSettings
             Address = address,
             SiloPort = Port(source, Setting.SiloPort, address),
             GatewayPort = Port(source, Setting.GatewayPort, address),
-            Http = HttpSettings.From(source),
+            Http = HttpSettingsReader.Read(source),
             Workers = source.Text(Setting.Workers) is null
                 ? Environment.ProcessorCount : Number(source, Setting.Workers, 1, 1024),
             WindowMost = TimeSpan.FromSeconds(Number(source, Setting.WindowSeconds, 1, 86_400)),
@@ -98,6 +100,15 @@ public sealed record SiloSettings
             Telemetry = TelemetryOf(source, telemetryOverHttp ? "/v1/metrics" : ""),
             TelemetryOverHttp = telemetryOverHttp,
         };
+    }
+
+    /// <summary>Returns the options for this silo's connections to Redis.</summary>
+    public ConfigurationOptions CreateRedisOptions()
+    {
+        var options = RedisOptions.Parse(RedisOptions.Text(Redis), RedisPasswordFile);
+        options.User = RedisUser;
+        options.Ssl = RedisTls;
+        return options;
     }
 
     /// <summary>A whole number within bounds.</summary>

@@ -1,5 +1,6 @@
 using System.Buffers.Text;
 using System.Diagnostics;
+using ScenarioGrid.Client.Contracts;
 using ScenarioGrid.Client.Redis;
 using ScenarioGrid.Grains.JobStore;
 using ScenarioGrid.Grains.Telemetry;

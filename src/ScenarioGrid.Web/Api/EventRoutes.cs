@@ -36,7 +36,7 @@ public static class EventRoutes
         var (caller, token) = (http.Caller(), http.TokenIdOf()!);
         if (limit.Open(token) is not { } stream)
         {
-            throw new GridException(HttpProblem.RateLimited, "this token has as many open event streams as it may");
+            throw new GridException(ErrorCodes.RateLimited, "this token has as many open event streams as it may");
         }
 
         http.Response.RegisterForDispose(stream);
@@ -84,7 +84,7 @@ public static class EventRoutes
             {
                 if (!IsLetIn())
                 {
-                    throw new GridException(HttpProblem.Unauthenticated, "the token has expired or was revoked");
+                    throw new GridException(ErrorCodes.Unauthenticated, "the token has expired or was revoked");
                 }
 
                 return Say(await Front.Status(Campaign, Caller).WaitAsync(ended));

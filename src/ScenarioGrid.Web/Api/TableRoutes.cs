@@ -6,15 +6,6 @@ using ScenarioGrid.Web.Security;
 
 namespace ScenarioGrid.Web.Api;
 
-/// <summary>The answer to an uploaded chunk.</summary>
-/// <param name="Stored">The number of bytes of the table that are stored, which is the next chunk's offset.</param>
-public sealed record TableUploadDocument(int Stored) : ApiDocument;
-
-/// <summary>A downloaded chunk.</summary>
-/// <param name="Length">The size of the whole table in bytes.</param>
-/// <param name="Bytes">The chunk's content, in Base64.</param>
-public sealed record TableChunkDocument(int Length, byte[] Bytes) : ApiDocument;
-
 /// <summary>The routes for uploading and downloading the tables that campaigns refer to.</summary>
 public static class TableRoutes
 {

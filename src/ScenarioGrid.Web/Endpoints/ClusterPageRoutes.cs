@@ -66,6 +66,6 @@ internal static class ClusterPageRoutes
     private static IReadOnlyList<(string, string)> Links(HttpSettings? silo) => silo is null ? [] :
     [
         (OpenApi.Path, "Description of the interface for programs (OpenAPI)"),
-        .. silo.HasDashboard ? [($"{DashboardRoutes.Path}/", "Dashboard of Orleans")] : Array.Empty<(string, string)>(),
+        .. silo.HasDashboard ? [($"{HttpSettings.DashboardPath}/", "Dashboard of Orleans")] : Array.Empty<(string, string)>(),
     ];
 }

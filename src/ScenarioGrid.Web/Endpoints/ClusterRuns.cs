@@ -3,7 +3,7 @@ using ScenarioGrid.Client;
 using ScenarioGrid.Client.Contracts;
 using ScenarioGrid.Engine.MarketData;
 using ScenarioGrid.Engine.Simulation;
-using ScenarioGrid.Grains.JobStore;
+using ScenarioGrid.Kernel.Components;
 using ScenarioGrid.Reporting.Summary;
 using ScenarioGrid.Storage;
 
@@ -13,9 +13,11 @@ namespace ScenarioGrid.Web.Endpoints;
 /// <remarks>Results are fetched into memory and never written to disk, because a silo has little temporary space and
 /// all owners share it.</remarks>
 /// <param name="front">The cluster.</param>
+/// <param name="catalog">The kinds that campaigns may use.</param>
 /// <param name="address">Its address.</param>
 /// <param name="time">Clock.</param>
-public sealed class ClusterRuns(ICampaignFront front, string address, TimeProvider time) : IRunSource
+public sealed class ClusterRuns(ICampaignFront front, ComponentCatalog catalog, string address, TimeProvider time)
+    : IRunSource
 {
     private const int MaxCachedRuns = 16;
 
@@ -29,6 +31,8 @@ public sealed class ClusterRuns(ICampaignFront front, string address, TimeProvid
     /// <summary>The memory limit for the results and tables of all cached runs, in bytes.</summary>
     /// <remarks>The default is a quarter of the memory that the process may use.</remarks>
     public long MaxResultBytes { get; init; } = GC.GetGCMemoryInfo().TotalAvailableMemoryBytes / 4;
+
+    public ComponentCatalog Catalog => catalog;
 
     public bool IsCluster => true;
 
@@ -49,7 +53,8 @@ public sealed class ClusterRuns(ICampaignFront front, string address, TimeProvid
         var run = cached.Run;
         if (run is null || cached.Seen?.Version != seen.Version)
         {
-            run = await RemoteRun.FetchIntoMemoryAsync(new(front, caller, address), status, run, MaxResultBytes, stop);
+            var cluster = new RemoteCluster(front, caller, address, catalog);
+            run = await RemoteRun.FetchIntoMemoryAsync(cluster, status, run, MaxResultBytes, stop);
         }
 
         AddToCache(seen, run);
@@ -78,7 +83,7 @@ public sealed class ClusterRuns(ICampaignFront front, string address, TimeProvid
             _edited = new EditedTables(caller.Name, tables);
             return tables;
         }
-        catch (GridException e) when (e.Code == TableLedger.Missing)
+        catch (GridException e) when (e.Code == ErrorCodes.TableMissing)
         {
             return TableSet.Empty;
         }

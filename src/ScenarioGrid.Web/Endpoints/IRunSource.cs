@@ -1,5 +1,6 @@
 using ScenarioGrid.Client.Contracts;
 using ScenarioGrid.Engine.MarketData;
+using ScenarioGrid.Kernel.Components;
 using ScenarioGrid.Reporting.Summary;
 using ScenarioGrid.Storage;
 
@@ -8,6 +9,9 @@ namespace ScenarioGrid.Web.Endpoints;
 /// <summary>Runs that the pages show and begin: those of a folder, or of a cluster.</summary>
 public interface IRunSource
 {
+    /// <summary>The kinds that campaigns may use.</summary>
+    ComponentCatalog Catalog { get; }
+
     /// <summary>False where this machine computes alone.</summary>
     bool IsCluster { get; }
 

@@ -47,7 +47,7 @@ public static class PageRoutes
                 [.. runs.All.Select(r => r.Line)], text ?? "", state ?? "", runs.Revision, board.NowUtc)));
         });
         app.MapTry(board);
-        app.MapReference();
+        app.MapReference(board.Source.Catalog);
         app.MapClusterPage(board);
         app.MapRun(board, "", (http, run, revision) => Task.FromResult(
             http.Page(RunPages.One(

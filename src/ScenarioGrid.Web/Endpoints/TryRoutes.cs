@@ -26,10 +26,10 @@ internal static class TryRoutes
 {
     private const string File = "campaign";
 
-    private static readonly Lazy<string> Words = new(WriteWords);
-
     public static void MapTry(this IEndpointRouteBuilder app, RunBoard board)
     {
+        var catalog = board.Source.Catalog;
+        var words = new Lazy<string>(() => WriteWords(catalog));
         app.MapGet("/try", async (HttpContext http, string? example, string? run) =>
         {
             var seen = run is null ? null : await board.Find(http, run);
@@ -46,18 +46,19 @@ internal static class TryRoutes
         app.MapGet("/try/words.json", (HttpContext http) =>
         {
             http.Response.Headers.CacheControl = "private, max-age=3600";
-            return Results.Text(Words.Value, "application/json");
+            return Results.Text(words.Value, "application/json");
         });
         app.MapPost("/try/check", async (HttpContext http, CancellationToken _) =>
         {
             var text = await CampaignRoutes.Body(http);
-            return Results.Text(Check(text, await FindTablesAsync(board, text, http)), "application/json");
+            return Results.Text(Check(catalog, text, await FindTablesAsync(board, text, http)), "application/json");
         });
         app.MapPost("/try/time", async (HttpContext http, CancellationToken _) =>
         {
             // What a cluster needs depends on who else computes there.
             var text = await CampaignRoutes.Body(http);
-            return Results.Text(board.Source.IsCluster ? "" : TimeOf(text, await FindTablesAsync(board, text, http)));
+            return Results.Text(
+                board.Source.IsCluster ? "" : TimeOf(catalog, text, await FindTablesAsync(board, text, http)));
         });
         app.MapPost("/try", async (HttpContext http, CancellationToken stop) =>
         {
@@ -88,10 +89,10 @@ internal static class TryRoutes
         ExampleCampaigns.Names.Contains(example) ? example! : ExampleCampaigns.First;
 
     /// <summary>Problems with their places; of a sound file what it would run.</summary>
-    private static string Check(byte[] text, TableSet tables)
+    private static string Check(ComponentCatalog catalog, byte[] text, TableSet tables)
     {
         var problems = new Problems();
-        var campaign = CampaignFile.Read(File, text, ComponentCatalog.Default, problems, tables);
+        var campaign = CampaignFile.Read(File, text, catalog, problems, tables);
         return JsonSerializer.Serialize(new
         {
             facts = campaign is null ? null : Facts(new ScenarioPlan(campaign)),
@@ -101,9 +102,9 @@ internal static class TryRoutes
     }
 
     /// <summary>How long a sound file would take on this machine, measured on two blocks of it.</summary>
-    private static string TimeOf(byte[] text, TableSet tables)
+    private static string TimeOf(ComponentCatalog catalog, byte[] text, TableSet tables)
     {
-        if (CampaignFile.Read(File, text, ComponentCatalog.Default, new Problems(), tables) is not { } campaign)
+        if (CampaignFile.Read(File, text, catalog, new Problems(), tables) is not { } campaign)
         {
             return "";
         }
@@ -117,11 +118,11 @@ internal static class TryRoutes
         $"{plan.Cells.Count:N0} designs, each on {plan.Campaign.PathsText} paths of {plan.Campaign.Ticks:N0} steps.");
 
     /// <summary>What completion knows: the schema, and the measures of each kind.</summary>
-    private static string WriteWords() => JsonSerializer.Serialize(new
+    private static string WriteWords(ComponentCatalog catalog) => JsonSerializer.Serialize(new
     {
-        schema = JsonSerializer.Deserialize<JsonElement>(Documents.Schema),
-        measures = ComponentCatalog.Default.Components.Values.ToDictionary(k => k.Name, k => k.Ports
+        schema = JsonSerializer.Deserialize<JsonElement>(Documents.CreateSchema(catalog)),
+        measures = catalog.Components.Values.ToDictionary(k => k.Name, k => k.Ports
             .Where(p => p.Over != Over.None).Select(p => new { name = p.Name, text = p.Words })),
-        statistics = Statistics.Names,
+        statistics = StatisticCatalog.Names,
     }, ApiDocuments.Options);
 }

@@ -1,8 +1,6 @@
 using System.Collections.Concurrent;
 using System.Globalization;
 using System.Text;
-using ScenarioGrid.Cli.Arguments;
-using ScenarioGrid.Cli.Commands.Runs;
 using ScenarioGrid.Client.Contracts;
 using ScenarioGrid.Engine.Diagnostics;
 using ScenarioGrid.Engine.Loading;
@@ -17,11 +15,16 @@ namespace ScenarioGrid.Web.Hosting;
 
 /// <summary>The runs of a folder; new ones are computed by this process, one after the other.</summary>
 /// <param name="root">Folder of runs.</param>
-public sealed class FolderRuns(string root) : IRunSource, IAsyncDisposable
+/// <param name="catalog">The kinds that campaigns may use.</param>
+/// <param name="compute">Computes the missing cells of a run and writes its report.</param>
+public sealed class FolderRuns(string root, ComponentCatalog catalog, Func<RunFolder, CancellationToken, Task> compute)
+    : IRunSource, IAsyncDisposable
 {
     private readonly SemaphoreSlim _turn = new(1, 1);
     private readonly CancellationTokenSource _stop = new();
     private readonly ConcurrentDictionary<string, (CancellationTokenSource Stop, Task Ended)> _begun = [];
+
+    public ComponentCatalog Catalog => catalog;
 
     public bool IsCluster => false;
 
@@ -30,25 +33,25 @@ public sealed class FolderRuns(string root) : IRunSource, IAsyncDisposable
     {
         var old = known.ToDictionary(r => r.Line.Id);
         var all = new List<SeenRun>();
-        foreach (var id in CommonOptions.Ids(root))
+        foreach (var id in RunFolder.ListIds(root))
         {
             var path = Path.Combine(root, id);
             var version = VersionOf(path);
             all.Add(old.TryGetValue(id, out var same) && same.Version == version ? same
-                : new SeenRun(await RunLine.Read(path, DateTime.UtcNow), version));
+                : new SeenRun(await RunLine.Read(path, catalog, DateTime.UtcNow), version));
         }
 
         return all;
     }
 
     public Task<RunFolder> Open(string id, Caller caller, CancellationToken stop) =>
-        RunFolder.Open(Path.Combine(root, id), ComponentCatalog.Default);
+        RunFolder.Open(Path.Combine(root, id), catalog);
 
     public Task<TableSet> FindTablesAsync(IReadOnlyList<string> hashes, Caller caller)
     {
         try
         {
-            var tables = hashes.Select(hash => CommonOptions.Ids(root)
+            var tables = hashes.Select(hash => RunFolder.ListIds(root)
                 .SelectMany(id => TableSet.Read(Path.Combine(root, id), [hash]).All).FirstOrDefault());
             return Task.FromResult(new TableSet(tables.OfType<Table>()));
         }
@@ -63,7 +66,7 @@ public sealed class FolderRuns(string root) : IRunSource, IAsyncDisposable
         var problems = new Problems();
         var tables = await FindTablesAsync(TableReferences.Find(text), caller);
         var bytes = Encoding.UTF8.GetBytes(text);
-        var campaign = CampaignFile.Read("campaign", bytes, ComponentCatalog.Default, problems, tables)
+        var campaign = CampaignFile.Read("campaign", bytes, catalog, problems, tables)
             ?? throw new GridException("INVALID", problems.Sorted()[0].ToString());
         var memory = WorkerMemory.ShareOf(Environment.ProcessorCount);
         if (WorkerMemory.Problem(new ScenarioPlan(campaign), memory) is { } problem)
@@ -112,7 +115,7 @@ public sealed class FolderRuns(string root) : IRunSource, IAsyncDisposable
 
             try
             {
-                await RunCommand.Compute(folder, Environment.ProcessorCount, _ => { }, stop);
+                await compute(folder, stop);
             }
             finally
             {

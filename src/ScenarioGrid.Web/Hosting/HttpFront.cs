@@ -13,7 +13,7 @@ using Microsoft.Extensions.Hosting;
 using Microsoft.Extensions.Logging;
 using OpenTelemetry.Metrics;
 using ScenarioGrid.Client.Contracts;
-using ScenarioGrid.Silo.Hosting;
+using ScenarioGrid.Kernel.Components;
 using ScenarioGrid.Web.Api;
 using ScenarioGrid.Web.Endpoints;
 using ScenarioGrid.Web.Http;
@@ -23,8 +23,8 @@ namespace ScenarioGrid.Web.Hosting;
 
 /// <summary>The way in from outside the trust zone: HTTP with tokens, over the same front that clients inside use.
 /// </summary>
-/// <remarks>Needs an <c>ICampaignFront</c>, an <c>ISiloHealth</c>, a <c>SiloFence</c>, an <c>ILedgerStore</c> and a
-/// <see cref="StoreProbe"/> among the services.</remarks>
+/// <remarks>Requires an <see cref="ICampaignFront"/>, a <see cref="ComponentCatalog"/> and an
+/// <see cref="ILoginKeyStore"/> among the services.</remarks>
 public static class HttpFront
 {
     private const int ConnectionsMax = 1000;
@@ -56,11 +56,12 @@ public static class HttpFront
         services.AddRequestTimeouts(o => o.DefaultPolicy = new RequestTimeoutPolicy
         {
             Timeout = limits.RequestTime,
-            WriteTimeoutResponse = c => HttpProblem.Write(c, HttpProblem.Timeout, "the grid did not answer in time"),
+            WriteTimeoutResponse = c => HttpProblem.Write(c, ErrorCodes.Timeout, "the grid did not answer in time"),
         });
         services.AddOpenTelemetry().WithMetrics(m => m.AddPrometheusExporter());
         OpenApi.AddDocument(services);
         services.AddSingleton<IRunSource>(s => new ClusterRuns(s.GetRequiredService<ICampaignFront>(),
+            s.GetRequiredService<ComponentCatalog>(),
             FormattableString.Invariant($"http://{Environment.MachineName}:{http.Port}"),
             s.GetRequiredService<TimeProvider>()));
         services.AddSingleton<RunBoard>();
@@ -86,17 +87,11 @@ public static class HttpFront
         app.MapEvents();
         app.MapCluster();
         app.MapChecks();
-        app.MapHealth();
         app.MapDocument();
         app.MapLogin();
         app.MapGroup("").RequireAuthorization(Callers.Viewer).WithMetadata(new PageMark()).ExcludeFromDescription()
             .WithMetadata(new RequestTimeoutPolicy { Timeout = PageTime })
             .MapPages(app.Services.GetRequiredService<RunBoard>());
-
-        if (app.Services.GetRequiredService<HttpSettings>().HasDashboard)
-        {
-            app.MapDashboard();
-        }
 
         // The exporter would answer to every verb.
         app.MapPrometheusScrapingEndpoint("/metrics").RequireAuthorization(Callers.Viewer)

@@ -1,26 +1,12 @@
 using System.Globalization;
 using Microsoft.AspNetCore.Http;
 using ScenarioGrid.Client.Contracts;
-using ScenarioGrid.Grains.JobStore;
 
 namespace ScenarioGrid.Web.Http;
-
-/// <summary>The body of every refusal (RFC 9457).</summary>
-/// <param name="Code">For programs.</param>
-/// <param name="Title">The status in words.</param>
-/// <param name="Status">The HTTP status.</param>
-/// <param name="Detail">For people: what is wrong and what to do.</param>
-public sealed record ProblemDocument(string Code, string Title, int Status, string Detail) : ApiDocument;
 
 /// <summary>Turns codes into HTTP statuses, and writes refusals.</summary>
 public static class HttpProblem
 {
-    public const string Unauthenticated = "UNAUTHENTICATED";
-
-    public const string RateLimited = "RATE_LIMITED";
-
-    public const string Timeout = "TIMEOUT";
-
     public const string NotFound = "NOT_FOUND";
 
     private const string ContentType = "application/problem+json";
@@ -32,29 +18,29 @@ public static class HttpProblem
         "UNKNOWN_CAMPAIGN" or "UNKNOWN_CHECK" or "UNKNOWN_SILO" or NotFound => StatusCodes.Status404NotFound,
         "FORBIDDEN" or "ORIGIN" => StatusCodes.Status403Forbidden,
         "INVALID" or "HOST" => StatusCodes.Status400BadRequest,
-        "CONFLICT" or "NOT_ENDED" or TableLedger.Missing => StatusCodes.Status409Conflict,
-        "BUSY" or RateLimited => StatusCodes.Status429TooManyRequests,
+        "CONFLICT" or "NOT_ENDED" or ErrorCodes.TableMissing => StatusCodes.Status409Conflict,
+        "BUSY" or ErrorCodes.RateLimited => StatusCodes.Status429TooManyRequests,
         "STORE_DOWN" => StatusCodes.Status503ServiceUnavailable,
         "STORE_LOST" => StatusCodes.Status410Gone,
         "METHOD" => StatusCodes.Status405MethodNotAllowed,
         "TOO_LARGE" => StatusCodes.Status413PayloadTooLarge,
         "TOO_SLOW" => StatusCodes.Status408RequestTimeout,
-        Timeout => StatusCodes.Status504GatewayTimeout,
-        Unauthenticated => StatusCodes.Status401Unauthorized,
+        ErrorCodes.Timeout => StatusCodes.Status504GatewayTimeout,
+        ErrorCodes.Unauthenticated => StatusCodes.Status401Unauthorized,
         _ => StatusCodes.Status500InternalServerError,
     };
 
     /// <summary>The code of a status that the framework answers with.</summary>
     public static string CodeOf(int status) => status switch
     {
-        StatusCodes.Status401Unauthorized => Unauthenticated,
+        StatusCodes.Status401Unauthorized => ErrorCodes.Unauthenticated,
         StatusCodes.Status403Forbidden => "FORBIDDEN",
         StatusCodes.Status404NotFound => NotFound,
         StatusCodes.Status405MethodNotAllowed => "METHOD",
         StatusCodes.Status408RequestTimeout => "TOO_SLOW",
-        StatusCodes.Status504GatewayTimeout => Timeout,
+        StatusCodes.Status504GatewayTimeout => ErrorCodes.Timeout,
         StatusCodes.Status413PayloadTooLarge => "TOO_LARGE",
-        StatusCodes.Status429TooManyRequests => RateLimited,
+        StatusCodes.Status429TooManyRequests => ErrorCodes.RateLimited,
         >= 500 => GridFault.Internal,
         _ => "INVALID",
     };
@@ -104,7 +90,7 @@ public sealed record GridFault(string Code, string Detail)
         StoreException store => new("STORE_DOWN", store.Message),
         BadHttpRequestException bad => new(HttpProblem.CodeOf(bad.StatusCode), bad.Message),
         ObjectDisposedException => new("STORE_DOWN", "this silo is shutting down; ask again, or another one"),
-        TimeoutException => new(HttpProblem.Timeout, "the grid did not answer in time"),
+        TimeoutException => new(ErrorCodes.Timeout, "the grid did not answer in time"),
         _ => new(Internal, InternalDetail),
     };
 

@@ -1,7 +1,7 @@
 using ScenarioGrid.Analysis.Selection;
 using ScenarioGrid.Engine.Campaigns;
 using ScenarioGrid.Engine.Statistics;
-using ScenarioGrid.Reporting.Comparison;
+using ScenarioGrid.Reporting.Comparisons;
 using ScenarioGrid.Reporting.Formatting;
 using ScenarioGrid.Reporting.Html;
 using ScenarioGrid.Reporting.Summary;

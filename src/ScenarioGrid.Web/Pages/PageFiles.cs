@@ -11,13 +11,26 @@ public static class PageFiles
     public static IReadOnlyDictionary<string, PageFile> All { get; } = ((PageFile[])[
         new PageFile("page.css", "text/css", string.Concat(
             new[] { "report.css", "codemirror.css", "page.css", "path.css", "explore.css", "reference.css" }
-                .Select(HtmlReport.Asset))),
+                .Select(Read))),
         .. new[]
         {
             "page.js", "echarts.js", "report.js", "system.js", "explore-chart.js", "explore.js", "codemirror.js",
             "editor.js", "reference.js",
-        }.Select(name => new PageFile(name, "text/javascript", HtmlReport.Asset(name))),
+        }.Select(name => new PageFile(name, "text/javascript", Read(name))),
     ]).ToDictionary(f => f.Name);
+
+    /// <summary>Reads a file of the pages, or one that they share with the offline report.</summary>
+    private static string Read(string name)
+    {
+        using var stream = typeof(PageFiles).Assembly.GetManifestResourceStream($"ScenarioGrid.Web.{name}");
+        if (stream is null)
+        {
+            return HtmlReport.Asset(name);
+        }
+
+        using var reader = new StreamReader(stream, Encoding.UTF8);
+        return reader.ReadToEnd().ReplaceLineEndings("\n");
+    }
 }
 
 /// <summary>A file of the pages.</summary>

@@ -9,7 +9,7 @@ namespace ScenarioGrid.Web.Pages;
 
 /// <summary>What there is to say of one kind, crisis, statistic or unit: the same that explain prints, with links.
 /// </summary>
-public static partial class ReferenceEntryPage
+internal sealed partial class ReferenceEntryPage(ReferenceIndex index)
 {
     private static readonly Dictionary<string, (string Title, string About, bool IsOpen)> Tables = new()
     {
@@ -30,10 +30,10 @@ public static partial class ReferenceEntryPage
     /// <summary>The page; null when nothing has that name.</summary>
     /// <param name="name">Name as in a campaign file.</param>
     /// <param name="examples">Names of campaigns that use it.</param>
-    public static string? Of(string name, IReadOnlyList<string> examples)
+    public string? Of(string name, IReadOnlyList<string> examples)
     {
         ArgumentNullException.ThrowIfNull(examples);
-        if (ReferenceIndex.Glossary.Find(name) is not { } page)
+        if (index.Glossary.Find(name) is not { } page)
         {
             return null;
         }
@@ -65,22 +65,22 @@ public static partial class ReferenceEntryPage
     }
 
     /// <summary>The page for a name that nothing has.</summary>
-    public static string Missing(string name) => PageFrame.Begin("Reference", ReferencePage.Address, "reference", null)
-        .Add($"<header><h1>Reference</h1></header><main><p>{ReferenceIndex.Glossary.Missing(name)}</p>")
+    public string Missing(string name) => PageFrame.Begin("Reference", ReferencePage.Address, "reference", null)
+        .Add($"<header><h1>Reference</h1></header><main><p>{index.Glossary.Missing(name)}</p>")
         .Add($"<p><a href=\"{ReferencePage.Address}\">Everything there is</a></p></main>").End();
 
-    private static Markup Group(Explanation page)
+    private Markup Group(Explanation page)
     {
-        var group = ReferenceIndex.Groups.FirstOrDefault(g => g.Entries.Any(e => e.Name == page.Subject)).Name;
+        var group = index.Groups.FirstOrDefault(g => g.Entries.Any(e => e.Name == page.Subject)).Name;
         var owner = page.Subject.Split('.')[0];
         return group is not null
             ? new($"<a href=\"{ReferencePage.Address}#{ReferencePage.Id(group)}\">"
                 + $"{Html.Encode(Wording.Capital(page.What))}</a>")
-            : ReferenceIndex.Names.Contains(owner) ? new($"{Html.Encode(Wording.Capital(page.What))} of {Link(owner)}")
+            : index.Names.Contains(owner) ? new($"{Html.Encode(Wording.Capital(page.What))} of {Link(owner)}")
             : new(Html.Encode(Wording.Capital(page.What)));
     }
 
-    private static void Facts(Explanation page, Html html)
+    private void Facts(Explanation page, Html html)
     {
         if (page.Facts.Count > 0)
         {
@@ -95,9 +95,9 @@ public static partial class ReferenceEntryPage
     }
 
     /// <summary>Who can name a component, and whom a shock can strike.</summary>
-    private static void Coupled(string name, Html html)
+    private void Coupled(string name, Html html)
     {
-        var catalog = ComponentCatalog.Default;
+        var catalog = index.Catalog;
         var (about, others) = catalog.Components.TryGetValue(name, out var kind)
             ? ("Can be named by", Couplings.Users(catalog, kind))
             : catalog.Shocks.TryGetValue(name, out var shock) ? ("Can strike", Couplings.Struck(catalog, shock))
@@ -108,7 +108,7 @@ public static partial class ReferenceEntryPage
         }
     }
 
-    private static void Remarks(Explanation page, Html html)
+    private void Remarks(Explanation page, Html html)
     {
         foreach (var passage in page.Remarks)
         {
@@ -117,10 +117,10 @@ public static partial class ReferenceEntryPage
         }
     }
 
-    private static void Table(Explanation page, FactTable table, HashSet<string> ids, Html html)
+    private void Table(Explanation page, FactTable table, HashSet<string> ids, Html html)
     {
         var (title, about, isOpen) = Tables.GetValueOrDefault(table.Name, (Wording.Capital(table.Name), "", true));
-        var slots = table.Name == "slots" ? ComponentCatalog.Default.Components[page.Subject].Slots : [];
+        var slots = table.Name == "slots" ? index.Catalog.Components[page.Subject].Slots : [];
         string[] more = slots.Count > 0 ? ["kinds"] : [];
         html.Section(ReferencePage.Id(title), title, () =>
         {
@@ -135,11 +135,11 @@ public static partial class ReferenceEntryPage
         });
     }
 
-    private static Markup Kinds(SlotInfo slot) =>
-        List(Couplings.Fitting(ComponentCatalog.Default, slot), ReferencePage.AddressOf);
+    private Markup Kinds(SlotInfo slot) =>
+        List(Couplings.Fitting(index.Catalog, slot), ReferencePage.AddressOf);
 
     /// <summary>All of a text, also what a terminal has no room for.</summary>
-    private static Markup Cell(Shown shown, string subject, bool isKind)
+    private Markup Cell(Shown shown, string subject, bool isKind)
     {
         var text = shown.Value as string ?? shown.Text;
         return isKind ? Link(text) : Linked(text, subject);
@@ -152,9 +152,9 @@ public static partial class ReferenceEntryPage
         new(string.Join(", ", names.Select(n => $"<a href=\"{address(n)}\">{Html.Encode(n)}</a>")));
 
     /// <summary>A text whose names of kinds lead to their pages.</summary>
-    private static Markup Linked(string text, string subject) =>
+    private Markup Linked(string text, string subject) =>
         new(Hyphenated().Replace(Html.Encode(text), m =>
-            m.Value != subject && ReferenceIndex.Names.Contains(m.Value) ? Link(m.Value).Text : m.Value));
+            m.Value != subject && index.Names.Contains(m.Value) ? Link(m.Value).Text : m.Value));
 
     [GeneratedRegex(@"(?<![\w-])[a-z0-9]+(-[a-z0-9]+)+(?![\w-])")]
     private static partial Regex Hyphenated();

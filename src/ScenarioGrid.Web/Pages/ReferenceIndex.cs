@@ -4,29 +4,39 @@ using ScenarioGrid.Reporting.Reference;
 namespace ScenarioGrid.Web.Pages;
 
 /// <summary>Everything that the reference lists, in groups, and how it is searched.</summary>
-internal static class ReferenceIndex
+internal sealed class ReferenceIndex
 {
-    private static readonly ComponentCatalog Catalog = ComponentCatalog.Default;
+    /// <summary>Lists the kinds of a catalog together with crises, statistics, units and keywords.</summary>
+    public ReferenceIndex(ComponentCatalog catalog)
+    {
+        Catalog = catalog;
+        Glossary = new Glossary(catalog);
+        Groups = [.. Read()];
+        var withPages = Groups.SelectMany(group => group.Entries).Where(entry => entry.HasPage);
+        Names = withPages.Select(entry => entry.Name).ToHashSet(StringComparer.Ordinal);
+    }
+
+    /// <summary>The kinds that are listed.</summary>
+    public ComponentCatalog Catalog { get; }
 
     /// <summary>What has a page.</summary>
-    public static Glossary Glossary { get; } = new(Catalog);
+    public Glossary Glossary { get; }
 
     /// <summary>Families in the order of a tick, then what strikes them, then the words of a campaign file.</summary>
-    public static IReadOnlyList<(string Name, IReadOnlyList<Entry> Entries)> Groups { get; } = [.. Read()];
+    public IReadOnlyList<(string Name, IReadOnlyList<Entry> Entries)> Groups { get; }
 
     /// <summary>Names that texts can link to: all with a page that nobody takes for an ordinary word.</summary>
-    public static IReadOnlySet<string> Names { get; } = Groups.SelectMany(g => g.Entries)
-        .Where(e => e.HasPage).Select(e => e.Name).ToHashSet(StringComparer.Ordinal);
+    public IReadOnlySet<string> Names { get; }
 
     /// <summary>The groups with what is like a text, and the parts by which it is.</summary>
-    public static IReadOnlyList<(string Name, IReadOnlyList<Found> Entries)> Search(string text)
+    public IReadOnlyList<(string Name, IReadOnlyList<Found> Entries)> Search(string text)
     {
         var words = text.Split(' ', StringSplitOptions.RemoveEmptyEntries | StringSplitOptions.TrimEntries);
         return [.. Groups.Select(g => (g.Name, (IReadOnlyList<Found>)[.. g.Entries.Select(e => e.Find(words))
             .OfType<Found>()])).Where(g => g.Item2.Count > 0)];
     }
 
-    private static IEnumerable<(string, IReadOnlyList<Entry>)> Read()
+    private IEnumerable<(string, IReadOnlyList<Entry>)> Read()
     {
         var tables = Glossary.All().Tables.ToDictionary(t => t.Name, t => t.Rows);
         foreach (var family in tables["kinds"].GroupBy(r => r[0].Text))
@@ -46,7 +56,7 @@ internal static class ReferenceIndex
             [.. FileWords.All.Select(w => new Entry(w.Name, w.Meaning.TrimEnd('.'), w.Example, [], false))]);
     }
 
-    private static Entry Kind(string name, string meaning)
+    private Entry Kind(string name, string meaning)
     {
         var kind = Catalog.Components.GetValueOrDefault(name) ?? Catalog.Shocks[name];
         return new Entry(name, meaning, "",

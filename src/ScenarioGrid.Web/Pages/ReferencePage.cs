@@ -3,7 +3,7 @@ using ScenarioGrid.Reporting.Html;
 namespace ScenarioGrid.Web.Pages;
 
 /// <summary>The list of everything that campaigns are made of; each has a page of its own.</summary>
-public static class ReferencePage
+internal static class ReferencePage
 {
     /// <summary>Where it is.</summary>
     public const string Address = "/reference";
@@ -12,8 +12,9 @@ public static class ReferencePage
     private const int PartsMost = 6;
 
     /// <summary>The page.</summary>
+    /// <param name="index">The entries of the reference.</param>
     /// <param name="text">What is searched for, or nothing.</param>
-    public static string Of(string text)
+    public static string Of(ReferenceIndex index, string text)
     {
         ArgumentNullException.ThrowIfNull(text);
         var html = PageFrame.Begin("Reference", Address, "reference", null, "reference.js");
@@ -22,7 +23,7 @@ public static class ReferencePage
         html.Add($"<form id=\"find\" action=\"{Address}\" role=\"search\"><input type=\"search\" name=\"text\"");
         html.Add($"value=\"{text}\" placeholder=\"bad debt, oracle, window\" aria-label=\"Search the reference\" />");
         html.Add($"<button>Search</button></form></header><main>");
-        var groups = ReferenceIndex.Search(text);
+        var groups = index.Search(text);
         html.Add($"<p class=\"groups\">");
         foreach (var (name, _) in groups)
         {

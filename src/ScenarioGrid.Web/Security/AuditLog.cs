@@ -2,7 +2,6 @@ using System.Security.Cryptography;
 using Microsoft.AspNetCore.Http;
 using Microsoft.Extensions.Logging;
 using ScenarioGrid.Client.Contracts;
-using ScenarioGrid.Silo.Logging;
 
 namespace ScenarioGrid.Web.Security;
 
@@ -11,7 +10,10 @@ namespace ScenarioGrid.Web.Security;
 /// line is written when the change is made, and only the request ends with its caller.</remarks>
 public sealed class AuditLog(ILoggerFactory loggers)
 {
-    private readonly ILogger _log = loggers.CreateLogger(LogLines.Audit);
+    /// <summary>The log category of audit events.</summary>
+    public const string Category = "audit";
+
+    private readonly ILogger _log = loggers.CreateLogger(Category);
 
     /// <summary>A campaign is handed in.</summary>
     /// <param name="context">The request.</param>

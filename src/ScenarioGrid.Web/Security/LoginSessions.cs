@@ -3,7 +3,6 @@ using System.Globalization;
 using System.Security.Cryptography;
 using System.Text;
 using ScenarioGrid.Client.Contracts;
-using ScenarioGrid.Grains.JobStore;
 
 namespace ScenarioGrid.Web.Security;
 
@@ -17,12 +16,10 @@ namespace ScenarioGrid.Web.Security;
 /// <param name="access">The accepted tokens.</param>
 /// <param name="store">The store that holds the signing key.</param>
 /// <param name="time">The clock.</param>
-public sealed class LoginSessions(Access access, ILedgerStore store, TimeProvider time)
+public sealed class LoginSessions(Access access, ILoginKeyStore store, TimeProvider time)
 {
     /// <summary>The time from a login to the end of its session.</summary>
     public static readonly TimeSpan Lifetime = TimeSpan.FromHours(2);
-
-    private const int KeyBytes = 32;
 
     /// <summary>The key is read again at this interval, so that silos agree on it after a restore.</summary>
     private static readonly TimeSpan KeyRefreshInterval = TimeSpan.FromMinutes(1);
@@ -73,7 +70,7 @@ public sealed class LoginSessions(Access access, ILedgerStore store, TimeProvide
         byte[] key;
         try
         {
-            key = await ReadOrCreateKeyAsync();
+            key = await store.ReadOrCreateKeyAsync();
         }
         catch (StoreException e)
         {
@@ -83,22 +80,6 @@ public sealed class LoginSessions(Access access, ILedgerStore store, TimeProvide
 
         _key = new CachedKey(key, time.GetTimestamp());
         return key;
-    }
-
-    private async Task<byte[]> ReadOrCreateKeyAsync()
-    {
-        while (true)
-        {
-            var record = (await store.Read(LedgerKeys.LoginKey))[0];
-            if (record.Value is { } key)
-            {
-                return key;
-            }
-
-            // If several silos race, one write succeeds and all of them read that key.
-            var newKey = RandomNumberGenerator.GetBytes(KeyBytes);
-            await store.Apply(new StoreChange(LedgerKeys.LoginKey, record.Version, newKey));
-        }
     }
 
     private sealed record CachedKey(byte[] Value, long ReadAt);

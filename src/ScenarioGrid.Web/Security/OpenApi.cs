@@ -4,7 +4,7 @@ using Microsoft.AspNetCore.OpenApi;
 using Microsoft.AspNetCore.Routing;
 using Microsoft.Extensions.DependencyInjection;
 using Microsoft.OpenApi;
-using ScenarioGrid.Web.Http;
+using ScenarioGrid.Client.Contracts;
 
 namespace ScenarioGrid.Web.Security;
 

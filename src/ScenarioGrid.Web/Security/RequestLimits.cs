@@ -1,7 +1,7 @@
 using System.Threading.RateLimiting;
 using Microsoft.AspNetCore.Http;
 using Microsoft.AspNetCore.RateLimiting;
-using ScenarioGrid.Grains.JobStore;
+using ScenarioGrid.Client.Contracts;
 using ScenarioGrid.Web.Http;
 
 namespace ScenarioGrid.Web.Security;
@@ -9,7 +9,7 @@ namespace ScenarioGrid.Web.Security;
 /// <summary>How often one token may ask this silo.</summary>
 /// <remarks>
 /// They keep one silo answering, so each counts for itself: a shared count would cost a store operation a request.
-/// What an owner may have over the cluster is in <see cref="AdmissionLimits"/>. The one caller of a silo without
+/// What an owner may have over the cluster is in the admission limits of the cluster. The one caller of a silo without
 /// tokens owns the machine and is not limited.
 /// </remarks>
 public static class RequestLimits
@@ -31,7 +31,7 @@ public static class RequestLimits
         {
             var wait = rejected.Lease.TryGetMetadata(MetadataName.RetryAfter, out var after) ? after : DefaultWait;
             await HttpProblem.Write(
-                rejected.HttpContext, HttpProblem.RateLimited, "this token asks more often than it may", wait);
+                rejected.HttpContext, ErrorCodes.RateLimited, "this token asks more often than it may", wait);
         };
     }
 

@@ -79,14 +79,14 @@ public sealed class TokenAuthentication(
 
         if (failures.Count(Context.Connection.RemoteIpAddress) is { } wait)
         {
-            await HttpProblem.Write(Context, HttpProblem.RateLimited, "too many refused tokens", wait);
+            await HttpProblem.Write(Context, ErrorCodes.RateLimited, "too many refused tokens", wait);
             return;
         }
 
         var reason = Request.Headers.Authorization.Count == 0 ? "no token" : "no such token, or its time is over";
         audit.Denied(Context, reason);
         Response.Headers.WWWAuthenticate = "Bearer";
-        await HttpProblem.Write(Context, HttpProblem.Unauthenticated, $"{reason}; send Authorization: Bearer sg_...");
+        await HttpProblem.Write(Context, ErrorCodes.Unauthenticated, $"{reason}; send Authorization: Bearer sg_...");
     }
 
     protected override async Task HandleForbiddenAsync(AuthenticationProperties properties)

@@ -3,7 +3,7 @@ using ScenarioGrid.Cli.Output;
 using ScenarioGrid.Engine.Diagnostics;
 using ScenarioGrid.Engine.Loading;
 using ScenarioGrid.Engine.Simulation;
-using ScenarioGrid.Kernel.Components;
+using ScenarioGrid.Models;
 
 namespace ScenarioGrid.Cli.Tests.Commands;
 
@@ -12,7 +12,7 @@ namespace ScenarioGrid.Cli.Tests.Commands;
 public class AskingCommandTests(SmallRun run)
 {
     public static TheoryData<string> Kinds =>
-        [.. ComponentCatalog.Default.Components.Keys.Concat(ComponentCatalog.Default.Shocks.Keys)
+        [.. BuiltInComponents.Catalog.Components.Keys.Concat(BuiltInComponents.Catalog.Shocks.Keys)
             .Order(StringComparer.Ordinal)];
 
     [Fact]
@@ -42,7 +42,7 @@ public class AskingCommandTests(SmallRun run)
         // The calibrated block allocates by the clock; the plan itself must not.
         var problems = new Problems();
         var bytes = await File.ReadAllBytesAsync(SmallRun.File);
-        var source = CampaignSource.Open(SmallRun.File, bytes, ComponentCatalog.Default, problems)!;
+        var source = CampaignSource.Open(SmallRun.File, bytes, BuiltInComponents.Catalog, problems)!;
         source.Bind([], problems);
         var before = GC.GetAllocatedBytesForCurrentThread();
         var plan = new ScenarioPlan(source.Bind([Windows, Fees], problems)!);
@@ -95,9 +95,9 @@ public class AskingCommandTests(SmallRun run)
         using var json = JsonDocument.Parse((await ConsoleRun.Of("explain", "-o", "json")).Expect(Exit.Ok).Out);
         string[] Names(string table) =>
             [.. json.RootElement.GetProperty(table).EnumerateArray().Select(r => r.GetProperty("name").GetString()!)];
-        Assert.Equal(ComponentCatalog.Default.Components.Keys.Order(StringComparer.Ordinal), Names("kinds")
+        Assert.Equal(BuiltInComponents.Catalog.Components.Keys.Order(StringComparer.Ordinal), Names("kinds")
             .Concat(Names("attacks")).Order(StringComparer.Ordinal));
-        Assert.Equal(ComponentCatalog.Default.Shocks.Keys.Order(StringComparer.Ordinal), Names("shocks"));
+        Assert.Equal(BuiltInComponents.Catalog.Shocks.Keys.Order(StringComparer.Ordinal), Names("shocks"));
         Assert.Contains("es99", Names("statistics"));
         Assert.Contains("html", Names("formats"));
     }

@@ -1,5 +1,5 @@
 using ScenarioGrid.Cli.Output;
-using ScenarioGrid.Kernel.Components;
+using ScenarioGrid.Models;
 using ScenarioGrid.Storage;
 
 namespace ScenarioGrid.Cli.Tests.Commands;
@@ -49,7 +49,7 @@ public sealed class BrokenOffRunTests(SmallRun unbroken) : IDisposable
 
     private async Task<Ended> RunUntilSignalAsync(string signal)
     {
-        using (var model = await RunFolder.Open(unbroken.Run, ComponentCatalog.Default))
+        using (var model = await RunFolder.Open(unbroken.Run, BuiltInComponents.Catalog))
         {
             RunFolder.Create(_folder.Path, Id, model.Campaign, model.Manifest.BlockPaths, DateTime.UtcNow).Dispose();
         }

@@ -10,7 +10,7 @@ using ScenarioGrid.Engine.Diagnostics;
 using ScenarioGrid.Engine.Loading;
 using ScenarioGrid.Engine.Simulation;
 using ScenarioGrid.Engine.Statistics;
-using ScenarioGrid.Kernel.Components;
+using ScenarioGrid.Models;
 using ScenarioGrid.Storage;
 
 namespace ScenarioGrid.Cli.Tests.Commands;
@@ -116,7 +116,7 @@ public sealed class ClusterSearchTests : IAsyncLifetime, IDisposable
     public async Task An_upgrade_between_rounds_stops_the_search_and_the_next_start_uses_only_the_new_engine()
     {
         _afterRound = (campaign, round) =>
-            campaign.Status = campaign.Status with { Engine = round == 1 ? RunFolder.EngineVersion : OtherEngine };
+            campaign.Status = campaign.Status with { Engine = round == 1 ? ClusterVersion.Compute(BuiltInComponents.Catalog) : OtherEngine };
 
         var stopped = (await BreakAsync()).Expect(Exit.Failed);
 
@@ -209,7 +209,7 @@ public sealed class ClusterSearchTests : IAsyncLifetime, IDisposable
     private static IReadOnlyList<CellResult> Compute(CampaignSubmission submission)
     {
         var text = Encoding.UTF8.GetBytes(submission.Text);
-        var campaign = CampaignFile.Read("round", text, ComponentCatalog.Default, new Problems())!;
+        var campaign = CampaignFile.Read("round", text, BuiltInComponents.Catalog, new Problems())!;
         var plan = new ScenarioPlan(campaign, submission.BlockPaths);
         var cells = Enumerable.Range(0, (int)plan.Cells.Count).Select(cell => (long)cell);
         var runner = new CellRunner(plan, ScenarioFactory.Instances(plan), cells);

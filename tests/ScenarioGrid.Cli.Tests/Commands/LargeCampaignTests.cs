@@ -7,7 +7,7 @@ using ScenarioGrid.Engine.Campaigns;
 using ScenarioGrid.Engine.Diagnostics;
 using ScenarioGrid.Engine.Loading;
 using ScenarioGrid.Engine.Statistics;
-using ScenarioGrid.Kernel.Components;
+using ScenarioGrid.Models;
 using ScenarioGrid.Storage;
 
 namespace ScenarioGrid.Cli.Tests.Commands;
@@ -32,7 +32,7 @@ public class LargeCampaignTests
         using var folder = new TempFolder();
         await File.WriteAllTextAsync(folder["big.yaml"], text);
         var campaign = CampaignFile.Read(
-            "big", Encoding.UTF8.GetBytes(text), ComponentCatalog.Default, new Problems())!;
+            "big", Encoding.UTF8.GetBytes(text), BuiltInComponents.Catalog, new Problems())!;
         var grid = new CellGrid(campaign.Sweep, campaign.Seed);
         var estimates = campaign.Measures.Count * campaign.Statistics.Count;
         await using var cluster = await FakeCluster.Start();

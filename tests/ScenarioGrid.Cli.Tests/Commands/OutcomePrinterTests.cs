@@ -1,6 +1,6 @@
 using ScenarioGrid.Analysis.Assessment;
 using ScenarioGrid.Cli.Output;
-using ScenarioGrid.Kernel.Components;
+using ScenarioGrid.Models;
 using ScenarioGrid.Reporting;
 using ScenarioGrid.Storage;
 
@@ -48,7 +48,7 @@ public class OutcomePrinterTests(SmallRun run)
 
     private async Task<RunOutcome> Outcome()
     {
-        using var folder = await RunFolder.Open(run.Run, ComponentCatalog.Default);
+        using var folder = await RunFolder.Open(run.Run, BuiltInComponents.Catalog);
         return Pipeline.Outcome(folder, withSeries: false);
     }
 

@@ -1,3 +1,4 @@
+using ScenarioGrid.Cli.Commands.Runs;
 using ScenarioGrid.Cli.Output;
 using ScenarioGrid.Cli.Tests.Connection;
 using ScenarioGrid.Cli.Tests.Pages;
@@ -5,11 +6,9 @@ using ScenarioGrid.Client;
 using ScenarioGrid.Client.Contracts;
 using ScenarioGrid.Engine.MarketData;
 using ScenarioGrid.Grains.Hosting;
-using ScenarioGrid.Grains.JobStore;
-using ScenarioGrid.Kernel.Components;
+using ScenarioGrid.Models;
 using ScenarioGrid.Storage;
 using ScenarioGrid.Web.Endpoints;
-using ScenarioGrid.Web.Hosting;
 using ScenarioGrid.Web.Pages;
 
 namespace ScenarioGrid.Cli.Tests.Commands;
@@ -29,7 +28,7 @@ public sealed class PriceTableTests : IDisposable
     public async Task A_year_of_minute_bars_gives_the_same_results_locally_and_on_a_cluster()
     {
         WriteCampaign(MinutesPerYear);
-        await using var grid = await EmbeddedGrid.Start(ComponentCatalog.Default, workers: 1);
+        await using var grid = await EmbeddedGrid.Start(BuiltInComponents.Catalog, workers: 1);
         await using var cluster = await FakeCluster.StartForAsync(grid.Front);
         string[] remote = ["--cluster", cluster.Address, "--runs", _folder["remote"]];
 
@@ -43,7 +42,7 @@ public sealed class PriceTableTests : IDisposable
         Assert.NotNull(local.ResultHash);
         Assert.Equal(local.ResultHash, RunManifest.Read(_folder["remote/year/manifest.json"]).ResultHash);
         (await ConsoleRun.Of("verify", "year", "--runs", _folder["remote"])).Expect(Exit.Ok);
-        await AssertPagesAsync(new ClusterRuns(grid.Front, cluster.Address, TimeProvider.System), "year");
+        await AssertPagesAsync(new ClusterRuns(grid.Front, BuiltInComponents.Catalog, cluster.Address, TimeProvider.System), "year");
 
         var table = new FileInfo(Directory.GetFiles(_folder["remote/year/tables"])[0]);
         Assert.True(table.Length > 4 * TableChunk.MaxBytes);
@@ -68,7 +67,7 @@ public sealed class PriceTableTests : IDisposable
         (await ConsoleRun.Of(["trace", .. run, "--cell", "0"])).Expect(Exit.Ok);
         (await ConsoleRun.Of(["report", .. run])).Expect(Exit.Ok);
         (await ConsoleRun.Of(["resume", .. run, "--paths", "32"])).Expect(Exit.Ok);
-        await AssertPagesAsync(new FolderRuns(_folder["runs"]), "small");
+        await AssertPagesAsync(UiCommand.OpenFolder(_folder["runs"]), "small");
 
         var table = Directory.GetFiles(_folder["runs/small/tables"])[0];
         await File.AppendAllTextAsync(table, "x");
@@ -81,7 +80,7 @@ public sealed class PriceTableTests : IDisposable
     public async Task A_search_on_a_cluster_uploads_its_tables_and_leaves_none_behind()
     {
         WriteCampaign(500);
-        await using var grid = await EmbeddedGrid.Start(ComponentCatalog.Default, workers: 1);
+        await using var grid = await EmbeddedGrid.Start(BuiltInComponents.Catalog, workers: 1);
         await using var cluster = await FakeCluster.StartForAsync(grid.Front);
         string[] run = ["found", "--runs", _folder["runs"]];
 
@@ -109,7 +108,7 @@ public sealed class PriceTableTests : IDisposable
     }
 
     private static async Task AssertNotStoredAsync(ICampaignFront front, string hash) => Assert.Equal(
-        TableLedger.Missing,
+        ErrorCodes.TableMissing,
         (await Assert.ThrowsAsync<GridException>(() => front.ReadTable(hash, 0, null, Caller.Local))).Code);
 
     /// <summary>Opens the pages that run paths again, and checks and starts the campaign as the editor does.</summary>

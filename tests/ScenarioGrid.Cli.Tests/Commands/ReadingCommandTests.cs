@@ -1,7 +1,7 @@
 using System.Text.Json;
 using Parquet;
 using ScenarioGrid.Cli.Output;
-using ScenarioGrid.Kernel.Components;
+using ScenarioGrid.Models;
 using ScenarioGrid.Storage;
 
 namespace ScenarioGrid.Cli.Tests.Commands;
@@ -109,7 +109,7 @@ public class ReadingCommandTests(SmallRun run)
     public async Task Verify_finds_a_result_with_one_bit_changed()
     {
         using var copy = new TempFolder();
-        using (var source = await RunFolder.Open(run.Run, ComponentCatalog.Default))
+        using (var source = await RunFolder.Open(run.Run, BuiltInComponents.Catalog))
         using (var forged = RunFolder.Create(copy.Path, "forged", source.Campaign, 128, DateTime.UnixEpoch))
         {
             forged.Add([.. source.Results.Select(r => r.Cell != 4 ? r : r with

@@ -3,7 +3,7 @@ using System.Text;
 using System.Text.Json;
 using System.Text.Json.Nodes;
 using ScenarioGrid.Cli.Output;
-using ScenarioGrid.Kernel.Components;
+using ScenarioGrid.Models;
 using ScenarioGrid.Storage;
 
 namespace ScenarioGrid.Cli.Tests.Commands;
@@ -41,7 +41,7 @@ public class ResumeCommandTests(SmallRun run)
     public async Task A_run_that_is_being_computed_is_left_alone()
     {
         using var copy = Copy();
-        using var held = await RunFolder.Open(copy["done"], ComponentCatalog.Default);
+        using var held = await RunFolder.Open(copy["done"], BuiltInComponents.Catalog);
         held.Resume(DateTime.UnixEpoch);
         var ended = (await ConsoleRun.Of("resume", "done", "--runs", copy.Path)).Expect(Exit.NotFound);
         Assert.Equal("done is being computed by another process right now", Assert.Single(ended.ErrorLines));

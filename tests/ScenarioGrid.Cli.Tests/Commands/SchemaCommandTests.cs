@@ -2,6 +2,7 @@ using System.Text.Json.Nodes;
 using ScenarioGrid.Cli.Output;
 using ScenarioGrid.Engine.Diagnostics;
 using ScenarioGrid.Engine.Yaml;
+using ScenarioGrid.Models;
 using ScenarioGrid.Reporting.Reference;
 using ScenarioGrid.Web.Endpoints;
 
@@ -9,7 +10,7 @@ namespace ScenarioGrid.Cli.Tests.Commands;
 
 public class SchemaCommandTests
 {
-    private static readonly JsonObject s_schema = (JsonObject)JsonNode.Parse(Documents.Schema)!;
+    private static readonly JsonObject s_schema = (JsonObject)JsonNode.Parse(Documents.CreateSchema(BuiltInComponents.Catalog))!;
 
     public static TheoryData<string> Good => [.. ExampleCampaigns.Names];
 

@@ -4,7 +4,7 @@ using ScenarioGrid.Engine.Diagnostics;
 using ScenarioGrid.Engine.Loading;
 using ScenarioGrid.Engine.Simulation;
 using ScenarioGrid.Engine.Statistics;
-using ScenarioGrid.Kernel.Components;
+using ScenarioGrid.Models;
 using ScenarioGrid.Reporting.Tracing;
 using ScenarioGrid.Storage;
 
@@ -63,7 +63,7 @@ public class TraceCommandTests(SmallRun run)
     public async Task The_paths_that_are_traced_are_those_that_the_run_was_made_of()
     {
         var plan = Plan();
-        using var folder = await RunFolder.Open(run.Run, ComponentCatalog.Default);
+        using var folder = await RunFolder.Open(run.Run, BuiltInComponents.Catalog);
         double[][] paths = [.. Enumerable.Range(0, plan.Campaign.Paths)
             .Select(p => PathTrace.Replay(plan, 7, p, (_, _, _) => { }))];
         double[][] values = [.. plan.Campaign.Measures.Select((_, m) => paths.Select(p => p[m]).ToArray())];
@@ -126,5 +126,5 @@ public class TraceCommandTests(SmallRun run)
         Assert.Single((await ConsoleRun.Of(["trace", SmallRun.File, .. args])).Expect(exit).ErrorLines));
 
     private static ScenarioPlan Plan() => new(CampaignFile.Read(
-        File.ReadAllText(SmallRun.File), ComponentCatalog.Default, new Problems())!);
+        File.ReadAllText(SmallRun.File), BuiltInComponents.Catalog, new Problems())!);
 }

@@ -3,7 +3,7 @@ using System.Text.Json;
 using ScenarioGrid.Cli.Output;
 using ScenarioGrid.Engine.Diagnostics;
 using ScenarioGrid.Engine.Loading;
-using ScenarioGrid.Kernel.Components;
+using ScenarioGrid.Models;
 using ScenarioGrid.Tests;
 
 namespace ScenarioGrid.Cli.Tests.Commands;
@@ -28,7 +28,7 @@ public class ValidateCommandTests
 
         // The command has compiled the code, so this measures only the work on the file.
         var bytes = await File.ReadAllBytesAsync(file);
-        var work = WorkClock.Measure(() => CampaignFile.Read(file, bytes, ComponentCatalog.Default, new Problems()));
+        var work = WorkClock.Measure(() => CampaignFile.Read(file, bytes, BuiltInComponents.Catalog, new Problems()));
 
         Assert.InRange(work, TimeSpan.Zero, s_most);
         Assert.Equal(File.ReadAllLines(Path.Combine(BadFolder, name + ".expected")).Select(l => $"{file}:{l}"),

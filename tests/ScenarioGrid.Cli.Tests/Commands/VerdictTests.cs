@@ -4,7 +4,7 @@ using ScenarioGrid.Cli.Tests.Connection;
 using ScenarioGrid.Client.Contracts;
 using ScenarioGrid.Engine.Statistics;
 using ScenarioGrid.Grains.Hosting;
-using ScenarioGrid.Kernel.Components;
+using ScenarioGrid.Models;
 using ScenarioGrid.Storage;
 using ScenarioGrid.Web.Api;
 
@@ -43,7 +43,7 @@ public sealed class VerdictTests(SmallRun small) : IDisposable
         (await ConsoleRun.Of("resume", Id, "--runs", Runs)).Expect(exitCode);
 
         Directory.Delete(Runs, recursive: true);
-        await using var grid = await EmbeddedGrid.Start(ComponentCatalog.Default, workers: 1);
+        await using var grid = await EmbeddedGrid.Start(BuiltInComponents.Catalog, workers: 1);
         await using var cluster = await FakeCluster.StartForAsync(grid.Front);
         await AssertClusterAsync(cluster, campaign, expected);
     }
@@ -118,7 +118,7 @@ public sealed class VerdictTests(SmallRun small) : IDisposable
     {
         (await ConsoleRun.Of("run", VerdictFile, "--set", "current={b.liquidity: 20M USD}", "--runs", Runs))
             .Expect(Exit.Ok);
-        await using var grid = await EmbeddedGrid.Start(ComponentCatalog.Default, workers: 1);
+        await using var grid = await EmbeddedGrid.Start(BuiltInComponents.Catalog, workers: 1);
         await using var cluster = await FakeCluster.StartForAsync(grid.Front);
         string[] submit = ["submit", VerdictFile, "--runs", Runs, "--cluster", cluster.Address];
 
@@ -132,7 +132,7 @@ public sealed class VerdictTests(SmallRun small) : IDisposable
     [Fact]
     public async Task An_interrupted_run_whose_cells_pass_so_far_is_incomplete()
     {
-        using (var whole = await RunFolder.Open(small.Run, ComponentCatalog.Default))
+        using (var whole = await RunFolder.Open(small.Run, BuiltInComponents.Catalog))
         using (var part = RunFolder.Create(Runs, Id, whole.Campaign, whole.Manifest.BlockPaths, DateTime.UtcNow))
         {
             part.Add([.. whole.Results.SkipLast(1)]);
@@ -204,7 +204,7 @@ public sealed class VerdictTests(SmallRun small) : IDisposable
         Assert.Equal(expected.Status, Parse(lines.OutLines[0]).GetProperty("runStatus").GetString());
 
         // Runs that are too large for a report are summarised by this class instead.
-        using var folder = await RunFolder.Open(Path.Combine(Runs, Id), ComponentCatalog.Default);
+        using var folder = await RunFolder.Open(Path.Combine(Runs, Id), BuiltInComponents.Catalog);
         Assert.Equal(expected.Status, RunTally.Compute(folder).Assessment.Status.ToCode());
     }
 

@@ -4,7 +4,7 @@ using ScenarioGrid.Engine.Campaigns;
 using ScenarioGrid.Engine.Diagnostics;
 using ScenarioGrid.Engine.Loading;
 using ScenarioGrid.Engine.Statistics;
-using ScenarioGrid.Kernel.Components;
+using ScenarioGrid.Models;
 using ScenarioGrid.Storage;
 
 namespace ScenarioGrid.Cli.Tests.Commands;
@@ -33,7 +33,7 @@ public sealed class WideRunTests : IDisposable
     [Fact]
     public async Task Results_are_stored_in_few_columns_and_read_back_bit_for_bit()
     {
-        using var run = await RunFolder.Open(_folder["wide"], ComponentCatalog.Default);
+        using var run = await RunFolder.Open(_folder["wide"], BuiltInComponents.Catalog);
         await using var part = await ParquetReader.CreateAsync(Assert.Single(run.Files("cells")));
 
         Assert.True(new CellTable(run.Campaign, run.Grid).IsWide);
@@ -88,7 +88,7 @@ public sealed class WideRunTests : IDisposable
             objectives: {speed: minimise twap0.lag.p95}
             """;
         var problems = new Problems();
-        return CampaignFile.Read("wide", System.Text.Encoding.UTF8.GetBytes(text), ComponentCatalog.Default, problems)
+        return CampaignFile.Read("wide", System.Text.Encoding.UTF8.GetBytes(text), BuiltInComponents.Catalog, problems)
             ?? throw new InvalidOperationException(problems.ToString());
     }
 

@@ -5,10 +5,8 @@ using ScenarioGrid.Engine.Campaigns;
 using ScenarioGrid.Engine.Diagnostics;
 using ScenarioGrid.Engine.Loading;
 using ScenarioGrid.Engine.Statistics;
-using ScenarioGrid.Kernel.Components;
 using ScenarioGrid.ModelChecking;
-using ScenarioGrid.Storage;
-using SiloStatus = ScenarioGrid.Client.Contracts.SiloStatus;
+using ScenarioGrid.Models;
 
 namespace ScenarioGrid.Cli.Tests.Connection;
 
@@ -120,8 +118,8 @@ internal sealed class FakeFront : ICampaignFront
     public async Task<ClusterStatus> Cluster(Caller caller)
     {
         await Called(nameof(Cluster));
-        SiloStatus Silo(string name, string state) => new(
-            name, RunFolder.EngineVersion, 0, 40, state, 17, 2e6, ["idle", "small-01 cell 3"], $"host/{name}");
+        SiloSummary Silo(string name, string state) => new(
+            name, ClusterVersion.Compute(BuiltInComponents.Catalog), 0, 40, state, 17, 2e6, ["idle", "small-01 cell 3"], $"host/{name}");
         return new ClusterStatus(
             [.. new[] { Silo("a", "working"), Silo("b", "silent") }.Where(s => !_drained.ContainsKey(s.Silo))],
             1, 42, 90_000);
@@ -137,7 +135,7 @@ internal sealed class FakeFront : ICampaignFront
     {
         await Called(nameof(SubmitCheck));
         _question = question;
-        Check = new CheckJob("check:1", caller.Name, CheckState.Running, 1_000, RunFolder.EngineVersion);
+        Check = new CheckJob("check:1", caller.Name, CheckState.Running, 1_000, ClusterVersion.Compute(BuiltInComponents.Catalog));
         return Check;
     }
 
@@ -202,7 +200,7 @@ internal sealed class FakeCampaign
             Submission = submission,
             Status = new CampaignStatus(submission.Id ?? "small-01", "ada", CampaignState.Running,
                 new CellGrid(campaign.Sweep, campaign.Seed).Count, 0, 0, new() { ["pathTicks"] = 0 }, null, null,
-                1_000, 0, RunFolder.EngineVersion, Priority.Normal),
+                1_000, 0, ClusterVersion.Compute(BuiltInComponents.Catalog), Priority.Normal),
         };
         made.Entries = shard => made._entries.TryGetValue(shard, out var list) ? list : [];
         return made;
@@ -254,5 +252,5 @@ internal sealed class FakeCampaign
     }
 
     private static Campaign Read(CampaignSubmission submission) => CampaignFile.Read(
-        "test", System.Text.Encoding.UTF8.GetBytes(submission.Text), ComponentCatalog.Default, new Problems())!;
+        "test", System.Text.Encoding.UTF8.GetBytes(submission.Text), BuiltInComponents.Catalog, new Problems())!;
 }

@@ -1,6 +1,6 @@
 using ScenarioGrid.Client.Contracts;
 using ScenarioGrid.Engine.Statistics;
-using ScenarioGrid.Kernel.Components;
+using ScenarioGrid.Models;
 using ScenarioGrid.Storage;
 
 namespace ScenarioGrid.Cli.Tests.Connection;
@@ -11,7 +11,7 @@ internal sealed record SmallCampaign(CampaignSubmission Submission, IReadOnlyLis
     /// <summary>From a finished run.</summary>
     public static async Task<SmallCampaign> Of(SmallRun run)
     {
-        using var folder = await RunFolder.Open(run.Run, ComponentCatalog.Default);
+        using var folder = await RunFolder.Open(run.Run, BuiltInComponents.Catalog);
         return new SmallCampaign(
             new CampaignSubmission(folder.Campaign.Text, folder.Manifest.BlockPaths), folder.Results);
     }

@@ -1,6 +1,7 @@
 using System.Text;
 using ScenarioGrid.Cli.Tests.Connection;
 using ScenarioGrid.Client.Contracts;
+using ScenarioGrid.Models;
 using ScenarioGrid.Tests.Reporting;
 using ScenarioGrid.Web.Endpoints;
 
@@ -17,7 +18,7 @@ public sealed class ClusterPageTests : IAsyncLifetime
         await _front.Submit(
             new CampaignSubmission(Encoding.UTF8.GetString(ExampleCampaigns.Read(ExampleCampaigns.First)), 64),
             Caller.Local);
-        _site = await PageSite.Start(new ClusterRuns(_front, "http://grid.example", TimeProvider.System));
+        _site = await PageSite.Start(new ClusterRuns(_front, BuiltInComponents.Catalog, "http://grid.example", TimeProvider.System));
     }
 
     public async Task DisposeAsync() => await _site.DisposeAsync();

@@ -1,6 +1,7 @@
 using System.Net;
 using ScenarioGrid.Cli.Tests.Connection;
 using ScenarioGrid.Client.Contracts;
+using ScenarioGrid.Models;
 using ScenarioGrid.Web.Endpoints;
 
 namespace ScenarioGrid.Cli.Tests.Pages;
@@ -101,5 +102,5 @@ public sealed class ClusterReportTests(SmallRun run) : IAsyncLifetime
     }
 
     private ClusterRuns CreateRuns(long maxResultBytes) =>
-        new(_front, "http://grid.example", TimeProvider.System) { MaxResultBytes = maxResultBytes };
+        new(_front, BuiltInComponents.Catalog, "http://grid.example", TimeProvider.System) { MaxResultBytes = maxResultBytes };
 }

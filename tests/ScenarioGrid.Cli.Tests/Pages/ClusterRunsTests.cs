@@ -1,6 +1,7 @@
 using System.Text;
 using ScenarioGrid.Cli.Tests.Connection;
 using ScenarioGrid.Client.Contracts;
+using ScenarioGrid.Models;
 using ScenarioGrid.Web.Endpoints;
 
 namespace ScenarioGrid.Cli.Tests.Pages;
@@ -17,7 +18,7 @@ public sealed class ClusterRunsTests
     [InlineData("ann", 2)]
     public async Task Nothing_of_a_campaign_is_shown_for_another_one_of_the_same_id(string second, long submittedMs)
     {
-        var runs = new ClusterRuns(_front, "http://grid.example", TimeProvider.System);
+        var runs = new ClusterRuns(_front, BuiltInComponents.Catalog, "http://grid.example", TimeProvider.System);
         using var board = new RunBoard(runs, TimeProvider.System);
         foreach (var (owner, when) in new[] { ("ann", 1L), (second, submittedMs) })
         {
@@ -34,7 +35,7 @@ public sealed class ClusterRunsTests
     [Fact]
     public async Task A_campaign_on_which_silos_disagree_does_not_pass()
     {
-        var runs = new ClusterRuns(_front, "http://grid.example", TimeProvider.System);
+        var runs = new ClusterRuns(_front, BuiltInComponents.Catalog, "http://grid.example", TimeProvider.System);
         await runs.Start(Text, Caller.Local);
         _front["small-01"].Status = _front["small-01"].Status with
         {

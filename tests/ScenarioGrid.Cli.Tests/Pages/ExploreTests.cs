@@ -1,4 +1,4 @@
-using ScenarioGrid.Kernel.Components;
+using ScenarioGrid.Models;
 using ScenarioGrid.Storage;
 using ScenarioGrid.Tests.Reporting;
 
@@ -95,7 +95,7 @@ public class ExploreTests(SmallRun small)
     {
         Skip.If(Browser.Program is null, "no chromium is installed");
         await using var site = await PageSite.Start();
-        using var source = await RunFolder.Open(small.Run, ComponentCatalog.Default);
+        using var source = await RunFolder.Open(small.Run, BuiltInComponents.Catalog);
         using var run = RunFolder.Create(
             site.Root, "live", source.Campaign, source.Manifest.BlockPaths, DateTime.UtcNow);
         run.Add([.. source.Results.Take(2)]);

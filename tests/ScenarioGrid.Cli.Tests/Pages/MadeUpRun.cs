@@ -5,7 +5,7 @@ using ScenarioGrid.Engine.Diagnostics;
 using ScenarioGrid.Engine.Loading;
 using ScenarioGrid.Engine.Simulation;
 using ScenarioGrid.Engine.Statistics;
-using ScenarioGrid.Kernel.Components;
+using ScenarioGrid.Models;
 using ScenarioGrid.Storage;
 
 namespace ScenarioGrid.Cli.Tests.Pages;
@@ -22,7 +22,7 @@ internal static class MadeUpRun
     {
         var problems = new Problems();
         var campaign = CampaignFile.Read(
-            id, Encoding.UTF8.GetBytes(Text(levels, limit)), ComponentCatalog.Default, problems);
+            id, Encoding.UTF8.GetBytes(Text(levels, limit)), BuiltInComponents.Catalog, problems);
         Assert.True(campaign is not null, string.Join('\n', problems.Sorted()));
         using var run = RunFolder.Create(root, id, campaign, ScenarioPlan.DefaultBlockPaths, DateTime.UtcNow);
         run.Add([.. Enumerable.Range(0, (int)run.Grid.Count).Select(c => ResultOf(campaign, run.Grid, c))]);

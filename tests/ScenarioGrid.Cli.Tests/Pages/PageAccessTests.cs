@@ -1,5 +1,6 @@
 using System.Net;
 using ScenarioGrid.Cli.Tests.Connection;
+using ScenarioGrid.Models;
 using ScenarioGrid.Web.Endpoints;
 
 namespace ScenarioGrid.Cli.Tests.Pages;
@@ -11,7 +12,7 @@ public sealed class PageAccessTests : IAsyncLifetime
     private PageSite _site = null!;
 
     public async Task InitializeAsync() =>
-        _site = await PageSite.Start(new ClusterRuns(_front, "http://grid.example", TimeProvider.System));
+        _site = await PageSite.Start(new ClusterRuns(_front, BuiltInComponents.Catalog, "http://grid.example", TimeProvider.System));
 
     public async Task DisposeAsync() => await _site.DisposeAsync();
 

@@ -1,4 +1,5 @@
 using Microsoft.AspNetCore.Builder;
+using ScenarioGrid.Cli.Commands.Runs;
 using ScenarioGrid.Tests.Reporting;
 using ScenarioGrid.Web.Endpoints;
 using ScenarioGrid.Web.Hosting;
@@ -15,7 +16,7 @@ internal sealed class PageSite : IAsyncDisposable
 
     private PageSite(IRunSource? source)
     {
-        _source = source ?? new FolderRuns(Root);
+        _source = source ?? UiCommand.OpenFolder(Root);
         _board = new RunBoard(_source, TimeProvider.System);
         _app = PageServer.Build(_board, 0, Access);
     }

@@ -1,7 +1,7 @@
 using System.Net;
 using ScenarioGrid.Engine.Loading;
 using ScenarioGrid.Engine.Statistics;
-using ScenarioGrid.Kernel.Components;
+using ScenarioGrid.Models;
 using ScenarioGrid.Tests.Reporting;
 
 namespace ScenarioGrid.Cli.Tests.Pages;
@@ -12,7 +12,7 @@ public sealed class ReferencePageTests : IAsyncLifetime
     private PageSite _site = null!;
 
     private static IEnumerable<string> Kinds =>
-        ComponentCatalog.Default.Components.Keys.Concat(ComponentCatalog.Default.Shocks.Keys);
+        BuiltInComponents.Catalog.Components.Keys.Concat(BuiltInComponents.Catalog.Shocks.Keys);
 
     public async Task InitializeAsync() => _site = await PageSite.Start();
 
@@ -22,7 +22,7 @@ public sealed class ReferencePageTests : IAsyncLifetime
     public async Task Everything_is_listed_and_has_its_page()
     {
         var all = await _site.Client.GetStringAsync("/reference");
-        foreach (var name in Kinds.Concat(CrisisLibrary.All.Select(c => c.Name)).Concat(Statistics.Names))
+        foreach (var name in Kinds.Concat(CrisisLibrary.All.Select(c => c.Name)).Concat(StatisticCatalog.Names))
         {
             Assert.Contains($"<a href=\"/reference/{name}\">", all, StringComparison.Ordinal);
             Assert.Contains($"<h1>{name}</h1>", await _site.Client.GetStringAsync($"/reference/{name}"),

@@ -1,7 +1,7 @@
 using System.Net;
 using ScenarioGrid.Cli.Output;
 using ScenarioGrid.Engine.Simulation;
-using ScenarioGrid.Kernel.Components;
+using ScenarioGrid.Models;
 using ScenarioGrid.Reporting.Tracing;
 using ScenarioGrid.Storage;
 using ScenarioGrid.Tests.Reporting;
@@ -24,7 +24,7 @@ public sealed class RunPagesTests(SmallRun small) : IAsyncLifetime
     public async Task A_run_is_seen_while_it_goes(int width, string scheme)
     {
         Skip.If(Browser.Program is null, "no chromium is installed");
-        using var source = await RunFolder.Open(small.Run, ComponentCatalog.Default);
+        using var source = await RunFolder.Open(small.Run, BuiltInComponents.Catalog);
         using var run = RunFolder.Create(
             _site.Root, "live", source.Campaign, source.Manifest.BlockPaths, DateTime.UtcNow);
         Directory.CreateDirectory(Path.Combine(_site.Root, "<img src=x onerror=pwned()>"));
@@ -91,7 +91,7 @@ public sealed class RunPagesTests(SmallRun small) : IAsyncLifetime
     [Fact]
     public async Task The_worst_of_a_part_of_the_paths_is_called_so()
     {
-        using var run = await RunFolder.Open(small.Run, ComponentCatalog.Default);
+        using var run = await RunFolder.Open(small.Run, BuiltInComponents.Catalog);
 
         var choice = PathChoice.Of(new ScenarioPlan(run.Campaign), 0, "worst", most: 5)!;
 

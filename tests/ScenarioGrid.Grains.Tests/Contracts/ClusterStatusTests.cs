@@ -16,5 +16,5 @@ public class ClusterStatusTests
     [Fact]
     public void A_cluster_without_silos_is_even() => Assert.Equal(1, new ClusterStatus([], 0, 0, 0).Imbalance);
 
-    private static SiloStatus Silo(string state, double speed) => new("a", "e", 0, 0, state, 0, speed, [], "h");
+    private static SiloSummary Silo(string state, double speed) => new("a", "e", 0, 0, state, 0, speed, [], "h");
 }

@@ -3,7 +3,7 @@ using ScenarioGrid.Bench;
 using ScenarioGrid.Client.Contracts;
 using ScenarioGrid.Grains.JobStore;
 using ScenarioGrid.Grains.Tests.Scheduling;
-using ScenarioGrid.Storage;
+using ScenarioGrid.Models;
 
 namespace ScenarioGrid.Grains.Tests.Execution;
 
@@ -39,7 +39,7 @@ public sealed class StoreLossTests
         // No silo has taken it in, so each must read its text.
         var submission = new CampaignSubmission(Text, 64, Id: "job", Spread: isSpread);
         await new CampaignLedger(cluster.Store, new AdmissionLimits()).Accept(
-            submission, "job", 12, Caller.Local.Name, RunFolder.EngineVersion);
+            submission, "job", 12, Caller.Local.Name, ClusterVersion.Compute(BuiltInComponents.Catalog));
         var (status, _) = await cluster.Run(submission);
         Assert.True(refused > 6);
         Assert.Equal((CampaignState.Completed, 12, 0), (status.State, status.Done, status.Failed));

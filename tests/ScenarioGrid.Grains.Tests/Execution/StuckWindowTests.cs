@@ -42,7 +42,7 @@ public sealed class StuckWindowTests
 }
 
 /// <summary>Does not return from the second cell until it is let loose.</summary>
-[Component("test-knot", Family = "Bonds")]
+[Component("test-knot", Family.Bonds)]
 public sealed class TestKnot(TestKnot.Parameters p) : Component
 {
     public sealed record Parameters

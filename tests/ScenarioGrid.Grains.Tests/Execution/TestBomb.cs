@@ -4,7 +4,7 @@ using ScenarioGrid.Kernel.Units;
 namespace ScenarioGrid.Grains.Tests.Execution;
 
 /// <summary>Breaks on one path at one tick in one cell.</summary>
-[Component("test-bomb", Family = "Bonds")]
+[Component("test-bomb", Family.Bonds)]
 public sealed class TestBomb(TestBomb.Parameters p) : Component
 {
     public sealed record Parameters

@@ -1,5 +1,5 @@
 using ScenarioGrid.Grains.Execution;
-using ScenarioGrid.Kernel.Components;
+using ScenarioGrid.Models;
 
 namespace ScenarioGrid.Grains.Tests.Execution;
 
@@ -10,7 +10,7 @@ public sealed class WarmUpTests
     [InlineData(3)]
     public async Task A_silo_is_warm_when_its_small_campaign_is_computed_or_real_work_has_come(int untilWork)
     {
-        var (warmUp, windows) = (new WarmUp(ComponentCatalog.Default, new ManualTime()), 0);
+        var (warmUp, windows) = (new WarmUp(BuiltInComponents.Catalog, new ManualTime()), 0);
         await warmUp.Run(
             action =>
             {
@@ -28,7 +28,7 @@ public sealed class WarmUpTests
     public async Task A_slow_silo_is_ready_after_5_seconds_however_far_it_has_come()
     {
         var (time, windows) = (new ManualTime(), 0);
-        var warmUp = new WarmUp(ComponentCatalog.Default, time);
+        var warmUp = new WarmUp(BuiltInComponents.Catalog, time);
         await warmUp.Run(
             action =>
             {

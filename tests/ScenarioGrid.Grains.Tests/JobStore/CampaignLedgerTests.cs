@@ -1,7 +1,7 @@
 using ScenarioGrid.Client.Contracts;
 using ScenarioGrid.Grains.Contracts;
 using ScenarioGrid.Grains.JobStore;
-using ScenarioGrid.Storage;
+using ScenarioGrid.Models;
 
 namespace ScenarioGrid.Grains.Tests.JobStore;
 
@@ -145,14 +145,14 @@ public sealed class CampaignLedgerTests
     public async Task A_campaign_whose_text_was_damaged_in_the_store_is_not_computed()
     {
         await _grid.Campaigns.Accept(
-            LedgerFixture.Submission("seed: 1", "job"), "name", 1, "ann", RunFolder.EngineVersion);
-        Assert.Equal("seed: 1", (await _grid.Campaigns.Submitted("job"))!.Value.Submission.Text);
+            LedgerFixture.Submission("seed: 1", "job"), "name", 1, "ann", ClusterVersion.Compute(BuiltInComponents.Catalog));
+        Assert.Equal("seed: 1", (await _grid.Campaigns.Submitted("job", ClusterVersion.Compute(BuiltInComponents.Catalog)))!.Value.Submission.Text);
         var bytes = (await _grid.Store.Read(LedgerKeys.Submission("job")))[0].Value!;
         bytes = [.. bytes.Select(b => b == (byte)'1' ? (byte)'3' : b)];
         await _grid.Store.Apply(new StoreChange("other", 0, [],
             new StoreEffect.Put(LedgerKeys.Submission("job"), bytes)));
         Assert.Equal("CAMPAIGN_DAMAGED",
-            (await Assert.ThrowsAsync<GridException>(() => _grid.Campaigns.Submitted("job"))).Code);
+            (await Assert.ThrowsAsync<GridException>(() => _grid.Campaigns.Submitted("job", ClusterVersion.Compute(BuiltInComponents.Catalog)))).Code);
     }
 
     [Fact]

@@ -1,4 +1,5 @@
 using System.Text;
+using ScenarioGrid.Client.Contracts;
 using ScenarioGrid.Grains.JobStore;
 
 namespace ScenarioGrid.Grains.Tests.JobStore;

@@ -27,8 +27,8 @@ public sealed class TableLedgerTests
         Assert.Equal(Chunk, await WriteAsync("ann", table, 0));
         Assert.Equal(Chunk, await WriteAsync("ann", table, 0));
         Assert.Equal(Chunk, await WriteAsync("ann", table, 2 * Chunk));
-        await AssertErrorAsync(TableLedger.Missing, () => Tables.LoadAsync("ann", [table.Hash]));
-        await AssertErrorAsync(TableLedger.Missing, () => AcceptAsync("ann", "early", table));
+        await AssertErrorAsync(ErrorCodes.TableMissing, () => Tables.LoadAsync("ann", [table.Hash]));
+        await AssertErrorAsync(ErrorCodes.TableMissing, () => AcceptAsync("ann", "early", table));
 
         await UploadAsync("ann", table);
 
@@ -55,7 +55,7 @@ public sealed class TableLedgerTests
         var table = CreateTable(1, 10);
         await UploadAsync("ann", table);
         await _store.Apply(new StoreChange(LedgerKeys.TableChunk("ann", table.Hash, 0), 1, new byte[10]));
-        await AssertErrorAsync(TableLedger.Damaged, () => Tables.LoadAsync("ann", [table.Hash]));
+        await AssertErrorAsync(ErrorCodes.TableDamaged, () => Tables.LoadAsync("ann", [table.Hash]));
     }
 
     [Theory]
@@ -87,9 +87,9 @@ public sealed class TableLedgerTests
         await AcceptAsync("ann", "first", table);
 
         Assert.Equal(0, await Tables.WriteAsync("bob", new TableChunk(table.Hash, 10, 0, [])));
-        await AssertErrorAsync(TableLedger.Missing, () => Tables.ReadAsync("bob", table.Hash, 0));
-        await AssertErrorAsync(TableLedger.Missing, () => AcceptAsync("bob", "stolen", table));
-        await AssertErrorAsync(TableLedger.Missing, () => Tables.ReadAsync("ann", table.Hash, 0, "other"));
+        await AssertErrorAsync(ErrorCodes.TableMissing, () => Tables.ReadAsync("bob", table.Hash, 0));
+        await AssertErrorAsync(ErrorCodes.TableMissing, () => AcceptAsync("bob", "stolen", table));
+        await AssertErrorAsync(ErrorCodes.TableMissing, () => Tables.ReadAsync("ann", table.Hash, 0, "other"));
         Assert.Equal(10, (await Tables.ReadAsync("ann", table.Hash, 0, "first")).Length);
     }
 
@@ -128,7 +128,7 @@ public sealed class TableLedgerTests
             var error = await Record.ExceptionAsync(() => AcceptAsync("ann", "new", table));
             await removal;
 
-            Assert.True(error is null or GridException { Code: TableLedger.Missing }, error?.ToString());
+            Assert.True(error is null or GridException { Code: ErrorCodes.TableMissing }, error?.ToString());
             Assert.Equal(error is null, await IsStoredAsync("ann", table));
             await RemoveAsync("new");
         }

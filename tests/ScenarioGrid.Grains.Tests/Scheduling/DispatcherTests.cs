@@ -8,7 +8,7 @@ using ScenarioGrid.Grains.Execution;
 using ScenarioGrid.Grains.JobStore;
 using ScenarioGrid.Grains.Liveness;
 using ScenarioGrid.Grains.Scheduling;
-using ScenarioGrid.Storage;
+using ScenarioGrid.Models;
 
 namespace ScenarioGrid.Grains.Tests.Scheduling;
 
@@ -86,7 +86,7 @@ public sealed class DispatcherTests
     }
 
     private Task Beat(string silo, long workerBytes) => _inner.Beat(silo, JsonSerializer.SerializeToUtf8Bytes(
-        new SiloPulse.Words(RunFolder.EngineVersion, 0, SiloPulse.Working, 0, 0,
+        new SiloPulse.Words(ClusterVersion.Compute(BuiltInComponents.Catalog), 0, SiloPulse.Working, 0, 0,
             [SiloPulse.SlotView.Idle], "host", workerBytes)));
 
     private async Task<Dispatcher> Start(CellSize size = default)
@@ -96,13 +96,13 @@ public sealed class DispatcherTests
         var plans = new PlanCache(campaigns, TestCluster.Catalog);
         var fence = new SiloFence();
         _pulse = new SiloPulse(
-            store, "here", 3, RunFolder.EngineVersion, _time, fence, NullLogger<SiloPulse>.Instance)
+            store, "here", 3, ClusterVersion.Compute(BuiltInComponents.Catalog), _time, fence, NullLogger<SiloPulse>.Instance)
         {
             WorkerBytes = 1_000,
         };
         await _pulse.Start();
         await campaigns.Accept(new CampaignSubmission(Text, 64, Id: "job"), "job", 600, "ann",
-            RunFolder.EngineVersion, size);
+            ClusterVersion.Compute(BuiltInComponents.Catalog), size);
         return new Dispatcher(store, campaigns, plans, new Neighbours(_pulse, _time), _pulse, fence,
             new WorkSignal(), _time, NullLogger<Dispatcher>.Instance);
     }

@@ -8,7 +8,7 @@ using ScenarioGrid.Grains.Execution;
 using ScenarioGrid.Grains.JobStore;
 using ScenarioGrid.Grains.Liveness;
 using ScenarioGrid.Grains.Scheduling;
-using ScenarioGrid.Storage;
+using ScenarioGrid.Models;
 
 namespace ScenarioGrid.Grains.Tests.Scheduling;
 
@@ -24,12 +24,12 @@ public sealed class WorkerSlotTests
         var campaigns = new CampaignLedger(store, new AdmissionLimits());
         var (fence, signal, time) = (new SiloFence(), new WorkSignal(), TimeProvider.System);
         var pulse = new SiloPulse(
-            store, "here", 2, RunFolder.EngineVersion, time, fence, NullLogger<SiloPulse>.Instance);
+            store, "here", 2, ClusterVersion.Compute(BuiltInComponents.Catalog), time, fence, NullLogger<SiloPulse>.Instance);
         await pulse.Start();
         var dispatcher = new Dispatcher(store, campaigns, new PlanCache(campaigns, TestCluster.Catalog),
             new Neighbours(pulse, time), pulse, fence, signal, time, NullLogger<Dispatcher>.Instance);
         await campaigns.Accept(new CampaignSubmission(ReferenceCampaign.Text(paths: 16, skipIdle: false), 64), "job", 1,
-            "ann", RunFolder.EngineVersion);
+            "ann", ClusterVersion.Compute(BuiltInComponents.Catalog));
 
         using var stop = new CancellationTokenSource();
         var busy = new TaskCompletionSource<int>();

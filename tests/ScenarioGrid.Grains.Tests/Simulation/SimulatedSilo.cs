@@ -6,7 +6,7 @@ using ScenarioGrid.Grains.Gateway;
 using ScenarioGrid.Grains.JobStore;
 using ScenarioGrid.Grains.Liveness;
 using ScenarioGrid.Grains.Scheduling;
-using ScenarioGrid.Storage;
+using ScenarioGrid.Models;
 
 namespace ScenarioGrid.Grains.Tests.Simulation;
 
@@ -32,7 +32,7 @@ public sealed class SimulatedSilo
         var plans = new PlanCache(campaigns, TestCluster.Catalog);
         var signal = new WorkSignal();
         var log = new TraceLog(Node);
-        Pulse = new SiloPulse(store, name, simulation.Options.Slots, RunFolder.EngineVersion,
+        Pulse = new SiloPulse(store, name, simulation.Options.Slots, ClusterVersion.Compute(BuiltInComponents.Catalog),
             time, Fence, log.Of<SiloPulse>());
         var neighbours = new Neighbours(Pulse, time);
         var dispatcher = new Dispatcher(

@@ -1,3 +1,4 @@
+using ScenarioGrid.Client.Contracts;
 using ScenarioGrid.Grains.JobStore;
 
 namespace ScenarioGrid.Grains.Tests.Simulation;

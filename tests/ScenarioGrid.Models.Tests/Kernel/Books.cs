@@ -11,7 +11,7 @@ public sealed class Books
 
     public Books(Component component, string asset, int paths)
     {
-        var ports = ComponentCatalog.Default.Components.Values.Single(k => k.Type == component.GetType()).Ports;
+        var ports = BuiltInComponents.Catalog.Components.Values.Single(k => k.Type == component.GetType()).Ports;
         _holds = LanesOf(p => p.Holds);
         _enters = LanesOf(p => p.Enters);
         _leaves = LanesOf(p => p.Leaves);

@@ -59,7 +59,7 @@ public sealed class Harness
     /// <summary>Couples the component to another one as a campaign does that names it in a slot.</summary>
     public Harness Connect(string slot, Component other)
     {
-        var kind = ComponentCatalog.Default.Components.Values.Single(k => k.Type == other.GetType());
+        var kind = BuiltInComponents.Catalog.Components.Values.Single(k => k.Type == other.GetType());
         foreach (var lane in _lanes.Where(l => l.Route?[..l.Route.LastIndexOf('.')] == slot))
         {
             var port = (Lane)kind.Port(lane.Route![(slot.Length + 1)..])!.Read(other);

@@ -74,7 +74,7 @@ public class LaneMathAccuracyTests
 
     private static IEnumerable<double[]> Rows(string name)
     {
-        var lines = File.ReadAllLines(Path.Combine(AppContext.BaseDirectory, "Kernel", "Data", name + ".txt"));
+        var lines = File.ReadAllLines(Path.Combine(AppContext.BaseDirectory, "Kernel", "Numerics", "Data", name + ".txt"));
         Assert.True(lines.Length >= 500, $"{name}: only {lines.Length} reference points");
         return lines.Select(line => line.Split(' ')
             .Select(word => BitConverter.UInt64BitsToDouble(ulong.Parse(word, NumberStyles.HexNumber)))

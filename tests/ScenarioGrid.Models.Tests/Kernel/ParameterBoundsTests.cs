@@ -17,7 +17,7 @@ public class ParameterBoundsTests
     [InlineData("service-pool", "cancelShare", 0.9)]
     public void Settings_in_production_are_allowed(string kind, string parameter, double value)
     {
-        var known = ComponentCatalog.Default.Components[kind];
+        var known = BuiltInComponents.Catalog.Components[kind];
         var index = known.IndexOf(parameter);
         Assert.InRange(value, known.Parameters[index].Low, known.Parameters[index].High);
         double[] values = [.. known.Parameters.Select(p => p.Default)];
@@ -34,7 +34,7 @@ public class ParameterBoundsTests
     [Fact]
     public void Feedback_needs_the_volume_of_its_market()
     {
-        var market = ComponentCatalog.Default.Components["gbm-market"];
+        var market = BuiltInComponents.Catalog.Components["gbm-market"];
         double[] values = [.. market.Parameters.Select(p => p.Default)];
         values[market.IndexOf("feedback")] = 0.5;
         Assert.Equal("dailyVolume", Assert.Single(market.Check(values)).Parameter);

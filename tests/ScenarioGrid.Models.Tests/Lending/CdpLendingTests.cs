@@ -164,7 +164,7 @@ public class CdpLendingTests
     [Fact]
     public void Every_parameter_moves_some_output()
     {
-        var kind = ComponentCatalog.Default.Components["cdp-lending"];
+        var kind = BuiltInComponents.Catalog.Components["cdp-lending"];
         Assert.Empty(kind.Parameters.Where(x => !Moves(kind, x)).Select(x => x.Name));
     }
 

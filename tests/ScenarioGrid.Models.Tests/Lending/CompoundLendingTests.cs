@@ -138,7 +138,7 @@ public class CompoundLendingTests
     [Fact]
     public void Every_parameter_moves_some_output()
     {
-        var kind = ComponentCatalog.Default.Components["compound-lending"];
+        var kind = BuiltInComponents.Catalog.Components["compound-lending"];
         Assert.Empty(kind.Parameters.Where(x => !Moves(kind, x)).Select(x => x.Name));
     }
 

@@ -79,7 +79,7 @@ internal static class LendingCases
     /// <summary>All outputs and pushes of all paths, which must be finite.</summary>
     public static double[] Outputs(LendingRig rig)
     {
-        var ports = ComponentCatalog.Default.Components.Values.Single(k => k.Type == rig.Lender.GetType()).Ports
+        var ports = BuiltInComponents.Catalog.Components.Values.Single(k => k.Type == rig.Lender.GetType()).Ports
             .Where(p => p.Kind is LaneKind.Output or LaneKind.Push)
             .Select(p => (p.Name, Values: ((Lane)p.Read(rig.Lender)).Span.ToArray())).ToArray();
         Assert.All(ports, p => Assert.True(p.Values.All(double.IsFinite), p.Name));

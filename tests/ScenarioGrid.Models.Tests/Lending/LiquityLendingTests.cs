@@ -255,7 +255,7 @@ public class LiquityLendingTests
     [Fact]
     public void Every_parameter_moves_some_output()
     {
-        var kind = ComponentCatalog.Default.Components["liquity-lending"];
+        var kind = BuiltInComponents.Catalog.Components["liquity-lending"];
         Assert.Empty(kind.Parameters.Where(x => !Moves(kind, x)).Select(x => x.Name));
     }
 

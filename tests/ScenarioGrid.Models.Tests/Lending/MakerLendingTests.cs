@@ -57,7 +57,7 @@ public class MakerLendingTests
     [Fact]
     public void Every_parameter_moves_some_output()
     {
-        var kind = ComponentCatalog.Default.Components["maker-lending"];
+        var kind = BuiltInComponents.Catalog.Components["maker-lending"];
         Assert.Empty(kind.Parameters.Where(x => !Moves(kind, x)).Select(x => x.Name));
     }
 

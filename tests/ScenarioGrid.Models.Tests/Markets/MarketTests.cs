@@ -131,7 +131,7 @@ public class MarketTests
 
     private static Market Make(string kind, params (string Name, double Value)[] set)
     {
-        var info = ComponentCatalog.Default.Components[kind];
+        var info = BuiltInComponents.Catalog.Components[kind];
         double[] values = [.. info.Parameters.Select(p => p.Default)];
         foreach (var (name, value) in set)
         {

@@ -70,7 +70,7 @@ public class PricePathTests
     [Fact]
     public void The_one_path_that_is_not_recorded_is_refused()
     {
-        var kind = ComponentCatalog.Default.Shocks["price-path"];
+        var kind = BuiltInComponents.Catalog.Shocks["price-path"];
         var (shape, asset) = (kind.IndexOf("shape"), kind.IndexOf("asset"));
         double[] values = [.. kind.Parameters.Select(p => p.Default)];
         Assert.Equal("black-thursday-2020", kind.Parameters[shape].Choices![0]);

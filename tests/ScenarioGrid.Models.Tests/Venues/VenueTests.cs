@@ -9,7 +9,7 @@ namespace ScenarioGrid.Models.Tests.Venues;
 public class VenueTests
 {
     public static TheoryData<string> Kinds =>
-        [.. ComponentCatalog.Default.Components.Values.Where(k => k.Family == "Venues").Select(k => k.Name)];
+        [.. BuiltInComponents.Catalog.Components.Values.Where(k => k.Family == Family.Venues).Select(k => k.Name)];
 
     [Theory]
     [MemberData(nameof(Kinds))]
@@ -53,8 +53,8 @@ public class VenueTests
     [Fact]
     public void A_router_can_stand_where_a_venue_does()
     {
-        var router = ComponentCatalog.Default.Components["optimal-router"];
-        var venue = ComponentCatalog.Default.Components["order-book-venue"];
+        var router = BuiltInComponents.Catalog.Components["optimal-router"];
+        var venue = BuiltInComponents.Catalog.Components["order-book-venue"];
         string[] read =
         [
             "averageBuyPrice", "averageSellPrice", "boughtBase", "buy", "buyDepths", "buyFill", "curve", "fee", "isUp",
@@ -70,7 +70,7 @@ public class VenueTests
 
     internal static (Venue Venue, Harness Harness) Open(string name, double price)
     {
-        var kind = ComponentCatalog.Default.Components[name];
+        var kind = BuiltInComponents.Catalog.Components[name];
         var venue = (Venue)kind.Create([.. kind.Parameters.Select(p => p.Default)]);
         var harness = new Harness(venue);
         harness.Set(venue.Exchange.MarketPrice, price).Set(venue.Exchange.MarketVolatility, 0.5);

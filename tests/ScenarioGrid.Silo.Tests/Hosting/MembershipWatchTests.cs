@@ -4,8 +4,8 @@ using Microsoft.Extensions.Hosting;
 using Microsoft.Extensions.Logging.Abstractions;
 using Orleans;
 using Orleans.Runtime;
+using ScenarioGrid.Client.Contracts;
 using ScenarioGrid.Grains.Liveness;
-using ScenarioGrid.Grains.Tests;
 using ScenarioGrid.Silo.Hosting;
 
 namespace ScenarioGrid.Silo.Tests.Hosting;
@@ -71,11 +71,11 @@ public sealed class MembershipWatchTests
         Assert.False(_fence.IsFenced);
 
         _read = Never;
-        _fence.Fence(SiloPulse.StoreLost);
+        _fence.Fence(ErrorCodes.StoreLost);
         await Look(watch, TimeSpan.FromSeconds(30));
         _read = good;
         await Look(watch, TimeSpan.FromSeconds(5));
-        Assert.Equal(SiloPulse.StoreLost, _fence.Reason);
+        Assert.Equal(ErrorCodes.StoreLost, _fence.Reason);
         Assert.Equal(0, end.Code);
     }
 

@@ -20,7 +20,7 @@ using ScenarioGrid.Engine.Statistics;
 using ScenarioGrid.Grains.Contracts;
 using ScenarioGrid.Grains.Gateway;
 using ScenarioGrid.Grains.Hosting;
-using ScenarioGrid.Kernel.Components;
+using ScenarioGrid.Models;
 using ScenarioGrid.Silo.Hosting;
 using ScenarioGrid.Silo.Retention;
 using ScenarioGrid.Silo.Settings;
@@ -179,7 +179,7 @@ public sealed class SiloHostTests : IClassFixture<SiloHostTests.TwoSilos>
 
     private static async Task<string?> EmbeddedHash()
     {
-        await using var grid = await EmbeddedGrid.Start(ComponentCatalog.Default, 2);
+        await using var grid = await EmbeddedGrid.Start(BuiltInComponents.Catalog, 2);
         var client = new CampaignClient(grid.Front, Caller.Local);
         var campaign = (await client.Submit(new(Text, 32))).Campaign;
         var results = new List<CellResult>();
@@ -226,7 +226,7 @@ public sealed class SiloHostTests : IClassFixture<SiloHostTests.TwoSilos>
             var settings = SiloSettings.From(SettingSource.Read(flags, _ => null, "none"));
             var options = RedisOptions.Parse(Redis.Address);
             var silo = SiloHost.Build(
-                settings, ComponentCatalog.Default, options, await ConnectionMultiplexer.ConnectAsync(options));
+                settings, BuiltInComponents.Catalog, options, await ConnectionMultiplexer.ConnectAsync(options));
             await silo.StartAsync();
             return silo;
         }

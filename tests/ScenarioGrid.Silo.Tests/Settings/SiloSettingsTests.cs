@@ -1,5 +1,4 @@
 using System.Net;
-using ScenarioGrid.Client.Redis;
 using ScenarioGrid.Client.Security;
 using ScenarioGrid.Silo.Settings;
 
@@ -77,7 +76,7 @@ public sealed class SiloSettingsTests : IDisposable
     [InlineData("192.0.2.1:6380", "192.0.2.1:6380")]
     [InlineData("[2001:db8::1]:6380", "[2001:db8::1]:6380")]
     public void Redis_is_asked_at_the_address_that_is_set(string text, string end) => Assert.Equal(
-        end, Assert.Single(RedisOptions.Of(Settings("--redis", text)).EndPoints).ToString());
+        end, Assert.Single(Settings("--redis", text).CreateRedisOptions().EndPoints).ToString());
 
     [Theory]
     [InlineData("grpc", "http://collector:4317", "http://collector:4317/")]
@@ -167,7 +166,7 @@ public sealed class SiloSettingsTests : IDisposable
         string[] flags = ["--redis-password-file", secret, "--otlp-endpoint", "http://user:canary-2@otel:4317"];
         var source = SettingSource.Read(flags, _variables.GetValueOrDefault, ConfigFile);
         var settings = SiloSettings.From(source);
-        Assert.Equal("canary-1", RedisOptions.Of(settings).Password);
+        Assert.Equal("canary-1", settings.CreateRedisOptions().Password);
         var table = SettingTable.Of(source, settings);
         Assert.DoesNotContain("canary", table, StringComparison.Ordinal);
         Assert.DoesNotContain("canary", settings.ToString(), StringComparison.Ordinal);

@@ -4,7 +4,7 @@ using ScenarioGrid.Grains.Gateway;
 using ScenarioGrid.Grains.JobStore;
 using ScenarioGrid.Grains.Liveness;
 using ScenarioGrid.Grains.Scheduling;
-using ScenarioGrid.Kernel.Components;
+using ScenarioGrid.Models;
 
 namespace ScenarioGrid.Silo.Tests.Store;
 
@@ -16,7 +16,7 @@ internal static class PlainSilo
         var (fence, time) = (new SiloFence(), TimeProvider.System);
         var limits = new AdmissionLimits();
         var campaigns = new CampaignLedger(store, limits);
-        var plans = new PlanCache(campaigns, ComponentCatalog.Default);
+        var plans = new PlanCache(campaigns, BuiltInComponents.Catalog);
         var pulse = new SiloPulse(store, name, 1, "1", time, fence, NullLogger<SiloPulse>.Instance);
         await pulse.Start();
         var neighbours = new Neighbours(pulse, time);

@@ -7,6 +7,7 @@ using Orleans.Configuration;
 using Orleans.Hosting;
 using Orleans.Runtime;
 using Orleans.Storage;
+using ScenarioGrid.Client.Contracts;
 using ScenarioGrid.Client.Redis;
 using ScenarioGrid.Grains.JobStore;
 using ScenarioGrid.Silo.Store;

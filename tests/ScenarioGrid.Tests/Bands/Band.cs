@@ -6,8 +6,8 @@ using ScenarioGrid.Engine.Diagnostics;
 using ScenarioGrid.Engine.Loading;
 using ScenarioGrid.Engine.Simulation;
 using ScenarioGrid.Engine.Yaml;
-using ScenarioGrid.Kernel.Components;
 using ScenarioGrid.Kernel.Numerics;
+using ScenarioGrid.Models;
 using ScenarioGrid.Tests.Engine.Loading;
 
 namespace ScenarioGrid.Tests.Bands;
@@ -23,8 +23,8 @@ internal static class Band
         var (bytes, problems) = (File.ReadAllBytes(file), new Problems());
         var root = (SpecMap)SpecReader.Read(name, bytes, problems)!;
         var campaign = overrides.Length == 0
-            ? CampaignFile.Bind(root, Encoding.UTF8.GetString(bytes), ComponentCatalog.Default, problems)
-            : CampaignOverrides.Read(name, root, overrides, ComponentCatalog.Default, problems);
+            ? CampaignFile.Bind(root, Encoding.UTF8.GetString(bytes), BuiltInComponents.Catalog, problems)
+            : CampaignOverrides.Read(name, root, overrides, BuiltInComponents.Catalog, problems);
         Assert.Equal("", problems.ToString());
         return campaign! with { Worlds = Worlds.None };
     }

@@ -121,8 +121,8 @@ public class SoundnessTests
         var decided = Exploration.Run(model, 1, long.MaxValue, 1 << 24, _ => { }, default);
         var pending = decided with { Rules = [decided.Rules[0] with { Holds = null }] };
 
-        Assert.Equal(RunStatus.Pass, Liveness.Decide(model, pending, Liveness.EstimateBytes(4, 3)).Verdict);
-        Assert.Equal(RunStatus.Undecided, Liveness.Decide(model, pending, Liveness.EstimateBytes(4, 2)).Verdict);
+        Assert.Equal(RunStatus.Pass, LivenessChecker.Decide(model, pending, LivenessChecker.EstimateBytes(4, 3)).Verdict);
+        Assert.Equal(RunStatus.Undecided, LivenessChecker.Decide(model, pending, LivenessChecker.EstimateBytes(4, 2)).Verdict);
     }
 
     [Fact]

@@ -1,5 +1,6 @@
 using ScenarioGrid.Kernel.Components;
 using ScenarioGrid.Kernel.Units;
+using ScenarioGrid.Models;
 
 namespace ScenarioGrid.Tests.Properties;
 
@@ -8,7 +9,7 @@ namespace ScenarioGrid.Tests.Properties;
 [TestCaseOrderer("ScenarioGrid.Tests.Laws.ByKind", "ScenarioGrid.Tests")]
 public class ComponentLawsTests
 {
-    private static readonly ComponentCatalog Catalog = ComponentCatalog.Default;
+    private static readonly ComponentCatalog Catalog = BuiltInComponents.Catalog;
 
     public static TheoryData<string, string> ComponentsAndLaws() =>
         Pairs(Catalog.Components.Keys, Law.All.Select(l => l.Name));

@@ -1,11 +1,12 @@
 using ScenarioGrid.Kernel.Components;
+using ScenarioGrid.Models;
 
 namespace ScenarioGrid.Tests.Properties;
 
 /// <summary>What an input may read: the range that the outputs of its name declare in the catalog.</summary>
 internal static class PortRanges
 {
-    private static readonly ILookup<string, PortInfo> Outputs = ComponentCatalog.Default.Components.Values
+    private static readonly ILookup<string, PortInfo> Outputs = BuiltInComponents.Catalog.Components.Values
         .SelectMany(k => k.Ports).Where(p => p.Kind == LaneKind.Output).ToLookup(p => p.Name, StringComparer.Ordinal);
 
     /// <summary>Lowest and highest value that makes sense for a port fed from outside.</summary>

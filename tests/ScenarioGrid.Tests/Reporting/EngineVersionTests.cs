@@ -1,5 +1,7 @@
 using System.Reflection.PortableExecutable;
+using ScenarioGrid.Engine.Campaigns;
 using ScenarioGrid.Kernel.Components;
+using ScenarioGrid.Models;
 using ScenarioGrid.Storage;
 
 namespace ScenarioGrid.Tests.Reporting;
@@ -9,7 +11,7 @@ public class EngineVersionTests
 {
     [Fact]
     public void An_engine_is_named_by_its_version_and_its_code() =>
-        Assert.Matches(@"^\d+\.\d+\.\d+\+[0-9a-f]{8}$", RunFolder.EngineVersion);
+        Assert.Matches(@"^\d+\.\d+\.\d+\+[0-9a-f]{8}$", EngineVersion.Compute(BuiltInComponents.Catalog));
 
     [Theory]
     [InlineData(typeof(RunFolder))]

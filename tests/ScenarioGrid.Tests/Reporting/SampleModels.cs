@@ -12,7 +12,7 @@ namespace ScenarioGrid.Tests.Reporting;
 /// </code>
 /// <para>Source: none, see <see cref="SampleVaults"/>.</para>
 /// </remarks>
-[Component("sample-market", Family = "Markets")]
+[Component("sample-market", Family.Markets)]
 public sealed class SampleMarket(SampleMarket.Parameters p) : Component
 {
     public sealed record Parameters
@@ -34,7 +34,7 @@ public sealed class SampleMarket(SampleMarket.Parameters p) : Component
 }
 
 /// <summary>Vaults that lose money when the price falls faster than the oracle tells; never stepped.</summary>
-[Component("sample-vaults", Family = "Lending")]
+[Component("sample-vaults", Family.Lending)]
 public sealed class SampleVaults(SampleVaults.Parameters p) : Component
 {
     public enum Auction

@@ -1,10 +1,12 @@
 using ScenarioGrid.Analysis.Assessment;
+using ScenarioGrid.Analysis.Attribution;
 using ScenarioGrid.Analysis.Pareto;
 using ScenarioGrid.Analysis.Selection;
 using ScenarioGrid.Engine.Campaigns;
 using ScenarioGrid.Engine.Statistics;
 using ScenarioGrid.Kernel.Components;
 using ScenarioGrid.Kernel.Units;
+using ScenarioGrid.Models;
 
 namespace ScenarioGrid.Tests.Reporting;
 
@@ -138,6 +140,7 @@ internal static class SampleOutcome
         int At(string port) => Array.FindIndex(measures, m => m.Name == $"{owner}.{port}");
         return new Campaign
         {
+            Catalog = BuiltInComponents.Catalog,
             Name = name,
             About = about,
             Seed = 20_200_312,

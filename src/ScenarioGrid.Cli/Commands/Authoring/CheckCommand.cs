@@ -9,6 +9,7 @@ using ScenarioGrid.Cli.Output;
 using ScenarioGrid.Client.Contracts;
 using ScenarioGrid.Engine.Diagnostics;
 using ScenarioGrid.ModelChecking;
+using ScenarioGrid.Models;
 
 namespace ScenarioGrid.Cli.Commands.Authoring;
 
@@ -100,7 +101,7 @@ public static class CheckCommand
         CommonOptions.Check(model.Replay is not null, $"--replay: {model.Name} has no 'replay' section; add one that "
             + "maps its actions to shocks and attacks, or remove --replay");
         var problems = new Problems();
-        _ = Replay.Of(model, [], problems);
+        _ = Replay.Of(model, [], BuiltInComponents.Catalog, problems);
         if (problems.Any)
         {
             throw new CommandException(problems);
@@ -112,7 +113,7 @@ public static class CheckCommand
     private static void Write(CheckModel model, RuleOutcome broken, string to, Terminal terminal)
     {
         var problems = new Problems();
-        if (Replay.Of(model, broken.Trace, problems) is not { } campaign)
+        if (Replay.Of(model, broken.Trace, BuiltInComponents.Catalog, problems) is not { } campaign)
         {
             var reason = problems.Any
                 ? problems.ToString()

@@ -1,7 +1,7 @@
 using System.CommandLine;
 using ScenarioGrid.Cli.Arguments;
 using ScenarioGrid.Cli.Output;
-using ScenarioGrid.Kernel.Components;
+using ScenarioGrid.Models;
 using ScenarioGrid.Reporting.Reference;
 
 namespace ScenarioGrid.Cli.Commands.Authoring;
@@ -11,7 +11,7 @@ public static class ExplainCommand
 {
     public static Command Create()
     {
-        var glossary = new Glossary(ComponentCatalog.Default);
+        var glossary = new Glossary(BuiltInComponents.Catalog);
         var name = new Argument<string?>("name")
         {
             Description = "kind, kind.parameter, kind.port, statistic, shock, crisis or unit; nothing lists all",
@@ -36,7 +36,7 @@ public static class ExplainCommand
             if (parsed.GetValue(pages) is { } folder)
             {
                 folder.Create();
-                foreach (var (file, text) in MarkdownPages.All(ComponentCatalog.Default))
+                foreach (var (file, text) in MarkdownPages.All(BuiltInComponents.Catalog))
                 {
                     File.WriteAllText(Path.Combine(folder.FullName, file), text);
                 }

@@ -2,6 +2,7 @@ using System.CommandLine;
 using ScenarioGrid.Cli.Arguments;
 using ScenarioGrid.Cli.Output;
 using ScenarioGrid.Engine.Diagnostics;
+using ScenarioGrid.Models;
 using ScenarioGrid.Reporting.Reference;
 using ScenarioGrid.Storage;
 using ScenarioGrid.Web.Endpoints;
@@ -58,7 +59,7 @@ public static class InitCommand
         }
 
         Directory.CreateDirectory(folder);
-        AtomicFile.Write(schema, s => s.Write(System.Text.Encoding.UTF8.GetBytes(Documents.Schema + "\n")));
+        AtomicFile.Write(schema, s => s.Write(System.Text.Encoding.UTF8.GetBytes(Documents.CreateSchema(BuiltInComponents.Catalog) + "\n")));
         AtomicFile.Write(campaign, s => s.Write(ExampleCampaigns.Read(template)));
         Terminal.Line(campaign);
         Terminal.Line(schema);

@@ -1,5 +1,6 @@
 using System.CommandLine;
 using ScenarioGrid.Cli.Output;
+using ScenarioGrid.Models;
 using ScenarioGrid.Reporting.Reference;
 
 namespace ScenarioGrid.Cli.Commands.Authoring;
@@ -12,7 +13,7 @@ public static class SchemaCommand
         var command = new Command("schema",
             "Print the JSON Schema (draft-07) of campaign files, for completion in editors.\n\n"
             + "Example: scenariogrid schema > scenariogrid.schema.json");
-        command.SetAction(_ => Terminal.Line(Documents.Schema));
+        command.SetAction(_ => Terminal.Line(Documents.CreateSchema(BuiltInComponents.Catalog)));
         return command;
     }
 }

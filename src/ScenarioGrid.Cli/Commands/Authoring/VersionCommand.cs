@@ -3,7 +3,8 @@ using System.Numerics;
 using System.Runtime.InteropServices;
 using ScenarioGrid.Cli.Arguments;
 using ScenarioGrid.Cli.Output;
-using ScenarioGrid.Storage;
+using ScenarioGrid.Engine.Campaigns;
+using ScenarioGrid.Models;
 
 namespace ScenarioGrid.Cli.Commands.Authoring;
 
@@ -18,7 +19,7 @@ public static class VersionCommand
         {
             (string Name, string Text)[] facts =
             [
-                ("version", RunFolder.EngineVersion),
+                ("version", EngineVersion.Compute(BuiltInComponents.Catalog)),
                 ("runtime", RuntimeInformation.FrameworkDescription),
                 ("os", RuntimeInformation.OSDescription),
                 ("architecture", RuntimeInformation.ProcessArchitecture.ToString()),

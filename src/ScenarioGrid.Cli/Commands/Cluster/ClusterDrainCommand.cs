@@ -2,9 +2,9 @@ using System.CommandLine;
 using ScenarioGrid.Cli.Commands.Inputs;
 using ScenarioGrid.Cli.Connection;
 using ScenarioGrid.Cli.Output;
+using ScenarioGrid.Client.Contracts;
 using ScenarioGrid.Engine.Diagnostics;
 using ScenarioGrid.Grains.Liveness;
-using SiloStatus = ScenarioGrid.Client.Contracts.SiloStatus;
 
 namespace ScenarioGrid.Cli.Commands.Cluster;
 
@@ -44,7 +44,7 @@ public static class ClusterDrainCommand
         return command;
     }
 
-    private static SiloStatus Find(SiloStatus[] silos, string name)
+    private static SiloSummary Find(SiloSummary[] silos, string name)
     {
         var found = silos.Where(s => s.Silo.StartsWith(name, StringComparison.Ordinal)
             || s.Host.StartsWith(name, StringComparison.Ordinal)).ToList();

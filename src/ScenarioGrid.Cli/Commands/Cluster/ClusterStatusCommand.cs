@@ -8,7 +8,6 @@ using ScenarioGrid.Cli.DevCluster;
 using ScenarioGrid.Cli.Output;
 using ScenarioGrid.Client.Contracts;
 using ScenarioGrid.Reporting.Formatting;
-using SiloStatus = ScenarioGrid.Client.Contracts.SiloStatus;
 
 namespace ScenarioGrid.Cli.Commands.Cluster;
 
@@ -89,7 +88,7 @@ public static class ClusterStatusCommand
         }
     }
 
-    private static object?[] Row(SiloStatus silo, long nowMs)
+    private static object?[] Row(SiloSummary silo, long nowMs)
     {
         var started = DateTimeOffset.FromUnixTimeMilliseconds(silo.StartedMs).UtcDateTime;
         return

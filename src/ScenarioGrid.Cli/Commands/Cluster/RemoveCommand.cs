@@ -19,7 +19,7 @@ public static class RemoveCommand
             HelpName = "run",
             Arity = ArgumentArity.OneOrMore,
         };
-        names.CompletionSources.Add(_ => CommonOptions.Ids(CommonOptions.DefaultRuns));
+        names.CompletionSources.Add(_ => RunFolder.ListIds(CommonOptions.DefaultRuns));
         var runs = CommonOptions.Runs();
         var cluster = new Option<string?>("--cluster", "-c")
         {

@@ -1,6 +1,6 @@
 using System.CommandLine;
 using System.CommandLine.Parsing;
-using ScenarioGrid.Kernel.Components;
+using ScenarioGrid.Models;
 using ScenarioGrid.Silo.Hosting;
 
 namespace ScenarioGrid.Cli.Commands.Cluster;
@@ -26,5 +26,5 @@ public static class SiloCommand
     public static bool IsMeant(string[] args) => args is [Name, ..];
 
     /// <summary>Runs the silo.</summary>
-    public static Task<int> Run(string[] args) => SiloProgram.Run(args[1..], ComponentCatalog.Default);
+    public static Task<int> Run(string[] args) => SiloProgram.Run(args[1..], BuiltInComponents.Catalog);
 }

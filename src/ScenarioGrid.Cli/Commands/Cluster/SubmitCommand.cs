@@ -6,6 +6,7 @@ using ScenarioGrid.Cli.Output;
 using ScenarioGrid.Client;
 using ScenarioGrid.Client.Contracts;
 using ScenarioGrid.Engine.Campaigns;
+using ScenarioGrid.Reporting;
 
 namespace ScenarioGrid.Cli.Commands.Cluster;
 
@@ -104,7 +105,7 @@ public static class SubmitCommand
             folder.Go(DateTime.UtcNow);
             var (line, silos) = (new CampaignLine(terminal), new SiloCount(link));
             var run = new RemoteRun(link.Cluster.Client, folder);
-            var status = await run.Follow(async s => line.Show(s, await silos.Now()), stop);
+            var status = await run.Follow(Pipeline.Finish, async s => line.Show(s, await silos.Now()), stop);
             terminal.ClearLive();
             var exit = await RunEnding.Show(folder, run.Outcome, output, terminal, stop);
             RunEnding.NoteNext(folder, CampaignLine.Summary(status), terminal);

@@ -4,7 +4,7 @@ using ScenarioGrid.Engine.Campaigns;
 using ScenarioGrid.Engine.Diagnostics;
 using ScenarioGrid.Engine.Loading;
 using ScenarioGrid.Engine.Yaml;
-using ScenarioGrid.Kernel.Components;
+using ScenarioGrid.Models;
 
 namespace ScenarioGrid.Cli.Commands.Inputs;
 
@@ -98,7 +98,7 @@ public sealed class CampaignInput
     private static CampaignSource Open(string path, string? prices)
     {
         var problems = new Problems();
-        return CampaignSource.Open(path, ReadBounded(path), ComponentCatalog.Default, problems, prices)
+        return CampaignSource.Open(path, ReadBounded(path), BuiltInComponents.Catalog, problems, prices)
             ?? throw new CommandException(problems);
     }
 

@@ -4,6 +4,7 @@ using ScenarioGrid.Cli.Connection;
 using ScenarioGrid.Cli.Output;
 using ScenarioGrid.Client;
 using ScenarioGrid.Client.Contracts;
+using ScenarioGrid.Reporting;
 using ScenarioGrid.Storage;
 
 namespace ScenarioGrid.Cli.Commands.Inputs;
@@ -62,7 +63,8 @@ public sealed class RunChoice
                 address, terminal, stop, isHere && !isWanted ? ShortPatience : null);
             return await Fetch(link, await link.Find(id), root, terminal, stop);
         }
-        catch (CommandException e) when (isHere && !isWanted && e.ExitCode is Exit.Unreachable or Exit.NotFound)
+        catch (Exception e) when (isHere && !isWanted && e is CommandException { ExitCode: Exit.NotFound }
+            or ClusterConnectionException { Failure: ConnectionFailure.Unreachable })
         {
             terminal.Note($"{e.Message}; this is what was fetched before");
             return await CommonOptions.Open(root, id);
@@ -81,7 +83,7 @@ public sealed class RunChoice
             new CampaignLine(terminal).NoteTrouble(status);
         }
 
-        var folder = await RemoteRun.Fetch(link.Cluster, status, root, cells =>
+        var folder = await RemoteRun.Fetch(link.Cluster, status, root, Pipeline.Finish, cells =>
         {
             if (terminal.IsLive && cells > 0)
             {

@@ -2,6 +2,7 @@ using System.Text;
 using ScenarioGrid.Cli.Arguments;
 using ScenarioGrid.Cli.Output;
 using ScenarioGrid.Client.Contracts;
+using ScenarioGrid.Models;
 using ScenarioGrid.Storage;
 
 namespace ScenarioGrid.Cli.Commands.Inputs;
@@ -22,7 +23,7 @@ internal static class SubmissionId
     public static string? Choose(CampaignSubmission submission, string campaignName, string runsFolder)
     {
         var inputHash = RunFolder.HashOf(Encoding.UTF8.GetBytes(submission.Text));
-        var otherRuns = CommonOptions.Ids(runsFolder)
+        var otherRuns = RunFolder.ListIds(runsFolder)
             .Select(id => TryReadManifest(Path.Combine(runsFolder, id)))
             .OfType<RunManifest>()
             .Where(run => run.Cluster is null && run.InputHash != inputHash);
@@ -40,7 +41,7 @@ internal static class SubmissionId
 
         // The id depends only on what is submitted, so submitting the same file twice gives the same campaign.
         var content = FormattableString.Invariant(
-            $"{inputHash} {submission.BlockPaths} {submission.Spread} {submission.Priority} {RunFolder.EngineVersion}");
+            $"{inputHash} {submission.BlockPaths} {submission.Spread} {submission.Priority} {ClusterVersion.Compute(BuiltInComponents.Catalog)}");
         var suffix = RunFolder.HashOf(Encoding.UTF8.GetBytes(content))[..HashLength];
         return $"{campaignName[..Math.Min(campaignName.Length, MaxNameLength)]}-{suffix}";
     }

@@ -6,7 +6,7 @@ using ScenarioGrid.Cli.Commands.Inputs;
 using ScenarioGrid.Cli.Output;
 using ScenarioGrid.Engine.Diagnostics;
 using ScenarioGrid.Engine.Statistics;
-using ScenarioGrid.Reporting.Comparison;
+using ScenarioGrid.Reporting.Comparisons;
 using ScenarioGrid.Storage;
 
 namespace ScenarioGrid.Cli.Commands.Runs;
@@ -82,7 +82,7 @@ public static class CompareCommand
     private static Argument<string> Cell(string name, string description)
     {
         var argument = new Argument<string>(name) { Description = description, HelpName = "run[:cell]" };
-        argument.CompletionSources.Add(_ => CommonOptions.Ids(CommonOptions.DefaultRuns));
+        argument.CompletionSources.Add(_ => RunFolder.ListIds(CommonOptions.DefaultRuns));
         return argument;
     }
 

@@ -5,8 +5,10 @@ using ScenarioGrid.Cli.Commands.Inputs;
 using ScenarioGrid.Cli.Connection;
 using ScenarioGrid.Cli.Output;
 using ScenarioGrid.Engine.Statistics;
+using ScenarioGrid.Models;
 using ScenarioGrid.Reporting.Formatting;
 using ScenarioGrid.Reporting.Summary;
+using ScenarioGrid.Storage;
 
 namespace ScenarioGrid.Cli.Commands.Runs;
 
@@ -51,12 +53,13 @@ public static class ListCommand
                 return Exit.Ok;
             }
 
-            var ids = CommonOptions.Ids(root);
+            var ids = RunFolder.ListIds(root);
             using (var rows = new RowWriter(Console.Out, parsed.GetValue(output)!, Columns, terminal))
             {
                 foreach (var id in ids)
                 {
-                    rows.Add(Row(await RunLine.Read(Path.Combine(root, id), DateTime.UtcNow), DateTime.UtcNow));
+                    var run = await RunLine.Read(Path.Combine(root, id), BuiltInComponents.Catalog, DateTime.UtcNow);
+                    rows.Add(Row(run, DateTime.UtcNow));
                 }
             }
 

@@ -2,7 +2,9 @@ using System.CommandLine;
 using ScenarioGrid.Cli.Arguments;
 using ScenarioGrid.Cli.Commands.Inputs;
 using ScenarioGrid.Cli.Output;
+using ScenarioGrid.Engine.Campaigns;
 using ScenarioGrid.Engine.Simulation;
+using ScenarioGrid.Models;
 using ScenarioGrid.Storage;
 
 namespace ScenarioGrid.Cli.Commands.Runs;
@@ -33,10 +35,10 @@ public static class ResumeCommand
             var count = CommonOptions.CheckWorkers(parsed.GetValue(workers));
             using var folder = await CommonOptions.Open(
                 parsed.GetValue(runs)!, parsed.GetValue(run)!, isMended: true);
-            if (folder.Manifest.Engine != RunFolder.EngineVersion)
+            if (!EngineVersion.Matches(folder.Manifest.Engine, folder.Campaign.Catalog))
             {
                 throw new CommandException(Exit.Usage,
-                    $"{folder.Id} was begun by version {folder.Manifest.Engine}, this is {RunFolder.EngineVersion}: "
+                    $"{folder.Id} was begun by version {folder.Manifest.Engine}, this is {EngineVersion.Compute(BuiltInComponents.Catalog)}: "
                     + "mixing would break reproducibility; start a new run");
             }
 

@@ -6,7 +6,7 @@ using ScenarioGrid.Cli.Commands.Inputs;
 using ScenarioGrid.Cli.Output;
 using ScenarioGrid.Engine.Simulation;
 using ScenarioGrid.Grains.Hosting;
-using ScenarioGrid.Kernel.Components;
+using ScenarioGrid.Models;
 using ScenarioGrid.Reporting;
 using ScenarioGrid.Storage;
 
@@ -102,7 +102,7 @@ public static class RunCommand
         try
         {
             var cells = new EmbeddedCells(
-                ComponentCatalog.Default, folder.Id, workers, new PathTable(folder, earlier));
+                BuiltInComponents.Catalog, folder.Id, workers, new PathTable(folder, earlier));
             await Pipeline.Run(folder, cells, progress, stop);
             var outcome = await RunEnding.Write(folder, stop);
             folder.End("completed", clock.Elapsed.TotalSeconds);

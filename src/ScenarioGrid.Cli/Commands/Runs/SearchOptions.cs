@@ -7,7 +7,7 @@ using ScenarioGrid.Cli.Search;
 using ScenarioGrid.Engine.Campaigns;
 using ScenarioGrid.Engine.Simulation;
 using ScenarioGrid.Grains.Hosting;
-using ScenarioGrid.Kernel.Components;
+using ScenarioGrid.Models;
 
 namespace ScenarioGrid.Cli.Commands.Runs;
 
@@ -51,7 +51,7 @@ public sealed class SearchOptions
             }
 
             CommonOptions.CheckMemory(new ScenarioPlan(campaign, block), workers);
-            await using var embedded = await EmbeddedGrid.Start(ComponentCatalog.Default, workers);
+            await using var embedded = await EmbeddedGrid.Start(BuiltInComponents.Catalog, workers);
             return await RunOnAsync(SearchGrid.FromEmbedded(embedded));
         }
         catch (OperationCanceledException) when (stop.IsCancellationRequested)

@@ -21,7 +21,7 @@ public static class TraceCommand
     public static Command Create()
     {
         var what = new Argument<string>("run|file") { Description = "run id, or campaign file", HelpName = "run|file" };
-        what.CompletionSources.Add(_ => CommonOptions.Ids(CommonOptions.DefaultRuns));
+        what.CompletionSources.Add(_ => RunFolder.ListIds(CommonOptions.DefaultRuns));
         var run = new RunChoice(what);
         var cell = new Option<long>("--cell") { Description = "number of the cell", HelpName = "n", Required = true };
         var path = new Option<string>("--path")

@@ -4,6 +4,7 @@ using ScenarioGrid.Cli.Arguments;
 using ScenarioGrid.Cli.Commands.Inputs;
 using ScenarioGrid.Cli.Connection;
 using ScenarioGrid.Cli.Output;
+using ScenarioGrid.Models;
 using ScenarioGrid.Web.Endpoints;
 using ScenarioGrid.Web.Hosting;
 
@@ -38,15 +39,20 @@ public static class UiCommand
             {
                 await using var link = await ClusterLink.Open(
                     ClusterOption.Need(address), new Terminal(noColor: true), stop);
-                var campaigns = new ClusterRuns(link.Front, link.Address, TimeProvider.System);
+                var campaigns = new ClusterRuns(link.Front, BuiltInComponents.Catalog, link.Address, TimeProvider.System);
                 return await Serve(campaigns, wanted, stop);
             }
 
-            await using var folder = new FolderRuns(parsed.GetValue(runs)!);
+            await using var folder = OpenFolder(parsed.GetValue(runs)!);
             return await Serve(folder, wanted, stop);
         });
         return command;
     }
+
+    /// <summary>Returns the runs of a folder as a source for the pages. New runs use all cores.</summary>
+    public static FolderRuns OpenFolder(string root) => new(
+        root, BuiltInComponents.Catalog,
+        (folder, stop) => RunCommand.Compute(folder, Environment.ProcessorCount, _ => { }, stop));
 
     private static async Task<int> Serve(IRunSource source, int wanted, CancellationToken stop)
     {

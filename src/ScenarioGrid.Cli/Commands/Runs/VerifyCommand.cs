@@ -3,7 +3,9 @@ using System.Globalization;
 using ScenarioGrid.Cli.Arguments;
 using ScenarioGrid.Cli.Commands.Inputs;
 using ScenarioGrid.Cli.Output;
+using ScenarioGrid.Engine.Campaigns;
 using ScenarioGrid.Engine.Simulation;
+using ScenarioGrid.Models;
 using ScenarioGrid.Storage;
 
 namespace ScenarioGrid.Cli.Commands.Runs;
@@ -59,10 +61,10 @@ public static class VerifyCommand
     /// <summary>Another build of the same version is worth comparing: the result tells whether bits differ.</summary>
     private static void CheckEngine(RunFolder folder, Terminal terminal)
     {
-        var (then, now) = (folder.Manifest.Engine, RunFolder.EngineVersion);
+        var (then, now) = (folder.Manifest.Engine, EngineVersion.Compute(BuiltInComponents.Catalog));
         var text = $"{folder.Id} was computed by version {then}, this is {now}: bits may differ";
         CommonOptions.Check(then.Split('+')[0] == now.Split('+')[0], text);
-        if (then != now)
+        if (!EngineVersion.Matches(then, folder.Campaign.Catalog))
         {
             terminal.Note(text);
         }

@@ -33,7 +33,7 @@ public class ReferenceCaseTests
     {
         var rows = Rows();
         Assert.Equal(rows.Length, rows.DistinctBy(r => r.Id).Count());
-        Assert.All(rows, r => Assert.All(r.Kinds, k => Assert.Contains(k, ComponentCatalog.Default.Components.Keys)));
+        Assert.All(rows, r => Assert.All(r.Kinds, k => Assert.Contains(k, BuiltInComponents.Catalog.Components.Keys)));
     }
     /// <summary>Two records of prices that may not be shipped: the statistics are held against other numbers by their
     /// own tests, these numbers by whoever has the files.</summary>

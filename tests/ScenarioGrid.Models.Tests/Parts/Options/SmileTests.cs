@@ -19,7 +19,7 @@ public class SmileTests
     /// <summary>0.64 now, 0.7 later at a speed of 3 a year, over 30 days.</summary>
     [Fact]
     public void Variance_at_the_money_is_what_the_market_will_have() => Assert.Equal(0.05316369620044814,
-        Smile.AtTheMoney(0.64, 0.7, 3, 0, 1, 30.0 / 365)[0], 1e-15);
+        Models.Parts.Options.Smile.AtTheMoney(0.64, 0.7, 3, 0, 1, 30.0 / 365)[0], 1e-15);
 
     /// <summary>No butterfly pays without risk: Durrleman's function is positive wherever the parameters are
     /// allowed.</summary>

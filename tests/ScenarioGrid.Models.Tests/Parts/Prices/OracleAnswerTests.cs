@@ -13,8 +13,8 @@ public class OracleAnswerTests
         string[] measures = ["lag", "lagMax", "staleTime", "frozenTime", "falseShare"];
 
         // An option-surface answers volatilities, and no price.
-        var oracles = ComponentCatalog.Default.Components.Values
-            .Where(k => k.Family == "Oracles" && k.Port("varianceNow") is null).ToArray();
+        var oracles = BuiltInComponents.Catalog.Components.Values
+            .Where(k => k.Family == Family.Oracles && k.Port("varianceNow") is null).ToArray();
         Assert.True(oracles.Length >= 6);
         Assert.All(oracles, kind =>
         {
@@ -26,7 +26,7 @@ public class OracleAnswerTests
 
     [Fact]
     public void An_oracle_needs_somewhere_to_read_from() =>
-        Assert.All(ComponentCatalog.Default.Components.Values.Where(k => k.Family == "Oracles"), kind =>
+        Assert.All(BuiltInComponents.Catalog.Components.Values.Where(k => k.Family == Family.Oracles), kind =>
             Assert.Contains(kind.Slots, s => s.Required && s.Name is "venue" or "market" or "sources"));
 
     [Fact]

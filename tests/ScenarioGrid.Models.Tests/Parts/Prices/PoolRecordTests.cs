@@ -66,7 +66,7 @@ public class PoolRecordTests
     private static (PoolRecord Oracle, OracleAnswer Answer, Harness Harness) Make(
         string name, double touchInterval, double truncation, int paths = 8)
     {
-        var kind = ComponentCatalog.Default.Components[name];
+        var kind = BuiltInComponents.Catalog.Components[name];
         double[] values = [.. kind.Parameters.Select(x => x.Name switch
         {
             "touchInterval" => touchInterval,

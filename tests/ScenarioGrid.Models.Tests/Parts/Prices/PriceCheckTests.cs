@@ -26,7 +26,7 @@ public class PriceCheckTests
     [Fact]
     public void Every_kind_that_reads_an_oracle_price_has_its_own_check_and_no_limit_by_default()
     {
-        var consumers = ComponentCatalog.Default.Components.Values
+        var consumers = BuiltInComponents.Catalog.Components.Values
             .Where(kind => kind.Ports.Any(port => port.Route?.ToString() == "oracle.price"))
             .ToArray();
 

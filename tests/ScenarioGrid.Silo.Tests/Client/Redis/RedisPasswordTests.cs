@@ -1,3 +1,4 @@
+using ScenarioGrid.Client.Contracts;
 using ScenarioGrid.Client.Redis;
 using ScenarioGrid.Grains.JobStore;
 using ScenarioGrid.Silo.Store;

@@ -104,7 +104,7 @@ public sealed class FakeFront : ICampaignFront
     public async Task<ClusterStatus> Cluster(Caller caller)
     {
         await Answer();
-        var silo = new SiloStatus("s1", "0.1.0", 1_767_225_600_000, 12, "working", 5, 1e6, ["idle"], "host/1");
+        var silo = new SiloSummary("s1", "0.1.0", 1_767_225_600_000, 12, "working", 5, 1e6, ["idle"], "host/1");
         return new([silo], 1, 31, 1_767_225_601_000);
     }
 

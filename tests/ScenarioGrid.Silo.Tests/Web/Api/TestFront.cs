@@ -88,14 +88,14 @@ public sealed class TestFront : IAsyncDisposable
         builder.Services.AddSingleton<SiloFence>();
         builder.Services.AddSingleton<ILedgerStore>(new MemoryStore(TimeProvider.System));
         builder.Services.AddSingleton<StoreProbe>();
-        builder.AddHttpFront(new HttpSettings(IPAddress.Loopback, 0, hasTokens ? tokens : null)
+        builder.AddSiloHttp(new HttpSettings(IPAddress.Loopback, 0, hasTokens ? tokens : null)
         {
             Hosts = ["grid.example"],
             TrustedProxies = trustedProxy is null ? [] : [IPNetwork.Parse(trustedProxy)],
             Limits = limits
                 ?? new() { RequestsPerSecond = 10_000, SubmitsPerMinute = 10_000, FailuresPerMinute = 10_000 },
         });
-        var app = builder.Build().UseHttpFront();
+        var app = builder.Build().UseSiloHttp();
         await app.StartAsync();
         await app.Services.GetRequiredService<StoreProbe>().Ask();
         var front = new TestFront(app, tokens, log);

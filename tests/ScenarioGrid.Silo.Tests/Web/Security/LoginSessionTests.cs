@@ -3,7 +3,7 @@ using Microsoft.Extensions.DependencyInjection;
 using Microsoft.Net.Http.Headers;
 using ScenarioGrid.Client.Contracts;
 using ScenarioGrid.Grains.JobStore;
-using ScenarioGrid.Grains.Tests;
+using ScenarioGrid.Silo.Store;
 using ScenarioGrid.Silo.Tests.Web.Api;
 using ScenarioGrid.Web.Security;
 
@@ -78,8 +78,8 @@ public sealed class LoginSessionTests
         await using var front = await TestFront.Start();
         var session = (await LogInAsync(front)).Value.Value!;
         var access = front.Services.GetRequiredService<Access>();
-        var sameStore = front.Services.GetRequiredService<ILedgerStore>();
-        var otherStore = new MemoryStore(TimeProvider.System);
+        var sameStore = front.Services.GetRequiredService<ILoginKeyStore>();
+        var otherStore = new LoginKeyStore(new MemoryStore(TimeProvider.System));
 
         Assert.NotNull(await new LoginSessions(access, sameStore, TimeProvider.System).ValidateAsync(session));
         Assert.Null(await new LoginSessions(access, otherStore, TimeProvider.System).ValidateAsync(session));

@@ -2,7 +2,7 @@ using ScenarioGrid.Analysis.Attribution;
 using ScenarioGrid.Engine.Diagnostics;
 using ScenarioGrid.Engine.Loading;
 using ScenarioGrid.Engine.Simulation;
-using ScenarioGrid.Kernel.Components;
+using ScenarioGrid.Models;
 
 namespace ScenarioGrid.Tests.Analysis.Attribution;
 
@@ -86,7 +86,7 @@ public class CellLedgerTests
         var problems = new Problems();
 
         CampaignFile.Read(Text.Replace("thefts: bridge.expectedLoss", entry, StringComparison.Ordinal),
-            ComponentCatalog.Default, problems);
+            BuiltInComponents.Catalog, problems);
 
         Assert.Contains(problems.Sorted(), p => p.Code == code);
     }

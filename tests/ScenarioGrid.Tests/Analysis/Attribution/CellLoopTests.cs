@@ -1,6 +1,7 @@
 using ScenarioGrid.Analysis.Attribution;
 using ScenarioGrid.Engine.Simulation;
 using ScenarioGrid.Kernel.Components;
+using ScenarioGrid.Models;
 using ScenarioGrid.Reporting.Summary;
 using ScenarioGrid.Tests.Bands;
 
@@ -54,7 +55,7 @@ public class CellLoopTests
     [Fact]
     public void Every_loop_names_measures_of_its_own_kind()
     {
-        var loops = ComponentCatalog.Default.Components.Values
+        var loops = BuiltInComponents.Catalog.Components.Values
             .SelectMany(k => k.Ports.Where(p => p.Loop is not null).Select(p => (Kind: k, Port: p))).ToList();
         Assert.NotEmpty(loops);
         Assert.All(loops, l => Assert.Equal((LaneKind.Push, Over.Total, Over.Final), (

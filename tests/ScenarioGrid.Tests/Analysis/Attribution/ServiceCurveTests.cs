@@ -1,6 +1,7 @@
 using ScenarioGrid.Analysis.Attribution;
 using ScenarioGrid.Engine.Simulation;
 using ScenarioGrid.Reporting.Charts;
+using ScenarioGrid.Reporting.Formatting;
 using ScenarioGrid.Reporting.Summary;
 using ScenarioGrid.Tests.Bands;
 
@@ -12,7 +13,7 @@ public class ServiceCurveTests
     public void Whoever_watches_moves_no_bit()
     {
         var campaign = Band.Read("coupled-crisis", "paths=8");
-        var watched = ServiceCurve.Watched(campaign);
+        var watched = ServiceCurve.AddMonitor(campaign);
         Assert.Equal(campaign.Instances.Count + 1, watched.Instances.Count);
         var own = PathTrace.Values(new ScenarioPlan(campaign), 0);
         Assert.Equal(own, PathTrace.Values(new ScenarioPlan(watched), 0).Take(own.Length));
@@ -22,8 +23,8 @@ public class ServiceCurveTests
     public void A_campaign_with_a_service_level_of_its_own_keeps_it()
     {
         var campaign = Band.Read("resilience");
-        Assert.Same(campaign, ServiceCurve.Watched(campaign));
-        Assert.Equal("market.level", campaign.Measures[ServiceCurve.MeasureOf(campaign)].Name);
+        Assert.Same(campaign, ServiceCurve.AddMonitor(campaign));
+        Assert.Equal("market.level", campaign.Measures[ServiceCurve.IndexOfLevel(campaign)].Name);
     }
 
     [Fact]
@@ -31,9 +32,9 @@ public class ServiceCurveTests
     {
         var outcome = Band.Outcome(Written.Campaign(Written.Case("loop-thin")));
         var service = RunSeries.Of(new ScenarioPlan(outcome.Campaign), outcome.Frontier, []).Service!;
-        Assert.StartsWith("In the median case service ", service.Sentence, StringComparison.Ordinal);
+        Assert.StartsWith("In the median case service ", ServiceText.Describe(service), StringComparison.Ordinal);
         var chart = FanChart.Of(new ReportData(outcome with { Service = service })).Single(c => c.Id == "fan-service");
-        Assert.Equal(service.Sentence, chart.About);
+        Assert.Equal(ServiceText.Describe(service), chart.About);
         Assert.All(service.Series.Quantiles.SelectMany(q => q), level => Assert.InRange(level, 0, 1));
     }
 }

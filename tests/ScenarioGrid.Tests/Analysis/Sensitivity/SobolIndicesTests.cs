@@ -3,7 +3,7 @@ using ScenarioGrid.Engine.Campaigns;
 using ScenarioGrid.Engine.Diagnostics;
 using ScenarioGrid.Engine.Loading;
 using ScenarioGrid.Engine.Statistics;
-using ScenarioGrid.Kernel.Components;
+using ScenarioGrid.Models;
 using ScenarioGrid.Reporting.Charts;
 using ScenarioGrid.Reporting.Summary;
 using ScenarioGrid.Tests.Bands;
@@ -71,7 +71,7 @@ public class SobolIndicesTests
         var problems = new Problems();
         var text = Pairs.Replace("points: 40", $"points: {points}", StringComparison.Ordinal)
             .Replace("sweep:", where + ":", StringComparison.Ordinal);
-        CampaignFile.Read(text, ComponentCatalog.Default, problems);
+        CampaignFile.Read(text, BuiltInComponents.Catalog, problems);
         Assert.Contains(problems.Sorted(), p => p.Message.StartsWith(message, StringComparison.Ordinal));
     }
 

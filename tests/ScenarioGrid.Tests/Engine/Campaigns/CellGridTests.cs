@@ -1,7 +1,7 @@
 using ScenarioGrid.Engine.Campaigns;
 using ScenarioGrid.Engine.Diagnostics;
 using ScenarioGrid.Engine.Loading;
-using ScenarioGrid.Kernel.Components;
+using ScenarioGrid.Models;
 
 namespace ScenarioGrid.Tests.Engine.Campaigns;
 
@@ -43,7 +43,7 @@ public class CellGridTests
         var problems = new Problems();
 
         CampaignFile.Read(
-            Text.Replace("ONLY", $"only: {only}", StringComparison.Ordinal), ComponentCatalog.Default, problems);
+            Text.Replace("ONLY", $"only: {only}", StringComparison.Ordinal), BuiltInComponents.Catalog, problems);
 
         Assert.Contains(problems.Sorted(), p => p.Code == code);
     }

@@ -1,6 +1,6 @@
 using ScenarioGrid.Engine.Diagnostics;
 using ScenarioGrid.Engine.Loading;
-using ScenarioGrid.Kernel.Components;
+using ScenarioGrid.Models;
 
 namespace ScenarioGrid.Tests.Engine.Campaigns;
 
@@ -109,7 +109,7 @@ public class SlotNamesTests
                 l1: {kind: proof-of-stake-chain}
                 {{instance}}
             {{rest}}
-            """, ComponentCatalog.Default, problems);
+            """, BuiltInComponents.Catalog, problems);
         return string.Join('\n', problems.Sorted().Select(p => p.Message));
     }
 }

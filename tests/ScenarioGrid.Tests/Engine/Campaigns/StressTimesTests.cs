@@ -2,7 +2,7 @@ using ScenarioGrid.Engine.Campaigns;
 using ScenarioGrid.Engine.Diagnostics;
 using ScenarioGrid.Engine.Loading;
 using ScenarioGrid.Engine.Simulation;
-using ScenarioGrid.Kernel.Components;
+using ScenarioGrid.Models;
 using ScenarioGrid.Tests.Bands;
 
 namespace ScenarioGrid.Tests.Engine.Campaigns;
@@ -108,7 +108,7 @@ public class StressTimesTests
         CampaignFile.Read(Text($$"""
             - {name: fall, at: 1h, {{jitter}}, shock: price-jump, market: eth}
             - {name: theft, after: fall, attack: bridge-key-compromise, target: bridge}
-            """, sweep), ComponentCatalog.Default, problems);
+            """, sweep), BuiltInComponents.Catalog, problems);
         Assert.Equal(message.Length > 0, problems.Any);
         Assert.Contains(message, problems.ToString(), StringComparison.Ordinal);
     }
@@ -125,7 +125,7 @@ public class StressTimesTests
         string stress, string across, string message)
     {
         var problems = new Problems();
-        CampaignFile.Read(Text(stress, across), ComponentCatalog.Default, problems);
+        CampaignFile.Read(Text(stress, across), BuiltInComponents.Catalog, problems);
         Assert.Equal(message.Length > 0, problems.Any);
         Assert.Contains(message, problems.ToString(), StringComparison.Ordinal);
     }
@@ -150,7 +150,7 @@ public class StressTimesTests
     public void Mistakes_are_said_in_a_line(string stress, string message)
     {
         var problems = new Problems();
-        Assert.Null(CampaignFile.Read(Text(stress, ""), ComponentCatalog.Default, problems));
+        Assert.Null(CampaignFile.Read(Text(stress, ""), BuiltInComponents.Catalog, problems));
         Assert.Contains(message, problems.ToString(), StringComparison.Ordinal);
     }
 

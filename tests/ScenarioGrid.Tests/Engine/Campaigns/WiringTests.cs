@@ -2,7 +2,7 @@ using ScenarioGrid.Engine.Campaigns;
 using ScenarioGrid.Engine.Diagnostics;
 using ScenarioGrid.Engine.Loading;
 using ScenarioGrid.Engine.Simulation;
-using ScenarioGrid.Kernel.Components;
+using ScenarioGrid.Models;
 
 namespace ScenarioGrid.Tests.Engine.Campaigns;
 
@@ -94,7 +94,7 @@ public class WiringTests
                 router: {kind: optimal-router, venues: {{venues}}}
             objectives:
               robustness: minimise router.slippage.mean
-            """, ComponentCatalog.Default, problems);
+            """, BuiltInComponents.Catalog, problems);
         return (campaign, problems.ToString()!);
     }
 }

@@ -2,7 +2,7 @@ using ScenarioGrid.Engine.Campaigns;
 using ScenarioGrid.Engine.Diagnostics;
 using ScenarioGrid.Engine.Loading;
 using ScenarioGrid.Engine.Yaml;
-using ScenarioGrid.Kernel.Components;
+using ScenarioGrid.Models;
 
 namespace ScenarioGrid.Tests.Engine.Loading;
 
@@ -25,11 +25,11 @@ public class CellFilterTests
         var problems = new Problems();
         var overrides = CellFilter.Overrides(whole, [filter], problems);
         var root = (SpecMap)SpecReader.Read("campaign", System.Text.Encoding.UTF8.GetBytes(whole.Text), problems)!;
-        var cut = CampaignOverrides.Read("campaign", root, overrides, ComponentCatalog.Default, problems);
+        var cut = CampaignOverrides.Read("campaign", root, overrides, BuiltInComponents.Catalog, problems);
         Assert.Equal("", problems.ToString());
 
         // What is run elsewhere is read from the text.
-        var again = CampaignFile.Read(cut!.Text, ComponentCatalog.Default, problems)!;
+        var again = CampaignFile.Read(cut!.Text, BuiltInComponents.Catalog, problems)!;
         var (from, to) = (new CellGrid(whole.Sweep, whole.Seed), new CellGrid(again.Sweep, again.Seed));
         Assert.Equal(cells, to.Count);
         Assert.Equal(from.Settings(whole.Current!.Value)[..2], to.Settings(again.Current!.Value)[..2]);

@@ -2,8 +2,8 @@ using ScenarioGrid.Analysis.Search;
 using ScenarioGrid.Engine.Campaigns;
 using ScenarioGrid.Engine.Diagnostics;
 using ScenarioGrid.Engine.Loading;
-using ScenarioGrid.Kernel.Components;
 using ScenarioGrid.Kernel.Units;
+using ScenarioGrid.Models;
 
 namespace ScenarioGrid.Tests.Engine.Loading;
 
@@ -64,7 +64,7 @@ public class NoLimitTests
     public void A_misplaced_none_or_zero_is_rejected_with_one_message(string axis)
     {
         var problems = new Problems();
-        CampaignFile.Read(Text($"sweep: {{{axis}}}"), ComponentCatalog.Default, problems);
+        CampaignFile.Read(Text($"sweep: {{{axis}}}"), BuiltInComponents.Catalog, problems);
         var problem = Assert.Single(problems.Sorted());
         Assert.Equal("RANGE", problem.Code);
         Assert.Contains("none", problem.Message, StringComparison.Ordinal);

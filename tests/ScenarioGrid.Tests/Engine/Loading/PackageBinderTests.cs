@@ -1,7 +1,7 @@
 using ScenarioGrid.Engine.Campaigns;
 using ScenarioGrid.Engine.Diagnostics;
 using ScenarioGrid.Engine.Loading;
-using ScenarioGrid.Kernel.Components;
+using ScenarioGrid.Models;
 
 namespace ScenarioGrid.Tests.Engine.Loading;
 
@@ -104,7 +104,7 @@ public class PackageBinderTests
     public void What_is_wrong_is_said_with_its_place(string lines, string place, string message)
     {
         var problems = new Problems();
-        Assert.Null(CampaignFile.Read(WorldBinderTests.Text(lines), ComponentCatalog.Default, problems));
+        Assert.Null(CampaignFile.Read(WorldBinderTests.Text(lines), BuiltInComponents.Catalog, problems));
         Assert.Contains(place, problems.ToString(), StringComparison.Ordinal);
         Assert.Contains(message, problems.ToString(), StringComparison.Ordinal);
         Assert.Equal(1, problems.Count);

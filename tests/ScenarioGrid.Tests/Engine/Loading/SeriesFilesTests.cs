@@ -6,7 +6,7 @@ using ScenarioGrid.Engine.Loading;
 using ScenarioGrid.Engine.MarketData;
 using ScenarioGrid.Engine.Statistics;
 using ScenarioGrid.Engine.Yaml;
-using ScenarioGrid.Kernel.Components;
+using ScenarioGrid.Models;
 
 namespace ScenarioGrid.Tests.Engine.Loading;
 
@@ -168,7 +168,7 @@ public sealed class SeriesFilesTests : IDisposable
         var tables = new TableSet([.. first.Tables.All, .. second!.Tables.All]);
         var mixed = Encoding.UTF8.GetBytes(Markets("replay-market", [.. tables.All.Select(table => table.Reference)]));
         var problems = new Problems();
-        Assert.Null(CampaignFile.Read("c", mixed, ComponentCatalog.Default, problems, tables));
+        Assert.Null(CampaignFile.Read("c", mixed, BuiltInComponents.Catalog, problems, tables));
         Assert.Equal("SERIES_JOIN", Assert.Single(problems.Sorted()).Code);
     }
 
@@ -276,7 +276,7 @@ public sealed class SeriesFilesTests : IDisposable
     {
         var problems = new Problems();
         var source = CampaignSource.Open(
-            Path.Combine(_folder, "c.yaml"), Encoding.UTF8.GetBytes(text), ComponentCatalog.Default, problems, prices);
+            Path.Combine(_folder, "c.yaml"), Encoding.UTF8.GetBytes(text), BuiltInComponents.Catalog, problems, prices);
         return (source?.Bind(overrides, problems), problems.ToString());
     }
 }

@@ -1,5 +1,6 @@
 using ScenarioGrid.Engine.Diagnostics;
 using ScenarioGrid.Engine.Yaml;
+using ScenarioGrid.Tests.Engine.Yaml;
 
 namespace ScenarioGrid.Tests.Engine.Loading;
 
@@ -33,7 +34,7 @@ public class SpecCorpusTests
     {
         var problems = new Problems();
         var root = SpecReader.Read(name + ".yaml", Corpus.Bytes(name), problems);
-        foreach (var scalar in Spec.All(root).OfType<SpecScalar>())
+        foreach (var scalar in TestYaml.All(root).OfType<SpecScalar>())
         {
             var key = scalar.Path[(scalar.Path.LastIndexOf('.') + 1)..];
             _ = key switch
@@ -65,5 +66,5 @@ public class SpecCorpusTests
 
     [Fact]
     public void A_file_of_300_KiB_is_refused_by_its_size() => Assert.Equal(
-        "f:1:1: SPEC_SIZE: 307200 bytes, limit 262144", Spec.Read(new byte[300 * 1024]).Problems);
+        "f:1:1: SPEC_SIZE: 307200 bytes, limit 262144", TestYaml.Read(new byte[300 * 1024]).Problems);
 }

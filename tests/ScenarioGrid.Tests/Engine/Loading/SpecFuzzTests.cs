@@ -3,6 +3,7 @@ using System.Globalization;
 using System.Text;
 using ScenarioGrid.Engine.Diagnostics;
 using ScenarioGrid.Engine.Yaml;
+using ScenarioGrid.Tests.Engine.Yaml;
 
 namespace ScenarioGrid.Tests.Engine.Loading;
 
@@ -54,7 +55,7 @@ public class SpecFuzzTests
             Assert.True(root is not null || lines.Count > 0, "neither a tree nor a problem");
             Assert.All(lines, line => Assert.Matches(OneLine, line));
             Assert.Equal(lines, lines.Distinct());
-            foreach (var scalar in Spec.All(root).OfType<SpecScalar>())
+            foreach (var scalar in TestYaml.All(root).OfType<SpecScalar>())
             {
                 QuantityText.Parse("x", scalar.Text, s_units).TryGet(scalar, problems, out _);
                 NumberText.Integer("x", scalar.Text, 1, 10).TryGet(scalar, problems, out _);

@@ -1,8 +1,8 @@
 using ScenarioGrid.Engine.Diagnostics;
 using ScenarioGrid.Engine.Loading;
 using ScenarioGrid.Engine.MarketData;
-using ScenarioGrid.Kernel.Components;
 using ScenarioGrid.Kernel.MarketData;
+using ScenarioGrid.Models;
 
 namespace ScenarioGrid.Tests.Engine.Loading;
 
@@ -45,7 +45,7 @@ public class SystemBinderTests
         var venues = Enumerable.Range(0, 7).Select(v => $"v{v}").ToArray();
         var system = string.Concat(venues.Select(v => $"\n    {v}: {{kind: constant-product-venue, market: eth}}"))
             + $"\n    fund: {{kind: risk-parity-portfolio, venues: [{string.Join(", ", venues)}]}}";
-        Assert.Null(CampaignFile.Read(WorldBinderTests.Text("", system), ComponentCatalog.Default, problems));
+        Assert.Null(CampaignFile.Read(WorldBinderTests.Text("", system), BuiltInComponents.Catalog, problems));
         Assert.Contains("venues names 7 instances; a risk-parity-portfolio takes at most 6", problems.ToString(),
             StringComparison.Ordinal);
     }
@@ -55,7 +55,7 @@ public class SystemBinderTests
     {
         var problems = new Problems();
         Assert.Null(CampaignFile.Read(WorldBinderTests.Text("", "\n    ETH: {kind: gbm-market}"),
-            ComponentCatalog.Default, problems));
+            BuiltInComponents.Catalog, problems));
         Assert.Contains("ETH and eth would have the same columns", problems.ToString(), StringComparison.Ordinal);
     }
 

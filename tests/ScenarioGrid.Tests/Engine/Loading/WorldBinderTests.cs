@@ -3,7 +3,7 @@ using ScenarioGrid.Engine.Campaigns;
 using ScenarioGrid.Engine.Diagnostics;
 using ScenarioGrid.Engine.Loading;
 using ScenarioGrid.Engine.Simulation;
-using ScenarioGrid.Kernel.Components;
+using ScenarioGrid.Models;
 
 namespace ScenarioGrid.Tests.Engine.Loading;
 
@@ -100,7 +100,7 @@ public class WorldBinderTests
                 "\n    btc: {kind: gbm-market}\n    sol: {kind: gbm-market}",
                 "\n  correlations: [{between: [eth, btc], correlation: 0}, {between: [eth, sol], correlation: 0}, "
                     + "{between: [btc, sol], correlation: -0.2}]"),
-            ComponentCatalog.Default, problems));
+            BuiltInComponents.Catalog, problems));
         Assert.Contains("no prices can have", problems.ToString(), StringComparison.Ordinal);
     }
 
@@ -150,7 +150,7 @@ public class WorldBinderTests
     public void Choice_and_chance_are_kept_apart(string lines, string message)
     {
         var problems = new Problems();
-        Assert.Null(CampaignFile.Read(Text(lines), ComponentCatalog.Default, problems));
+        Assert.Null(CampaignFile.Read(Text(lines), BuiltInComponents.Catalog, problems));
         Assert.Contains(message, problems.ToString(), StringComparison.Ordinal);
     }
 

@@ -1,5 +1,6 @@
 using ScenarioGrid.Engine.Statistics;
 using ScenarioGrid.Kernel.Components;
+using ScenarioGrid.Models;
 using ScenarioGrid.Reporting.Summary;
 using ScenarioGrid.Tests.Bands;
 
@@ -59,7 +60,7 @@ public class AttackHorizonScenarioTests
     ];
 
     public static TheoryData<string> AttackKinds =>
-        [.. ComponentCatalog.Default.Components.Values.Where(kind => kind.IsAttack).Select(kind => kind.Name)];
+        [.. BuiltInComponents.Catalog.Components.Values.Where(kind => kind.IsAttack).Select(kind => kind.Name)];
 
     [Theory]
     [MemberData(nameof(AttackKinds))]

@@ -82,7 +82,7 @@ public class CellRunnerTests
 }
 
 /// <summary>Is no number on one path for some ticks.</summary>
-[Component("test-glitch", Family = "Bonds")]
+[Component("test-glitch", Family.Bonds)]
 public sealed class TestGlitch(TestGlitch.Parameters p) : Component
 {
     public sealed record Parameters

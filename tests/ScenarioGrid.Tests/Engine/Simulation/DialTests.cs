@@ -1,7 +1,7 @@
 using ScenarioGrid.Engine.Diagnostics;
 using ScenarioGrid.Engine.Loading;
 using ScenarioGrid.Engine.Simulation;
-using ScenarioGrid.Kernel.Components;
+using ScenarioGrid.Models;
 
 namespace ScenarioGrid.Tests.Engine.Simulation;
 
@@ -49,7 +49,7 @@ public class DialTests
     {
         var problems = new Problems();
         CampaignFile.Read(Text(Guard.Replace("pool]", "eth]", StringComparison.Ordinal), ""),
-            ComponentCatalog.Default, problems);
+            BuiltInComponents.Catalog, problems);
         Assert.Contains("'eth' is a gbm-market, which has no inbox or dial 'halted' that a pause-guard needs",
             Assert.Single(problems.Sorted()).Message, StringComparison.Ordinal);
     }

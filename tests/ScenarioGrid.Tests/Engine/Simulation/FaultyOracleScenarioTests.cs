@@ -1,6 +1,6 @@
 using System.Globalization;
 using ScenarioGrid.Engine.Statistics;
-using ScenarioGrid.Kernel.Components;
+using ScenarioGrid.Models;
 using ScenarioGrid.Tests.Bands;
 
 namespace ScenarioGrid.Tests.Engine.Simulation;
@@ -36,7 +36,7 @@ public class FaultyOracleScenarioTests
     /// <summary>Taken from the catalog, so that a new kind fails until it has an entry in the table.</summary>
     public static TheoryData<string> KindsThatReadAnOracle { get; } =
     [
-        .. ComponentCatalog.Default.Components.Values
+        .. BuiltInComponents.Catalog.Components.Values
             .Where(kind => kind.Ports.Any(port => port.Route?.ToString() == "oracle.price"))
             .Select(kind => kind.Name),
     ];

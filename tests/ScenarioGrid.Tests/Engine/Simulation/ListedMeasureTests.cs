@@ -4,7 +4,7 @@ using ScenarioGrid.Engine.Diagnostics;
 using ScenarioGrid.Engine.Loading;
 using ScenarioGrid.Engine.Schema;
 using ScenarioGrid.Engine.Simulation;
-using ScenarioGrid.Kernel.Components;
+using ScenarioGrid.Models;
 
 namespace ScenarioGrid.Tests.Engine.Simulation;
 
@@ -30,7 +30,7 @@ public class ListedMeasureTests
     public void A_wrong_name_is_told_with_those_that_are_right(string measure, string told)
     {
         var problems = new Problems();
-        CampaignFile.Read(Text(measure), ComponentCatalog.Default, problems);
+        CampaignFile.Read(Text(measure), BuiltInComponents.Catalog, problems);
         Assert.Contains(told, problems.ToString(), StringComparison.Ordinal);
     }
 
@@ -56,7 +56,7 @@ public class ListedMeasureTests
     public void A_stand_in_must_list_whom_a_judged_measure_tells_of()
     {
         var problems = new Problems();
-        CampaignFile.Read(Text("router.cost.deep.mean", "thin") + Across, ComponentCatalog.Default, problems);
+        CampaignFile.Read(Text("router.cost.deep.mean", "thin") + Across, BuiltInComponents.Catalog, problems);
         Assert.Equal("other cannot take the place of router: router.cost.deep is judged, and other has none",
             Assert.Single(problems.Sorted()).Message);
     }
@@ -73,7 +73,7 @@ public class ListedMeasureTests
     [Fact]
     public void Editors_know_a_measure_of_somebody_with_a_hyphen()
     {
-        using var schema = JsonDocument.Parse(CampaignSchema.Text(ComponentCatalog.Default, _ => ""));
+        using var schema = JsonDocument.Parse(CampaignSchema.Text(BuiltInComponents.Catalog, _ => ""));
         var objective = schema.RootElement.GetProperty("properties").GetProperty("objectives")
             .GetProperty("additionalProperties").GetProperty("pattern").GetString()!;
         Assert.Matches(objective, "minimise router.cost.uni-v3.mean");

@@ -2,6 +2,7 @@ using ScenarioGrid.Engine.Simulation;
 using ScenarioGrid.Kernel.Components;
 using ScenarioGrid.Kernel.Numerics;
 using ScenarioGrid.Kernel.Units;
+using ScenarioGrid.Models;
 
 namespace ScenarioGrid.Tests.Engine.Simulation;
 
@@ -47,7 +48,7 @@ public class MeasureLanesTests
     }
 
     private static MeasureLanes Measure(string port, Lane share, Lane requests) => new(
-        ComponentCatalog.Default.Components["service-pool"].Ports.First(p => p.Name == port),
+        BuiltInComponents.Catalog.Components["service-pool"].Ports.First(p => p.Name == port),
         name => name == port ? share : requests);
 
     private static double Read(MeasureLanes measure)

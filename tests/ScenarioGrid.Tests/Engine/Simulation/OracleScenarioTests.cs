@@ -3,7 +3,7 @@ using ScenarioGrid.Engine.Campaigns;
 using ScenarioGrid.Engine.Diagnostics;
 using ScenarioGrid.Engine.Loading;
 using ScenarioGrid.Engine.Simulation;
-using ScenarioGrid.Kernel.Components;
+using ScenarioGrid.Models;
 
 namespace ScenarioGrid.Tests.Engine.Simulation;
 
@@ -99,7 +99,7 @@ public class OracleScenarioTests
         var text = Head + "scenario:\n  horizon: 1h\n  tick: 12s\n  instances:\n" + World
             + $"    oracle: {oracle}\nobjectives:\n  robustness: minimise pool.mispricing.mean\n"
             + "  efficiency: minimise pool.fees.mean\n";
-        Assert.Null(CampaignFile.Read("f", Encoding.UTF8.GetBytes(text), ComponentCatalog.Default, problems));
+        Assert.Null(CampaignFile.Read("f", Encoding.UTF8.GetBytes(text), BuiltInComponents.Catalog, problems));
         Assert.Contains(expected, Assert.Single(problems.Sorted()).ToString(), StringComparison.Ordinal);
     }
 

@@ -1,7 +1,7 @@
 using ScenarioGrid.Engine.Campaigns;
 using ScenarioGrid.Engine.Diagnostics;
 using ScenarioGrid.Engine.Loading;
-using ScenarioGrid.Kernel.Components;
+using ScenarioGrid.Models;
 using ScenarioGrid.Tests.Bands;
 
 namespace ScenarioGrid.Tests.Engine.Simulation;
@@ -45,7 +45,7 @@ public class RouteScenarioTests
     {
         var problems = new Problems();
         Assert.Null(CampaignFile.Read(Text("way, small").Replace("quoteMarket: eth, ", "", StringComparison.Ordinal),
-            ComponentCatalog.Default, problems));
+            BuiltInComponents.Catalog, problems));
         Assert.Contains("'curve' names no quoteMarket, which is needed here", problems.ToString(),
             StringComparison.Ordinal);
     }
@@ -57,7 +57,7 @@ public class RouteScenarioTests
     {
         var problems = new Problems();
         Assert.Null(CampaignFile.Read(
-            Text("way, small").Replace(text, wrong, StringComparison.Ordinal), ComponentCatalog.Default, problems));
+            Text("way, small").Replace(text, wrong, StringComparison.Ordinal), BuiltInComponents.Catalog, problems));
         Assert.Contains(problem, problems.ToString(), StringComparison.Ordinal);
     }
 

@@ -116,7 +116,7 @@ public class RowsTests
 }
 
 /// <summary>Shows 1, 10 and 100 times the number of the tick.</summary>
-[Component("test-tower", Family = "Markets")]
+[Component("test-tower", Family.Markets)]
 public sealed class TestTower : Component
 {
     public Lane<Number> Heights { get; } = Lane.Output<Number>(rows: 3);
@@ -135,7 +135,7 @@ public sealed class TestTower : Component
 }
 
 /// <summary>Adds up all rows of all towers, and looks at the first row of the first.</summary>
-[Component("test-viewer", Family = "Venues")]
+[Component("test-viewer", Family.Venues)]
 public sealed class TestViewer : Component
 {
     public LaneList<Number> Towers { get; } = Lane.Inputs<Number>("towers.heights", rows: 3);
@@ -162,7 +162,7 @@ public sealed class TestViewer : Component
 }
 
 /// <summary>Takes for one row what has many.</summary>
-[Component("test-glance", Family = "Venues")]
+[Component("test-glance", Family.Venues)]
 public sealed class TestGlance : Component
 {
     public Lane<Number> Height { get; } = Lane.Input<Number>("tower.heights");
@@ -173,7 +173,7 @@ public sealed class TestGlance : Component
 }
 
 /// <summary>Has a number for each floor, and adds up who was sent to them.</summary>
-[Component("test-house", Family = "Venues")]
+[Component("test-house", Family.Venues)]
 public sealed class TestHouse(TestHouse.Parameters p) : Component
 {
     public sealed record Parameters
@@ -206,7 +206,7 @@ public sealed class TestHouse(TestHouse.Parameters p) : Component
 }
 
 /// <summary>Keeps the number of every floor, and sends as many there.</summary>
-[Component("test-lift", Family = "Venues")]
+[Component("test-lift", Family.Venues)]
 public sealed class TestLift : Component
 {
     public TestLift() => Seen = Lane.StateLike<Number>(Numbers);

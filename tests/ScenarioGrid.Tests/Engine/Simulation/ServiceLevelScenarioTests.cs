@@ -1,7 +1,7 @@
 using ScenarioGrid.Engine.Diagnostics;
 using ScenarioGrid.Engine.Loading;
 using ScenarioGrid.Engine.Simulation;
-using ScenarioGrid.Kernel.Components;
+using ScenarioGrid.Models;
 
 namespace ScenarioGrid.Tests.Engine.Simulation;
 
@@ -71,7 +71,7 @@ public class ServiceLevelScenarioTests
     {
         var problems = new Problems();
         CampaignFile.Read(Market.Replace("[sidechain,", "[eth, sidechain,", StringComparison.Ordinal),
-            ComponentCatalog.Default, problems);
+            BuiltInComponents.Catalog, problems);
         var problem = Assert.Single(problems.Sorted());
         Assert.StartsWith("all.parts: 'eth' is a gbm-market, which tells nothing that a service-level reads; parts ",
             problem.Message, StringComparison.Ordinal);

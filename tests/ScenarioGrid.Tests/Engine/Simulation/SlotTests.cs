@@ -2,7 +2,7 @@ using ScenarioGrid.Engine.Diagnostics;
 using ScenarioGrid.Engine.Loading;
 using ScenarioGrid.Engine.Simulation;
 using ScenarioGrid.Engine.Statistics;
-using ScenarioGrid.Kernel.Components;
+using ScenarioGrid.Models;
 
 namespace ScenarioGrid.Tests.Engine.Simulation;
 
@@ -108,7 +108,7 @@ public class SlotTests
     {
         var problems = new Problems();
         CampaignFile.Read(
-            Text(sweep: "sweep: {vaults.oracle: [pool]}\nseed: many"), ComponentCatalog.Default, problems);
+            Text(sweep: "sweep: {vaults.oracle: [pool]}\nseed: many"), BuiltInComponents.Catalog, problems);
         Assert.Equal(2, problems.Count);
     }
 
@@ -127,7 +127,7 @@ public class SlotTests
     private static string Problem(string text)
     {
         var problems = new Problems();
-        CampaignFile.Read(text, ComponentCatalog.Default, problems);
+        CampaignFile.Read(text, BuiltInComponents.Catalog, problems);
         return Assert.Single(problems.Sorted()).Message;
     }
 

@@ -3,7 +3,7 @@ using ScenarioGrid.Engine.Diagnostics;
 using ScenarioGrid.Engine.Loading;
 using ScenarioGrid.Engine.Simulation;
 using ScenarioGrid.Engine.Statistics;
-using ScenarioGrid.Kernel.Components;
+using ScenarioGrid.Models;
 
 namespace ScenarioGrid.Tests.Engine.Simulation;
 
@@ -27,7 +27,7 @@ public class StandInTests
     public void Nobody_is_in_two_places(string across)
     {
         var problems = new Problems();
-        CampaignFile.Read(Text(Calm, Wild, $"across: {{{across}}}"), ComponentCatalog.Default, problems);
+        CampaignFile.Read(Text(Calm, Wild, $"across: {{{across}}}"), BuiltInComponents.Catalog, problems);
         Assert.Contains("would be in two places at once", Assert.Single(problems.Sorted()).Message,
             StringComparison.Ordinal);
     }

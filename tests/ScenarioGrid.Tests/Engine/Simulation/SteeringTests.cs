@@ -5,6 +5,7 @@ using ScenarioGrid.Engine.Statistics;
 using ScenarioGrid.Kernel.Components;
 using ScenarioGrid.Kernel.Numerics;
 using ScenarioGrid.Kernel.Units;
+using ScenarioGrid.Models;
 
 namespace ScenarioGrid.Tests.Engine.Simulation;
 
@@ -12,7 +13,7 @@ namespace ScenarioGrid.Tests.Engine.Simulation;
 public class SteeringTests
 {
     private static readonly ComponentCatalog Catalog =
-        new(typeof(ComponentCatalog).Assembly, typeof(SteeringTests).Assembly);
+        new(BuiltInComponents.Assembly, typeof(SteeringTests).Assembly);
 
     [Fact]
     public void A_price_falls_below_a_barrier_as_often_as_a_walk_does()
@@ -198,7 +199,7 @@ public class SteeringTests
 
 /// <summary>Sees a price that was ever below 120 dollars, and whether it is still the one that it was at the
 /// start.</summary>
-[Component("test-barrier", Family = "Venues")]
+[Component("test-barrier", Family.Venues)]
 public sealed class TestBarrier : Component
 {
     public Lane<UsdPerToken> Price { get; } = Lane.Input<UsdPerToken>("market.price");
@@ -219,7 +220,7 @@ public sealed class TestBarrier : Component
 }
 
 /// <summary>Claims at a constant rate, of exponential size.</summary>
-[Component("test-claims", Family = "Lending")]
+[Component("test-claims", Family.Lending)]
 public sealed class TestClaims : Component
 {
     public Lane<Usd> CoverPaid { get; } = Lane.Inbox<Usd>();

@@ -12,7 +12,7 @@ internal static class Coverage
         for (var repetition = 0u; repetition < repetitions; repetition++)
         {
             var values = Values(repetition, paths, inverse);
-            var estimate = Statistics.Find(statistic)!.Of(new Sample(values));
+            var estimate = StatisticCatalog.Find(statistic)!.Of(new Sample(values));
             covered += estimate.Low <= truth && truth <= estimate.High ? 1 : 0;
         }
 

@@ -14,9 +14,9 @@ public class PathsNeededTests
     public void So_many_paths_can_pass_a_threshold_and_one_less_cannot(
         string statistic, Comparison comparison, double limit, int paths)
     {
-        Assert.Equal(paths, PathsNeeded.Of(Statistics.Find(statistic)!, comparison, limit));
-        Assert.Equal(paths, PathsNeeded.Of(Statistics.Find(statistic)!, comparison, limit, paths));
-        Assert.Equal(1000, PathsNeeded.Of(Statistics.Find(statistic)!, comparison, limit, 1000));
+        Assert.Equal(paths, PathsNeeded.Of(StatisticCatalog.Find(statistic)!, comparison, limit));
+        Assert.Equal(paths, PathsNeeded.Of(StatisticCatalog.Find(statistic)!, comparison, limit, paths));
+        Assert.Equal(1000, PathsNeeded.Of(StatisticCatalog.Find(statistic)!, comparison, limit, 1000));
     }
 
     [Fact]

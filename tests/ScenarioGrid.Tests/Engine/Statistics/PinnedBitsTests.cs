@@ -11,7 +11,7 @@ public class PinnedBitsTests
         var sample = new Sample(Coverage.Values(3, 1000, u => u * u * 1000 - 100));
         string Bits(string name)
         {
-            var e = Statistics.Find(name)!.Of(sample);
+            var e = StatisticCatalog.Find(name)!.Of(sample);
             return $"{name} {BitConverter.DoubleToInt64Bits(e.Value):X} {BitConverter.DoubleToInt64Bits(e.Low):X}"
                 + $" {BitConverter.DoubleToInt64Bits(e.High):X}";
         }

@@ -12,12 +12,12 @@ public class PlainNamesTests
     [InlineData("mean", "bad debt on average")]
     [InlineData("prob", "chance of bad debt")]
     public void A_statistic_is_called_what_people_call_it(string name, string words) =>
-        Assert.Equal(words, Statistics.Find(name)!.Words("bad debt"));
+        Assert.Equal(words, StatisticCatalog.Find(name)!.Words("bad debt"));
 
     [Fact]
-    public void Every_plain_name_leads_back_to_its_statistic() => Assert.All(Statistics.Names, name =>
+    public void Every_plain_name_leads_back_to_its_statistic() => Assert.All(StatisticCatalog.Names, name =>
     {
-        var told = Statistics.Told(Statistics.Find(name)!.Words("bad debt"));
+        var told = StatisticCatalog.Told(StatisticCatalog.Find(name)!.Words("bad debt"));
         Assert.Equal((name, "bad debt"), (told?.Statistic.Name, told?.Measure));
     });
 }

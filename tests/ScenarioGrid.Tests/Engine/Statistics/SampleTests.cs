@@ -9,8 +9,8 @@ public class SampleTests
     {
         var estimate = new Mean().Of(new Sample([1, 2, double.NaN, 6]));
         Assert.Equal((3, 3), (estimate.Value, estimate.Paths));
-        Assert.All(Statistics.Names, n =>
-            Assert.Equal(Estimate.NoData, Statistics.Find(n)!.Of(new Sample([double.NaN, double.NaN]))));
+        Assert.All(StatisticCatalog.Names, n =>
+            Assert.Equal(Estimate.NoData, StatisticCatalog.Find(n)!.Of(new Sample([double.NaN, double.NaN]))));
     }
 
     [Theory]
@@ -20,8 +20,8 @@ public class SampleTests
     public void An_interval_does_not_leave_the_bounds_of_the_measure(string statistic)
     {
         double[] shares = [.. Enumerable.Range(0, 60).Select(i => i % 30 == 0 ? 1.0 : 0)];
-        var free = Statistics.Find(statistic)!.Of(new Sample(shares));
-        var bound = Statistics.Find(statistic)!.Of(new Sample(shares, 0, 1));
+        var free = StatisticCatalog.Find(statistic)!.Of(new Sample(shares));
+        var bound = StatisticCatalog.Find(statistic)!.Of(new Sample(shares, 0, 1));
         Assert.True(free.Low < 0 || free.High > 1);
         Assert.InRange(bound.Low, 0, bound.Value);
         Assert.InRange(bound.High, bound.Value, 1);

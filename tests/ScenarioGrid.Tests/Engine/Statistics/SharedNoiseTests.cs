@@ -15,7 +15,7 @@ public class SharedNoiseTests
     [InlineData("prob", 0.8), InlineData("sd", 0.8)]
     public void The_error_of_a_difference_is_how_much_it_varies(string name, double correlation)
     {
-        var statistic = Statistics.Find(name)!;
+        var statistic = StatisticCatalog.Find(name)!;
         var (sum, squares, told) = (0.0, 0.0, 0.0);
         for (var repeat = 0; repeat < Repeats; repeat++)
         {
@@ -36,7 +36,7 @@ public class SharedNoiseTests
         var (a, _) = Pair(0, 1);
         foreach (var name in new[] { "mean", "es99", "p95", "prob", "sd" })
         {
-            var difference = Difference(Statistics.Find(name)!, a, a);
+            var difference = Difference(StatisticCatalog.Find(name)!, a, a);
             Assert.Equal((0, 0, false), (difference.Value, difference.StandardError, IsBeyondNoise(difference)));
         }
     }
@@ -57,7 +57,7 @@ public class SharedNoiseTests
         var never = new double[Paths];
         var once = new double[Paths];
         once[5] = 1;
-        Assert.False(IsBeyondNoise(Difference(Statistics.Find("prob")!, once, never)));
+        Assert.False(IsBeyondNoise(Difference(StatisticCatalog.Find("prob")!, once, never)));
     }
 
     private static bool IsBeyondNoise(Estimate difference) => difference.Low > 0 || difference.High < 0;

@@ -8,10 +8,10 @@ public class StatisticsTests
     public void Every_listed_name_finds_a_statistic_of_that_name_with_a_definition()
     {
         Assert.Superset(new HashSet<string> { "mean", "sd", "min", "max", "prob", "p50", "p99.9", "es95" },
-            Statistics.Names.ToHashSet());
-        Assert.All(Statistics.Names, name =>
+            StatisticCatalog.Names.ToHashSet());
+        Assert.All(StatisticCatalog.Names, name =>
         {
-            var statistic = Statistics.Find(name);
+            var statistic = StatisticCatalog.Find(name);
             Assert.NotNull(statistic);
             Assert.Equal(name, statistic.Name);
             Assert.EndsWith(".", statistic.Definition, StringComparison.Ordinal);
@@ -23,7 +23,7 @@ public class StatisticsTests
     [InlineData("p0.1")]
     [InlineData("es97.5")]
     public void A_family_has_members_beyond_the_listed_ones(string name) =>
-        Assert.Equal(name, Statistics.Find(name)?.Name);
+        Assert.Equal(name, StatisticCatalog.Find(name)?.Name);
 
     [Theory]
     [InlineData("p0")]
@@ -38,16 +38,16 @@ public class StatisticsTests
     [InlineData("Mean")]
     [InlineData("average")]
     [InlineData("")]
-    public void An_unknown_or_oddly_spelled_name_finds_nothing(string name) => Assert.Null(Statistics.Find(name));
+    public void An_unknown_or_oddly_spelled_name_finds_nothing(string name) => Assert.Null(StatisticCatalog.Find(name));
 
     [Fact]
     public void Every_statistic_lies_in_its_interval_and_does_not_depend_on_the_order_of_the_paths() =>
         Gen.Double[-1e6, 1e6].Array[1, 200].Sample(values =>
         {
             var (sample, reversed) = (new Sample(values), new Sample(values.Reverse().ToArray()));
-            foreach (var name in Statistics.Names)
+            foreach (var name in StatisticCatalog.Names)
             {
-                var (a, b) = (Statistics.Find(name)!.Of(sample), Statistics.Find(name)!.Of(reversed));
+                var (a, b) = (StatisticCatalog.Find(name)!.Of(sample), StatisticCatalog.Find(name)!.Of(reversed));
                 Assert.True(a.Low <= a.Value && a.Value <= a.High, $"{name}: {a}");
                 Assert.True(a.StandardError >= 0, $"{name}: {a}");
                 Assert.Equal(values.Length, a.Paths);
@@ -63,7 +63,7 @@ public class StatisticsTests
             var moved = new Sample([.. values.Select(v => 4.0 * v + 16)]);
             foreach (var name in new[] { "mean", "min", "max", "p5", "p50", "p95", "es90" })
             {
-                var (a, b) = (Statistics.Find(name)!.Of(sample), Statistics.Find(name)!.Of(moved));
+                var (a, b) = (StatisticCatalog.Find(name)!.Of(sample), StatisticCatalog.Find(name)!.Of(moved));
                 Assert.Equal(4 * a.Value + 16, b.Value, 1e-9);
                 Assert.Equal(4 * a.High + 16, b.High, 1e-7);
             }
@@ -75,10 +75,10 @@ public class StatisticsTests
         var sample = new Sample(Enumerable.Repeat(7.25, 4000).ToArray());
         foreach (var name in new[] { "mean", "min", "max", "p5", "p50", "p99", "es95", "es99" })
         {
-            Assert.Equal(new Estimate(7.25, 7.25, 7.25, 0, 4000), Statistics.Find(name)!.Of(sample));
+            Assert.Equal(new Estimate(7.25, 7.25, 7.25, 0, 4000), StatisticCatalog.Find(name)!.Of(sample));
         }
 
-        Assert.Equal(Estimate.Exact(0, 4000), Statistics.Find("sd")!.Of(sample));
+        Assert.Equal(Estimate.Exact(0, 4000), StatisticCatalog.Find("sd")!.Of(sample));
     }
 
     [Fact]
@@ -87,11 +87,11 @@ public class StatisticsTests
         var sample = new Sample([3.0]);
         foreach (var name in new[] { "mean", "p50", "es95", "es99" })
         {
-            Assert.Equal(Estimate.Unbounded(3, 1), Statistics.Find(name)!.Of(sample));
+            Assert.Equal(Estimate.Unbounded(3, 1), StatisticCatalog.Find(name)!.Of(sample));
         }
 
-        Assert.Equal(Estimate.Exact(3, 1), Statistics.Find("max")!.Of(sample));
-        var probability = Statistics.Find("prob")!.Of(sample);
+        Assert.Equal(Estimate.Exact(3, 1), StatisticCatalog.Find("max")!.Of(sample));
+        var probability = StatisticCatalog.Find("prob")!.Of(sample);
         Assert.Equal((1, 0.025, 1), (probability.Value, Math.Round(probability.Low, 12), probability.High));
     }
 
@@ -101,11 +101,11 @@ public class StatisticsTests
         double[] values = [.. Enumerable.Range(0, 990).Select(i => (double)i),
             .. Enumerable.Repeat(double.PositiveInfinity, 10)];
         var sample = new Sample(values);
-        Assert.Equal(499, Statistics.Find("p50")!.Of(sample).Value);
-        Assert.Equal(double.PositiveInfinity, Statistics.Find("p99.5")!.Of(sample).Value);
-        Assert.Equal(Estimate.Unbounded(double.PositiveInfinity, 1000), Statistics.Find("mean")!.Of(sample));
-        Assert.Equal(Estimate.Unbounded(double.PositiveInfinity, 1000), Statistics.Find("es95")!.Of(sample));
-        Assert.Equal(double.PositiveInfinity, Statistics.Find("sd")!.Of(sample).Value);
-        Assert.Equal(0.999, Statistics.Find("prob")!.Of(sample).Value);
+        Assert.Equal(499, StatisticCatalog.Find("p50")!.Of(sample).Value);
+        Assert.Equal(double.PositiveInfinity, StatisticCatalog.Find("p99.5")!.Of(sample).Value);
+        Assert.Equal(Estimate.Unbounded(double.PositiveInfinity, 1000), StatisticCatalog.Find("mean")!.Of(sample));
+        Assert.Equal(Estimate.Unbounded(double.PositiveInfinity, 1000), StatisticCatalog.Find("es95")!.Of(sample));
+        Assert.Equal(double.PositiveInfinity, StatisticCatalog.Find("sd")!.Of(sample).Value);
+        Assert.Equal(0.999, StatisticCatalog.Find("prob")!.Of(sample).Value);
     }
 }

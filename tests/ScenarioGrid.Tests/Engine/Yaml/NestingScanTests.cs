@@ -1,5 +1,3 @@
-using ScenarioGrid.Tests.Engine.Loading;
-
 namespace ScenarioGrid.Tests.Engine.Yaml;
 
 public class NestingScanTests
@@ -16,11 +14,11 @@ public class NestingScanTests
 
     [Fact]
     public void A_hundred_thousand_brackets_are_refused_at_the_33rd() =>
-        Assert.Equal($"f:1:33: {TooDeep}", Spec.Read(new string('[', 100_000)).Problems);
+        Assert.Equal($"f:1:33: {TooDeep}", TestYaml.Read(new string('[', 100_000)).Problems);
 
     [Fact]
     public void Ten_thousand_dashes_on_one_line_are_refused_at_the_33rd() =>
-        Assert.Equal($"f:1:65: {TooDeep}", Spec.Read(string.Concat(Enumerable.Repeat("- ", 10_000))).Problems);
+        Assert.Equal($"f:1:65: {TooDeep}", TestYaml.Read(string.Concat(Enumerable.Repeat("- ", 10_000))).Problems);
 
     [Fact]
     public void Indented_keys_are_refused_at_the_33rd()
@@ -28,16 +26,16 @@ public class NestingScanTests
         static string Keys(int count) =>
             string.Concat(Enumerable.Range(0, count).Select(i => new string(' ', i) + "k:\n"));
 
-        Assert.Equal("", Spec.Read(Keys(32)).Problems);
-        Assert.Equal($"f:33:33: {TooDeep}", Spec.Read(Keys(33)).Problems);
+        Assert.Equal("", TestYaml.Read(Keys(32)).Problems);
+        Assert.Equal($"f:33:33: {TooDeep}", TestYaml.Read(Keys(33)).Problems);
     }
 
     [Fact]
     public void A_pair_inside_a_list_counts_as_a_map()
     {
         static string Pairs(int count) => $"{string.Concat(Enumerable.Repeat("[k: ", count))}x{new string(']', count)}";
-        Assert.Equal("", Spec.Read(Pairs(16)).Problems);
-        Assert.Equal($"f:1:65: {TooDeep}", Spec.Read(Pairs(17)).Problems);
+        Assert.Equal("", TestYaml.Read(Pairs(16)).Problems);
+        Assert.Equal($"f:1:65: {TooDeep}", TestYaml.Read(Pairs(17)).Problems);
     }
 
     [Theory]
@@ -56,7 +54,7 @@ public class NestingScanTests
     [InlineData("a: [#{0}\n  b, 'c'#{0}\n  ] #{0}")]
     public void Brackets_in_texts_and_comments_do_not_nest(string text)
     {
-        var (root, problems) = Spec.Read(text.Replace("{0}", new string('[', 100), StringComparison.Ordinal));
+        var (root, problems) = TestYaml.Read(text.Replace("{0}", new string('[', 100), StringComparison.Ordinal));
         Assert.Equal("", problems);
         Assert.NotNull(root);
     }
@@ -73,7 +71,7 @@ public class NestingScanTests
     [InlineData("{a: ' ', 'b':{0}")]
     public void No_text_in_front_hides_nesting(string text)
     {
-        var (root, problems) = Spec.Read(text.Replace("{0}", new string('[', 100), StringComparison.Ordinal));
+        var (root, problems) = TestYaml.Read(text.Replace("{0}", new string('[', 100), StringComparison.Ordinal));
         Assert.Null(root);
         Assert.Matches(@"f:\d+:\d+: YAML", problems);
     }
@@ -88,9 +86,9 @@ public class NestingScanTests
                 .ToArray());
         levels.Where(l => l.Length > 0).Sample(path =>
         {
-            var (root, problems) = Spec.Read(Write(path));
+            var (root, problems) = TestYaml.Read(Write(path));
             Assert.Equal(path.Length > 32, problems.Contains(TooDeep, StringComparison.Ordinal));
-            Assert.Equal(path.Length > 32 ? 0 : path.Length + 1, Spec.All(root).Count());
+            Assert.Equal(path.Length > 32 ? 0 : path.Length + 1, TestYaml.All(root).Count());
         });
     }
 

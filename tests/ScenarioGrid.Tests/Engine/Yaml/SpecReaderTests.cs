@@ -1,6 +1,5 @@
 using System.Text;
 using ScenarioGrid.Engine.Yaml;
-using ScenarioGrid.Tests.Engine.Loading;
 
 namespace ScenarioGrid.Tests.Engine.Yaml;
 
@@ -9,7 +8,7 @@ public class SpecReaderTests
     [Fact]
     public void Maps_lists_and_texts_become_a_tree()
     {
-        var (root, problems) = Spec.Read("""
+        var (root, problems) = TestYaml.Read("""
             # a comment
             version: 1
             scenario:
@@ -27,13 +26,13 @@ public class SpecReaderTests
         Assert.Equal(
             "{version: '1', scenario: {pool: {kind: 'constant-product-venue', fee: '30 bps'}, "
             + "venues: ['pool', 'it's'], shocks: [{at: '1d'}, '']}, notes: 'two\nlines'}",
-            Spec.Show(root));
+            TestYaml.Show(root));
     }
 
     [Fact]
     public void Every_node_knows_its_place_and_path()
     {
-        var (root, _) = Spec.Read("a:\n  b: [x, {c: y}]\n  d: \"q\"\ne: [k: v]\n");
+        var (root, _) = TestYaml.Read("a:\n  b: [x, {c: y}]\n  d: \"q\"\ne: [k: v]\n");
 
         Assert.Equal(
             [
@@ -41,7 +40,7 @@ public class SpecReaderTests
                 "2:14 'a.b[1].c' a value", "3:6 'a.d' a value", "4:4 'e' a list", "4:5 'e[0]' a map",
                 "4:8 'e[0].k' a value",
             ],
-            Spec.All(root).Select(n => $"{n.Line}:{n.Column} '{n.Path}' {n.Shape}"));
+            TestYaml.All(root).Select(n => $"{n.Line}:{n.Column} '{n.Path}' {n.Shape}"));
         var map = Assert.IsType<SpecMap>(root);
         Assert.True(map.TryGetEntry("e", out var entry));
         Assert.Equal((4, 1, "f"), (entry.Line, entry.Column, entry.Value.File));
@@ -58,7 +57,7 @@ public class SpecReaderTests
     public void The_column_of_a_letter_counts_quotes_unless_escapes_hide_it(
         string text, int offset, int column, bool isPlain)
     {
-        var scalar = Assert.IsType<SpecScalar>(Spec.All(Spec.Read(text).Root).Last());
+        var scalar = Assert.IsType<SpecScalar>(TestYaml.All(TestYaml.Read(text).Root).Last());
         Assert.Equal("40M USD", scalar.Text);
         Assert.Equal((column, isPlain), (scalar.ColumnOf(offset), scalar.IsPlain));
     }
@@ -93,7 +92,7 @@ public class SpecReaderTests
     [InlineData("\t\n", "f:1:1: EMPTY: no scenario in file")]
     [InlineData("a:\n\tb: 1\n \tc: 2", "f:2:1: YAML: tab used for indentation\nf:3:2: YAML: tab used for indentation")]
     public void What_is_not_accepted_is_named_with_its_place(string text, string expected) =>
-        Assert.Equal(expected, Spec.Read(text).Problems);
+        Assert.Equal(expected, TestYaml.Read(text).Problems);
 
     [Theory]
     [InlineData("a: [1, 2\n")]
@@ -104,7 +103,7 @@ public class SpecReaderTests
     [InlineData("a: \"\\ud800\"\n")]
     public void Broken_text_is_one_problem_and_no_tree(string text)
     {
-        var (root, problems) = Spec.Read(text);
+        var (root, problems) = TestYaml.Read(text);
         Assert.Null(root);
         Assert.Matches(@"^f:\d+:\d+: YAML: [^\n]+$", problems);
     }
@@ -112,45 +111,45 @@ public class SpecReaderTests
     [Fact]
     public void All_problems_come_in_one_pass()
     {
-        var (root, problems) = Spec.Read("vol: 1\nvol: 2\ngas: !x 3\n\u00e9: 4\n<<: {}\nfee: 5\n");
+        var (root, problems) = TestYaml.Read("vol: 1\nvol: 2\ngas: !x 3\n\u00e9: 4\n<<: {}\nfee: 5\n");
         Assert.Equal(
             "f:2:1: DUPLICATE_KEY: 'vol' first set at line 1\nf:3:6: YAML_TAG: tags are not accepted\n"
             + "f:4:1: ID_CHARS: '\u00e9' has non-ASCII U+00E9\nf:5:1: YAML_MERGE: merge keys are not accepted",
             problems);
-        Assert.Equal("{vol: '1', gas: '3', \u00e9: '4', fee: '5'}", Spec.Show(root));
+        Assert.Equal("{vol: '1', gas: '3', \u00e9: '4', fee: '5'}", TestYaml.Show(root));
     }
 
     [Fact]
     public void A_byte_that_is_not_utf8_is_named_with_its_place()
     {
         byte[] second = [.. "a: 1\r\nb: "u8, 0xff, .. "\n"u8];
-        Assert.Equal("f:2:4: ENCODING: byte 0xFF is not UTF-8", Spec.Read(second).Problems);
-        Assert.Equal("f:1:1: ENCODING: byte 0xC0 is not UTF-8", Spec.Read([0xc0, 0x80]).Problems);
-        Assert.Equal("f:1:2: ENCODING: byte 0xED is not UTF-8", Spec.Read([0x61, 0xed, 0xa0, 0x80]).Problems);
-        Assert.Equal("f:1:1: ENCODING: byte 0xFF is not UTF-8", Spec.Read(Encoding.Unicode.GetPreamble()).Problems);
+        Assert.Equal("f:2:4: ENCODING: byte 0xFF is not UTF-8", TestYaml.Read(second).Problems);
+        Assert.Equal("f:1:1: ENCODING: byte 0xC0 is not UTF-8", TestYaml.Read([0xc0, 0x80]).Problems);
+        Assert.Equal("f:1:2: ENCODING: byte 0xED is not UTF-8", TestYaml.Read([0x61, 0xed, 0xa0, 0x80]).Problems);
+        Assert.Equal("f:1:1: ENCODING: byte 0xFF is not UTF-8", TestYaml.Read(Encoding.Unicode.GetPreamble()).Problems);
     }
 
     [Fact]
     public void Line_ends_and_byte_order_mark_of_editors_are_accepted()
     {
-        Assert.Equal("{a: '1', b: '2'}", Spec.Show(Spec.Read([0xef, 0xbb, 0xbf, .. "a: 1\r\nb: 2\r\n"u8]).Root));
-        Assert.Equal(2, ((SpecMap)Spec.Read("a: 1\rb: 2\r").Root!).Entries[1].Line);
+        Assert.Equal("{a: '1', b: '2'}", TestYaml.Show(TestYaml.Read([0xef, 0xbb, 0xbf, .. "a: 1\r\nb: 2\r\n"u8]).Root));
+        Assert.Equal(2, ((SpecMap)TestYaml.Read("a: 1\rb: 2\r").Root!).Entries[1].Line);
     }
 
     [Fact]
     public void The_size_limit_is_exact()
     {
         var text = "a: 1\n#".PadRight(262_144, '#');
-        Assert.Equal("", Spec.Read(text).Problems);
-        Assert.Equal("f:1:1: SPEC_SIZE: 262145 bytes, limit 262144", Spec.Read(text + "#").Problems);
+        Assert.Equal("", TestYaml.Read(text).Problems);
+        Assert.Equal("f:1:1: SPEC_SIZE: 262145 bytes, limit 262144", TestYaml.Read(text + "#").Problems);
     }
 
     [Fact]
     public void The_limit_of_values_is_exact()
     {
         static string List(int values) => $"[{string.Join(',', Enumerable.Repeat("1", values - 1))}]";
-        Assert.Equal("", Spec.Read(List(20_000)).Problems);
-        Assert.Equal("f:1:40000: SPEC_NODES: more than 20000 values", Spec.Read(List(20_001)).Problems);
+        Assert.Equal("", TestYaml.Read(List(20_000)).Problems);
+        Assert.Equal("f:1:40000: SPEC_NODES: more than 20000 values", TestYaml.Read(List(20_001)).Problems);
     }
 
     [Fact]
@@ -163,7 +162,7 @@ public class SpecReaderTests
             "...\n", "\t", "\ta\n", "- |\n a\n", ">\n", "\u00e9: 1\n", "\r", "]", "}", ",", "[a]: b\n",
         ];
         string[] heads = ["", "[", "{", "a: ", "a: |\n", "a: \"", "a: '", "%TAG ! x\n---\n", "- - ["];
-        Spec.Read("a: [1, {b: 'c'}]");
+        TestYaml.Read("a: [1, {b: 'c'}]");
         foreach (var (head, unit) in heads.SelectMany(head => units.Select(unit => (head, unit))))
         {
             var count = (262_144 - head.Length) / Encoding.UTF8.GetByteCount(unit);
@@ -171,7 +170,7 @@ public class SpecReaderTests
             var allocated = GC.GetAllocatedBytesForCurrentThread();
             var milliseconds = WorkClock.Measure(() =>
             {
-                var (root, problems) = Spec.Read(bytes);
+                var (root, problems) = TestYaml.Read(bytes);
                 Assert.True(root is not null || problems.Length > 0, $"no answer for '{head}' + many '{unit}'");
             }).TotalMilliseconds;
             allocated = GC.GetAllocatedBytesForCurrentThread() - allocated;

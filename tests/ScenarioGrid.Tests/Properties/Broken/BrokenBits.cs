@@ -4,7 +4,7 @@ using ScenarioGrid.Kernel.Units;
 namespace ScenarioGrid.Tests.Properties.Broken;
 
 /// <summary>Counts over all instances of the process: a second run goes on where the first ended.</summary>
-[Component("broken-shared-state", Family = "Lending")]
+[Component("broken-shared-state", Family.Lending)]
 public sealed class BrokenSharedState : Component
 {
     private static double _count;
@@ -15,7 +15,7 @@ public sealed class BrokenSharedState : Component
 }
 
 /// <summary>Reads its paths by their place in the block instead of their number.</summary>
-[Component("broken-block-split", Family = "Lending")]
+[Component("broken-block-split", Family.Lending)]
 public sealed class BrokenBlockSplit : Component
 {
     public Lane<Number> Place { get; } = Lane.Output<Number>();
@@ -30,7 +30,7 @@ public sealed class BrokenBlockSplit : Component
 }
 
 /// <summary>Keeps state outside its lanes: a checkpoint loses it.</summary>
-[Component("broken-checkpoint", Family = "Lending")]
+[Component("broken-checkpoint", Family.Lending)]
 public sealed class BrokenCheckpoint : Component
 {
     private double _total;
@@ -47,7 +47,7 @@ public sealed class BrokenCheckpoint : Component
 }
 
 /// <summary>Adds its opening to what is there already.</summary>
-[Component("broken-start", Family = "Lending")]
+[Component("broken-start", Family.Lending)]
 public sealed class BrokenStart : Component
 {
     public Lane<Usd> Held { get; } = Lane.Output<Usd>();
@@ -66,7 +66,7 @@ public sealed class BrokenStart : Component
 }
 
 /// <summary>Draws only when no path of the vector can do without, although some of them need it.</summary>
-[Component("broken-neighbours", Family = "Lending")]
+[Component("broken-neighbours", Family.Lending)]
 public sealed class BrokenNeighbours : Component
 {
     public Lane<Number> Sum { get; } = Lane.Output<Number>();
@@ -85,7 +85,7 @@ public sealed class BrokenNeighbours : Component
 }
 
 /// <summary>Takes a shortcut for all paths of a vector when one path allows it.</summary>
-[Component("broken-path-mixing", Family = "Lending")]
+[Component("broken-path-mixing", Family.Lending)]
 public sealed class BrokenPathMixing : Component
 {
     public Lane<UsdPerToken> Price { get; } = Lane.Input<UsdPerToken>("market.price");

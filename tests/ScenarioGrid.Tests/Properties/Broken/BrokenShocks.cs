@@ -4,7 +4,7 @@ using ScenarioGrid.Kernel.Units;
 namespace ScenarioGrid.Tests.Properties.Broken;
 
 /// <summary>Carries the dial that the shocks of this folder turn.</summary>
-[Component("dialled", Family = "Lending")]
+[Component("dialled", Family.Lending)]
 public sealed class Dialled : Component
 {
     public Lane<Number> LawMultiple { get; } = Lane.Dial<Number>(1);

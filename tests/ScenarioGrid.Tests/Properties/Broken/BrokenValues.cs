@@ -4,7 +4,7 @@ using ScenarioGrid.Kernel.Units;
 namespace ScenarioGrid.Tests.Properties.Broken;
 
 /// <summary>Divides by a flow that is 0 most of the time.</summary>
-[Component("broken-division", Family = "Lending")]
+[Component("broken-division", Family.Lending)]
 public sealed class BrokenDivision : Component
 {
     public Lane<Usd> Flow { get; } = Lane.Inbox<Usd>();
@@ -21,7 +21,7 @@ public sealed class BrokenDivision : Component
 }
 
 /// <summary>Publishes a share that may exceed the whole.</summary>
-[Component("broken-bounds", Family = "Lending")]
+[Component("broken-bounds", Family.Lending)]
 public sealed class BrokenBounds : Component
 {
     [Bounds(0, 1)] public Lane<Fraction> Share { get; } = Lane.Output<Fraction>();
@@ -36,7 +36,7 @@ public sealed class BrokenBounds : Component
 }
 
 /// <summary>Pays out a little more than it books as paid.</summary>
-[Component("broken-ledger", Family = "Lending")]
+[Component("broken-ledger", Family.Lending)]
 public sealed class BrokenLedger : Component
 {
     [Holds("usd")] public Lane<Usd> Held { get; } = Lane.State<Usd>(1e6);
@@ -54,7 +54,7 @@ public sealed class BrokenLedger : Component
 }
 
 /// <summary>Makes an array at every tick.</summary>
-[Component("broken-allocation", Family = "Lending")]
+[Component("broken-allocation", Family.Lending)]
 public sealed class BrokenAllocation : Component
 {
     public Lane<Number> Sum { get; } = Lane.Output<Number>();
@@ -63,7 +63,7 @@ public sealed class BrokenAllocation : Component
 }
 
 /// <summary>Has a rate that nothing reads, and two policies that do the same.</summary>
-[Component("broken-parameters", Family = "Lending")]
+[Component("broken-parameters", Family.Lending)]
 public sealed class BrokenParameters(BrokenParameters.Parameters p) : Component
 {
     public enum Rule

@@ -5,7 +5,7 @@ namespace ScenarioGrid.Tests.Properties.Broken;
 
 /// <summary>A store of dollars that obeys every law: the others of this folder differ from it by one fault
 /// each.</summary>
-[Component("sound", Family = "Lending")]
+[Component("sound", Family.Lending)]
 public sealed class Sound(Sound.Parameters p) : Component
 {
     public sealed record Parameters

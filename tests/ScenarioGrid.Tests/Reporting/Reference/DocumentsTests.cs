@@ -1,5 +1,6 @@
 using ScenarioGrid.Kernel.Components;
 using ScenarioGrid.Kernel.Units;
+using ScenarioGrid.Models;
 using ScenarioGrid.Reporting.Reference;
 
 namespace ScenarioGrid.Tests.Reporting.Reference;
@@ -27,7 +28,7 @@ public class DocumentsTests
     [Fact]
     public void Ports_of_parts_that_are_alike_say_whose_they_are()
     {
-        var router = ComponentCatalog.Default.Components["optimal-router"];
+        var router = BuiltInComponents.Catalog.Components["optimal-router"];
         Assert.Equal("Largest value that waited unfilled (orders of users).",
             Documents.Summary(router.Port("userBacklog")!));
         Assert.Equal("Mean fee, weighted by quote reserves.", Documents.Summary(router.Port("fee")!));
@@ -35,7 +36,7 @@ public class DocumentsTests
 
     [Fact]
     public void No_two_measures_of_a_kind_read_the_same() => Assert.Empty(
-        from kind in ComponentCatalog.Default.Components.Values
+        from kind in BuiltInComponents.Catalog.Components.Values
         from alike in kind.Ports.Where(p => p.Over != Over.None).GroupBy(Documents.Summary)
         where alike.Count() > 1
         select $"{kind.Name}: {string.Join(", ", alike.Select(p => p.Name))}: {alike.Key}");
@@ -43,7 +44,7 @@ public class DocumentsTests
     [Fact]
     public void Every_component_and_parameter_of_the_models_has_a_summary()
     {
-        var kinds = ComponentCatalog.Default.Components.Values.Concat(ComponentCatalog.Default.Shocks.Values).ToList();
+        var kinds = BuiltInComponents.Catalog.Components.Values.Concat(BuiltInComponents.Catalog.Shocks.Values).ToList();
         var silent = kinds.Where(k => Documents.Summary(k.Type).Length == 0).Select(k => k.Name)
             .Concat(kinds.SelectMany(k => k.Parameters.Where(p => Documents.Summary(p.Property).Length == 0)
                 .Select(p => $"{k.Name}.{p.Name}")));

@@ -1,11 +1,11 @@
-using ScenarioGrid.Kernel.Components;
+using ScenarioGrid.Models;
 using ScenarioGrid.Reporting.Reference;
 
 namespace ScenarioGrid.Tests.Reporting.Reference;
 
 public class MarkdownPagesTests
 {
-    private static readonly IReadOnlyDictionary<string, string> Pages = MarkdownPages.All(ComponentCatalog.Default);
+    private static readonly IReadOnlyDictionary<string, string> Pages = MarkdownPages.All(BuiltInComponents.Catalog);
 
     [Fact]
     public void A_page_has_equations_parameters_measures_and_reference_cases()

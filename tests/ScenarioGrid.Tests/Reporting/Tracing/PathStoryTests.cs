@@ -1,6 +1,7 @@
 using ScenarioGrid.Engine.Simulation;
 using ScenarioGrid.Kernel.Components;
 using ScenarioGrid.Kernel.Units;
+using ScenarioGrid.Models;
 using ScenarioGrid.Reporting.Tracing;
 
 namespace ScenarioGrid.Tests.Reporting.Tracing;
@@ -8,7 +9,7 @@ namespace ScenarioGrid.Tests.Reporting.Tracing;
 public class PathStoryTests
 {
     private static readonly ComponentCatalog Catalog =
-        new(typeof(ComponentCatalog).Assembly, typeof(TestLender).Assembly);
+        new(BuiltInComponents.Assembly, typeof(TestLender).Assembly);
 
     [Fact]
     public void A_story_tells_shocks_prices_losses_and_closures_in_the_order_of_time()
@@ -112,7 +113,7 @@ public class PathStoryTests
 }
 
 /// <summary>Loses money from its fifth to its eighth hour, and is paused for two of them.</summary>
-[Component("test-lender", Family = "Lending")]
+[Component("test-lender", Family.Lending)]
 public sealed class TestLender(TestLender.Parameters p) : Component
 {
     public sealed record Parameters

@@ -8,7 +8,7 @@ using ScenarioGrid.Engine.Yaml;
 using ScenarioGrid.Kernel.Units;
 using ScenarioGrid.Reporting.Formatting;
 
-namespace ScenarioGrid.Reporting.Comparison;
+namespace ScenarioGrid.Reporting.Comparisons;
 
 /// <summary>Two cells, of one run or of two: what is set differently, and what that changes.</summary>
 /// <param name="Settings">Settings that differ; null where one of the cells has no such setting.</param>
@@ -79,9 +79,9 @@ public sealed record ComparedMeasure(
             b.Estimate, isPaired ? b.Noise : null, a.Estimate, isPaired ? a.Noise : null);
         var highest = to.Campaign.HighestOf(to.Campaign.IndexOfMeasure(measure), statistic);
         Change? change = !new Difference(b.Estimate, a.Estimate, difference, highest).Matters
-            ? Change.WithinNoise
+            ? Analysis.Selection.Change.WithinNoise
             : IsLowerBetter(to.Campaign, measure, statistic) is not { } isLower ? null
-            : difference.Value < 0 == isLower ? Change.Better : Change.Worse;
+            : difference.Value < 0 == isLower ? Analysis.Selection.Change.Better : Analysis.Selection.Change.Worse;
         return new ComparedMeasure(measure, statistic,
             MeasureWords.Of(to.Campaign, to.Campaign.IndexOfMeasure(measure), statistic), b.Unit,
             a.Estimate, b.Estimate, difference, change);
@@ -100,9 +100,9 @@ public sealed record ComparedMeasure(
         : double.IsInfinity(Difference.StandardError) ? "too few paths"
         : Change switch
         {
-            Change.Better => "better",
-            Change.Worse => "worse",
-            Change.WithinNoise => "within noise",
+            Analysis.Selection.Change.Better => "better",
+            Analysis.Selection.Change.Worse => "worse",
+            Analysis.Selection.Change.WithinNoise => "within noise",
             _ => "differs",
         };
 

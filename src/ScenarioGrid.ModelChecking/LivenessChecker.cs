@@ -7,7 +7,7 @@ namespace ScenarioGrid.ModelChecking;
 /// in states that reach each other, in which each fair group either is taken or cannot be taken somewhere.</para>
 /// <para>It needs all states in memory, so that of too many nothing is proven.</para>
 /// </remarks>
-public static class Liveness
+public static class LivenessChecker
 {
     /// <summary>Default memory limit for the state graph: about four million states with seven steps each.</summary>
     public const long DefaultMaxBytes = 1L << 30;
@@ -174,7 +174,7 @@ internal sealed class StateGraph
     public int Count => States.Count;
 
     /// <summary>False where there are too many states; then some are missing.</summary>
-    public bool IsWhole => Liveness.EstimateBytes(States.Count, _steps.Count) <= _maxBytes;
+    public bool IsWhole => LivenessChecker.EstimateBytes(States.Count, _steps.Count) <= _maxBytes;
 
     public IEnumerable<(int Action, int To)> Steps(int state)
     {

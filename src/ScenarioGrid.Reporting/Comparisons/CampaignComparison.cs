@@ -1,7 +1,7 @@
 using ScenarioGrid.Engine.Campaigns;
 using ScenarioGrid.Reporting.Formatting;
 
-namespace ScenarioGrid.Reporting.Comparison;
+namespace ScenarioGrid.Reporting.Comparisons;
 
 /// <summary>What two campaigns say differently: what they set, vary, want and limit, whatever the order or the layout
 /// of their files.</summary>

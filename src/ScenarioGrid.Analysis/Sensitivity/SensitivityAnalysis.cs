@@ -40,7 +40,7 @@ public sealed record Interaction(string First, string Second, double Share);
 /// <param name="Variance">Variance over the cells (divisor n).</param>
 /// <param name="Axes">One effect per parameter.</param>
 /// <param name="Interactions">One per pair of parameters on a full grid; empty for a sampled design.</param>
-public sealed record Sensitivity(
+public sealed record SensitivityAnalysis(
     bool IsExact, double Mean, double Variance,
     IReadOnlyList<AxisEffect> Axes, IReadOnlyList<Interaction> Interactions)
 {
@@ -51,7 +51,7 @@ public sealed record Sensitivity(
     /// <param name="values">The objective in each cell; finite.</param>
     /// <param name="parameters">Names of the parameters.</param>
     /// <exception cref="ArgumentException">Shapes differ, there is no cell, or a value is not finite.</exception>
-    public static Sensitivity Of(
+    public static SensitivityAnalysis Of(
         IReadOnlyList<double[]> settings, IReadOnlyList<double> values, IReadOnlyList<string> parameters)
     {
         if (settings.Count == 0 || settings.Count != values.Count
@@ -66,7 +66,7 @@ public sealed record Sensitivity(
         var design = new Design(settings, values, mean, variance);
         var axes = parameters.Select((name, axis) =>
             design.IsGrid ? design.Exact(name, axis) : design.Binned(name, axis));
-        return new Sensitivity(
+        return new SensitivityAnalysis(
             design.IsGrid, mean, variance, [.. axes], design.IsGrid ? design.Interactions(parameters) : []);
     }
 

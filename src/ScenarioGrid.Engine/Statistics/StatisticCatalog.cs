@@ -4,7 +4,7 @@ using System.Reflection;
 namespace ScenarioGrid.Engine.Statistics;
 
 /// <summary>All statistics of this assembly, by name.</summary>
-public static class Statistics
+public static class StatisticCatalog
 {
     private const string Placeholder = "{percent}";
 

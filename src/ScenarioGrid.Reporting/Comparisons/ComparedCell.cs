@@ -7,7 +7,7 @@ using ScenarioGrid.Reporting.Formatting;
 using ScenarioGrid.Reporting.Summary;
 using ScenarioGrid.Storage;
 
-namespace ScenarioGrid.Reporting.Comparison;
+namespace ScenarioGrid.Reporting.Comparisons;
 
 /// <summary>A cell of a run that is held against another.</summary>
 /// <param name="Campaign">Its campaign.</param>

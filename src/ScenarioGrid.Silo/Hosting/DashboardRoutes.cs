@@ -2,15 +2,14 @@ using Microsoft.AspNetCore.Builder;
 using Microsoft.AspNetCore.Http;
 using Microsoft.AspNetCore.Routing;
 using Orleans.Dashboard;
+using ScenarioGrid.Web.Endpoints;
 using ScenarioGrid.Web.Security;
 
-namespace ScenarioGrid.Web.Endpoints;
+namespace ScenarioGrid.Silo.Hosting;
 
 /// <summary>The dashboard that comes with Orleans, for operators.</summary>
 internal static class DashboardRoutes
 {
-    public const string Path = "/orleans";
-
     /// <summary>Its diagrams have styles of their own, and its signs are a font.</summary>
     private const string Policy =
         "default-src 'none'; script-src 'self'; style-src 'self' 'unsafe-inline'; font-src 'self'; connect-src 'self'; "
@@ -18,7 +17,7 @@ internal static class DashboardRoutes
 
     public static void MapDashboard(this IEndpointRouteBuilder app)
     {
-        IEndpointConventionBuilder pages = app.MapOrleansDashboard(Path).RequireAuthorization(Callers.Operator)
+        IEndpointConventionBuilder pages = app.MapOrleansDashboard(HttpSettings.DashboardPath).RequireAuthorization(Callers.Operator)
             .WithMetadata(new PageMark()).ExcludeFromDescription();
         pages.Add(endpoint =>
         {

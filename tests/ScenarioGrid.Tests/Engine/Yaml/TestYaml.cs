@@ -2,10 +2,10 @@ using System.Text;
 using ScenarioGrid.Engine.Diagnostics;
 using ScenarioGrid.Engine.Yaml;
 
-namespace ScenarioGrid.Tests.Engine.Loading;
+namespace ScenarioGrid.Tests.Engine.Yaml;
 
 /// <summary>Short ways to read a text and to look at what came out.</summary>
-internal static class Spec
+internal static class TestYaml
 {
     public static (SpecNode? Root, string Problems) Read(string text) => Read(Encoding.UTF8.GetBytes(text));
 

@@ -1,0 +1,23 @@
+namespace ScenarioGrid.Client;
+
+/// <summary>The reason why a client cannot use a cluster.</summary>
+public enum ConnectionFailure
+{
+    /// <summary>The cluster's address is malformed.</summary>
+    InvalidAddress,
+
+    /// <summary>The cluster did not answer before the client stopped retrying.</summary>
+    Unreachable,
+
+    /// <summary>The cluster kept rejecting requests because of a rate limit or a full queue.</summary>
+    Busy,
+}
+
+/// <summary>A failure to use a cluster that the client does not retry any further.</summary>
+/// <param name="failure">The reason.</param>
+/// <param name="message">One line for the user.</param>
+public sealed class ClusterConnectionException(ConnectionFailure failure, string message) : Exception(message)
+{
+    /// <summary>The reason.</summary>
+    public ConnectionFailure Failure { get; } = failure;
+}

@@ -1,0 +1,49 @@
+using System.Reflection;
+using System.Runtime.CompilerServices;
+using System.Security.Cryptography;
+using ScenarioGrid.Kernel.Components;
+
+namespace ScenarioGrid.Engine.Campaigns;
+
+/// <summary>The identity of the code that determines simulated values.</summary>
+/// <remarks>
+/// A version has the form <c>0.1.0+1a2b3c4d</c>: the release number and a hash of the module ids of the kernel, the
+/// engine and every assembly in the catalog. Analysis, reporting and web code are not part of it. Builds are
+/// deterministic, so the same sources give the same version on every machine.
+/// </remarks>
+public static class EngineVersion
+{
+    private const int HashDigits = 8;
+
+    private static readonly ConditionalWeakTable<ComponentCatalog, string> Cache = [];
+
+    /// <summary>Returns the engine version of a process that uses a catalog.</summary>
+    public static string Compute(ComponentCatalog catalog) => Cache.GetValue(catalog, ComputeUncached);
+
+    /// <summary>Returns true if a version recorded in a run denotes the same engine as this process.</summary>
+    /// <param name="recorded">An engine version, or a cluster's version, which appends a dot and a second hash.</param>
+    /// <param name="catalog">The catalog of this process.</param>
+    public static bool Matches(string recorded, ComponentCatalog catalog)
+    {
+        var current = Compute(catalog);
+        return recorded == current || recorded.StartsWith(current + ".", StringComparison.Ordinal);
+    }
+
+    /// <summary>Returns the assemblies that the engine version covers.</summary>
+    public static IReadOnlyList<Assembly> GetAssemblies(ComponentCatalog catalog) =>
+        [typeof(Component).Assembly, typeof(EngineVersion).Assembly, .. catalog.Assemblies];
+
+    /// <summary>Returns eight hexadecimal digits that identify a set of assemblies, whatever their order.</summary>
+    public static string Hash(IEnumerable<Assembly> assemblies)
+    {
+        var moduleIds = assemblies.Select(assembly => assembly.ManifestModule.ModuleVersionId).Distinct().Order();
+        byte[] bytes = [.. moduleIds.SelectMany(id => id.ToByteArray())];
+        return Convert.ToHexStringLower(SHA256.HashData(bytes))[..HashDigits];
+    }
+
+    private static string ComputeUncached(ComponentCatalog catalog)
+    {
+        var release = typeof(EngineVersion).Assembly.GetName().Version!.ToString(3);
+        return $"{release}+{Hash(GetAssemblies(catalog))}";
+    }
+}

@@ -1,0 +1,40 @@
+using ScenarioGrid.Analysis.Attribution;
+using ScenarioGrid.Kernel.Units;
+
+namespace ScenarioGrid.Reporting.Formatting;
+
+/// <summary>The sentences that describe a <see cref="ServiceCurve"/>.</summary>
+public static class ServiceText
+{
+    /// <summary>Describes how far service falls, for how long, and whether it recovers.</summary>
+    public static string Describe(ServiceCurve curve)
+    {
+        var median = Describe(curve.Median, curve.FullService);
+        var tail = Describe(curve.Tail, curve.FullService);
+        var weakest = curve.WeakestInstance is { } name ? $" The instance with the lowest service is {name}." : "";
+        return $"In the median case service {median}. At the 95th percentile it {tail}.{weakest}";
+    }
+
+    private static string Describe(ServiceLoss loss, double fullService)
+    {
+        if (loss.LowestLevel >= 1)
+        {
+            return "is never degraded";
+        }
+
+        if (loss.LowestLevel >= fullService)
+        {
+            return $"never falls below {Percent(loss.LowestLevel)}";
+        }
+
+        var recovery = double.IsInfinity(loss.RecoverySeconds)
+            ? "has not recovered when the scenario ends"
+            : $"takes {Duration(loss.RecoverySeconds)} to recover from the longest outage";
+        return $"falls to {Percent(loss.LowestLevel)}, is below {Percent(fullService)} for "
+            + $"{Duration(loss.DegradedSeconds)} in total and {recovery}";
+    }
+
+    private static string Percent(double level) => Spoken.Text(level, Fraction.Info);
+
+    private static string Duration(double seconds) => Spoken.Text(seconds, Second.Info);
+}

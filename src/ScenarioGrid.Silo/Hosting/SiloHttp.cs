@@ -1,0 +1,31 @@
+using Microsoft.AspNetCore.Builder;
+using Microsoft.Extensions.DependencyInjection;
+using ScenarioGrid.Silo.Store;
+using ScenarioGrid.Web.Hosting;
+using ScenarioGrid.Web.Security;
+
+namespace ScenarioGrid.Silo.Hosting;
+
+/// <summary>The HTTP server of a silo: the API and pages, plus the health checks and the Orleans dashboard.</summary>
+public static class SiloHttp
+{
+    /// <summary>Registers the services of the HTTP server.</summary>
+    public static WebApplicationBuilder AddSiloHttp(this WebApplicationBuilder builder, HttpSettings settings)
+    {
+        builder.Services.AddSingleton<ILoginKeyStore, LoginKeyStore>();
+        return builder.AddHttpFront(settings);
+    }
+
+    /// <summary>Adds the middleware and maps all endpoints.</summary>
+    public static WebApplication UseSiloHttp(this WebApplication app)
+    {
+        app.UseHttpFront();
+        app.MapHealth();
+        if (app.Services.GetRequiredService<HttpSettings>().HasDashboard)
+        {
+            app.MapDashboard();
+        }
+
+        return app;
+    }
+}
