@@ -77,7 +77,7 @@ public class MarketMakersTests
         };
         var (venue, harness) = Make(p, Paths, Tick);
         harness.Set(venue.Exchange.MarketVolatility, 0);
-        var deviation = Sigma * Math.Sqrt(Tick / Kernel.Components.Tick.YearSeconds);
+        var deviation = Sigma * Math.Sqrt(Tick / ScenarioGrid.Kernel.Components.Tick.YearSeconds);
         for (var i = 0; i < harness.Tick.Vectors; i++)
         {
             venue.Exchange.MarketPrice[i] = Price * LaneMath.Exp(deviation * harness.Tick.Normal(99, i));
