@@ -12,6 +12,7 @@ namespace ScenarioGrid.Grains.Gateway;
 /// <param name="campaigns">The campaigns, whose admission the checks share.</param>
 /// <param name="grains">The grain factory.</param>
 /// <param name="log">The silo's log.</param>
+/// <param name="engine">The cluster version of this silo.</param>
 internal sealed class CheckService(ILedgerStore store, CampaignLedger campaigns, IGrainFactory grains, ILogger log, string engine)
 {
     private readonly CheckLedger _ledger = new(store, campaigns);

@@ -13,6 +13,7 @@ namespace ScenarioGrid.Grains.ModelChecking;
 /// <param name="places">The silos that may hold states.</param>
 /// <param name="compute">This silo's compute threads.</param>
 /// <param name="room">The memory budget of this silo's checks.</param>
+/// <param name="pulse">The heartbeat service, which knows the version of this silo.</param>
 /// <param name="time">The clock.</param>
 /// <param name="log">The silo's log.</param>
 public sealed class CheckRunner(
