@@ -89,7 +89,7 @@ public sealed partial class StoreWatch(World world, SimulatedStore store)
         ShardRecord? record = null;
         for (var cell = 0L; cell < cells; cell++)
         {
-            var (shard, place) = ((int)(cell / Client.Contracts.Shard.Cells), (int)(cell % Client.Contracts.Shard.Cells));
+            var (shard, place) = ((int)(cell / ScenarioGrid.Client.Contracts.Shard.Cells), (int)(cell % ScenarioGrid.Client.Contracts.Shard.Cells));
             record = place == 0 ? ShardRecord.Read(Read(LedgerKeys.Shard(campaign, shard))!) : record;
             yield return record!.Failed.Contains(place)
                 ? new CellResult(cell, [], "failed")
@@ -147,7 +147,7 @@ public sealed partial class StoreWatch(World world, SimulatedStore store)
         var seed = SeedOf(campaign);
         var entries = change.Effects.OfType<StoreEffect.Append>()
             .Where(e => e.Key == LedgerKeys.Results(campaign, shard)).SelectMany(e => PackedResults.Read(e.Entry))
-            .ToDictionary(r => (int)(r.Cell - Client.Contracts.Shard.First(shard)));
+            .ToDictionary(r => (int)(r.Cell - ScenarioGrid.Client.Contracts.Shard.First(shard)));
         for (var place = 0; place < after.Count; place++)
         {
             var isNew = after.Done.Contains(place) && !before.Done.Contains(place);

@@ -10,7 +10,7 @@ namespace ScenarioGrid.Silo.Tests.Store;
 /// <summary>A store that lost its data is said to whoever comes back, however late.</summary>
 public sealed class LostStoreTests(RedisServer server) : IClassFixture<RedisServer>
 {
-    private static readonly Caller s_ann = new("ann", Client.Contracts.Role.Submitter);
+    private static readonly Caller s_ann = new("ann", ScenarioGrid.Client.Contracts.Role.Submitter);
 
     [Fact]
     public async Task Silos_that_start_on_the_emptied_store_still_say_that_campaigns_were_lost()
