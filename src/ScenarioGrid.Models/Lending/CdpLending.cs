@@ -2,42 +2,54 @@ using ScenarioGrid.Models.Parts.Credit;
 
 namespace ScenarioGrid.Models.Lending;
 
-/// <summary>What happens where the bonus is larger than what a position has above its debt.</summary>
+/// <summary>Treatment of toxic liquidations, in which the bonus exceeds the position's equity.</summary>
 public enum ToxicRule
 {
-    /// <summary>Liquidate as usual, down to the last token.</summary>
+    /// <summary>Liquidate as usual, until the collateral is exhausted.</summary>
     Ignore,
 
     /// <summary>Do not liquidate below a collateral ratio of 1 plus the bonus.</summary>
     Stop,
 
-    /// <summary>Shrink the bonus with the ratio.</summary>
+    /// <summary>Reduce the bonus as the collateral ratio falls.</summary>
     DynamicBonus,
 }
 
-/// <summary>Lending of dollars against one token, with fixed-spread liquidations and cohorts of borrowers.</summary>
+/// <summary>
+/// Aave-style lending of dollars against one collateral token, with fixed-spread liquidations and cohorts of borrowers.
+/// </summary>
 /// <remarks>
-/// <para>A cohort has collateral C and debt D; P is the oracle price, LT the threshold, b 1 plus the bonus, h the
-/// keeper's part of a seizure; g, x, y are the venue's 1 - fee and reserves:</para>
+/// <para>
+/// A cohort has collateral C and debt D. P is the oracle price, LT the liquidation threshold, b 1 plus the bonus and h
+/// the keeper's share of seized collateral. g is 1 minus the venue's fee, and x and y are its reserves:
+/// </para>
 /// <code>
 /// health      HF = C P LT / D,  ratio CR = C P / D,  liquidatable where HF &lt; 1
 /// repay       r = min(kappa D, C P / b);  kappa is closeFactor, or closeFactorFull where HF &lt;= fullCloseHealth
 /// seize       r b / P: protocolFee (r b - r) / P to the treasury, the rest h r b / P to the keeper
 /// bad debt    D - C P / b of positions whose collateral is exhausted (kappa D b &gt;= C P)
-/// keepers     worst health first, within capital and block space, while the next token q pays:
-///             g x y b h / (P (x + g q)^2) &gt;= 1 + margin + flash fee + gas of one position / its r
+/// keepers     lowest health first, within capital and block space, while the marginal token q is profitable:
+///             g x y b h / (P (x + g q)^2) &gt;= 1 + margin + flash fee + gas per position / r per position
 /// loop gain   G = c |dP/dS| = 2 Q / (w x): Q tokens become liquidatable when P falls by the share w
 /// </code>
-/// <para>A cohort is liquidated as a share of its positions and then averaged again. Aave does not check the age of a
-/// price, so a stale feed stops nothing unless maxPriceAge is set. Borrowing, defence and liquidation stop while the
-/// price is rejected or the chain is down. An insolvent position is seized at C P / b, so keepers earn on it too. The
-/// treasury is not part of the waterfall. Depositors stay unless a turnover or a run speed is set.</para>
-/// <para>Other assets of Aave v3, as loan-to-value, liquidationThreshold, liquidationBonus: DAI 75 / 80 / 5 %, USDC
-/// 80 / 85 / 5 %, AAVE 50 / 65 / 10 %; borrowGap is the difference of the first two. Rates: stableOne rateKink 90 %,
-/// rateSlopeHigh 60 %; volatileOne 45 %, rateSlope 7 %, 300 %.</para>
-/// <para>Source: aave-v3-core (LiquidationLogic.sol, DefaultReserveInterestRateStrategy.sol, MathUtils.sol,
-/// AaveOracle.sol, PriceOracleSentinel.sol) and aave-v3-deploy for defaults; keepers, borrowers and loop gain: own
-/// derivation.</para>
+/// <para>
+/// A share of a cohort's positions is liquidated, and the cohort is then averaged again. Aave does not check the age of
+/// a price, so a stale feed has no effect unless maxPriceAge is set. Borrowing, defending positions and liquidating
+/// stop while the price is rejected or the chain is down. An insolvent position is seized for C P / b, so keepers still
+/// earn the bonus. The treasury is not part of the loss waterfall. Deposits are constant unless depositTurnover or
+/// depositRunSpeed is set.
+/// </para>
+/// <para>
+/// Values for other Aave v3 assets, as loan-to-value / liquidationThreshold / liquidationBonus: DAI 75 / 80 / 5 %, USDC
+/// 80 / 85 / 5 %, AAVE 50 / 65 / 10 %. borrowGap is the difference between the first two. The rate strategy stableOne
+/// has rateKink 90 % and rateSlopeHigh 60 %. The strategy volatileOne has rateKink 45 %, rateSlope 7 % and
+/// rateSlopeHigh 300 %.
+/// </para>
+/// <para>
+/// Source: aave-v3-core (LiquidationLogic.sol, DefaultReserveInterestRateStrategy.sol, MathUtils.sol, AaveOracle.sol,
+/// PriceOracleSentinel.sol) and aave-v3-deploy for the defaults. Keepers, borrowers and the loop gain are derived for
+/// this model.
+/// </para>
 /// </remarks>
 [Component("cdp-lending")]
 public sealed class CdpLending(CdpLending.Parameters p) : Component
@@ -45,38 +57,50 @@ public sealed class CdpLending(CdpLending.Parameters p) : Component
     /// <summary>Defaults are Aave v3, WETH against a stablecoin.</summary>
     public sealed record Parameters : IChecked
     {
-        /// <summary>Share of the collateral value that debt may reach before liquidation (Aave v3 WETH: 82.5 to 83 %);
-        /// borrowers have adapted to it before the scenario begins.</summary>
+        /// <summary>
+        /// Share of the collateral value that debt may reach before liquidation (Aave v3 WETH: 82.5 to 83 %). Borrowers
+        /// have adapted their positions to it before the scenario starts.
+        /// </summary>
         [Bounds(0.01, 0.999)] public Quantity<Fraction> LiquidationThreshold { get; init; } = new(0.83);
 
-        /// <summary>How far new loans stay below the threshold (Aave v3 WETH: 80.5 % against 83 %).</summary>
+        /// <summary>
+        /// Liquidation threshold minus the maximum loan-to-value ratio (Aave v3 WETH: 83 % minus 80.5 %).
+        /// </summary>
         [Bounds(0, 0.99)] public Quantity<Fraction> BorrowGap { get; init; } = new(0.025);
 
-        /// <summary>Collateral value a liquidator gets above the debt repaid (Aave v3 WETH: 5 %).</summary>
+        /// <summary>
+        /// Collateral value that a liquidator receives on top of the debt repaid, as a share of that debt (Aave v3
+        /// WETH: 5 %).
+        /// </summary>
         [Bounds(0, 1)] public Quantity<Fraction> LiquidationBonus { get; init; } = new(0.05);
 
         /// <summary>Share of the bonus that goes to the treasury, in collateral (Aave v3: 10 %).</summary>
         [Bounds(0, 1)] public Quantity<Fraction> ProtocolFee { get; init; } = new(0.1);
 
-        /// <summary>Share of a debt one liquidation may repay (Aave v3: 50 %).</summary>
+        /// <summary>Maximum share of a debt that one liquidation may repay (Aave v3: 50 %).</summary>
         [Bounds(0.05, 1)] public Quantity<Fraction> CloseFactor { get; init; } = new(0.5);
 
-        /// <summary>The same at or below fullCloseHealth (Aave v3: 100 %).</summary>
+        /// <summary>Close factor that applies at or below fullCloseHealth (Aave v3: 100 %).</summary>
         [Bounds(0.05, 1)] public Quantity<Fraction> CloseFactorFull { get; init; } = new(1);
 
-        /// <summary>Health at or below which closeFactorFull holds and the sentinel's grace does not (Aave v3:
-        /// 0.95).</summary>
+        /// <summary>
+        /// Health factor at or below which closeFactorFull applies and the sentinel's grace period is ignored (Aave v3:
+        /// 0.95).
+        /// </summary>
         [Bounds(0.5, 1)] public Quantity<Number> FullCloseHealth { get; init; } = new(0.95);
 
-        /// <summary>What happens where the bonus exceeds what a position has above its debt (Aave v3: nothing
-        /// special).</summary>
+        /// <summary>
+        /// Treatment of liquidations in which the bonus exceeds the position's equity (Aave v3 liquidates as usual).
+        /// </summary>
         public ToxicRule ToxicStop { get; init; }
 
-        /// <summary>Slope of the dynamic bonus, min(b, 1 + slope (CR - 1)) (assumption).</summary>
+        /// <summary>Slope of the dynamic bonus, min(b, 1 + slope (CR - 1)) (assumed).</summary>
         [Bounds(0, 1)] public Quantity<Number> BonusSlope { get; init; } = new(0.5);
 
-        /// <summary>Time after a halt of the chain, or a pause, in which only deep liquidations are allowed (Aave v3
-        /// sentinel on rollups).</summary>
+        /// <summary>
+        /// Grace period after a chain halt or a pause, during which only positions at or below fullCloseHealth can be
+        /// liquidated (Aave v3 sentinel on rollups).
+        /// </summary>
         [Bounds(0, 86_400)] public Quantity<Second> SentinelGrace { get; init; } = new(0);
 
         /// <summary>Share of the interest that goes to the reserve (Aave v3: 10 %).</summary>
@@ -85,13 +109,13 @@ public sealed class CdpLending(CdpLending.Parameters p) : Component
         /// <summary>Borrow rate at utilisation 0 (Aave v3 rateStrategyStableTwo: 0).</summary>
         [Bounds(0, 1)] public Quantity<PerYear> RateBase { get; init; } = new(0);
 
-        /// <summary>Utilisation at which the rate gets steep (rateStrategyStableTwo: 80 %).</summary>
+        /// <summary>Utilisation above which the borrow rate rises steeply (rateStrategyStableTwo: 80 %).</summary>
         [Bounds(0.05, 0.99)] public Quantity<Fraction> RateKink { get; init; } = new(0.8);
 
-        /// <summary>Rise of the rate up to the kink (rateStrategyStableTwo: 4 %).</summary>
+        /// <summary>Increase in the borrow rate from utilisation 0 to the kink (rateStrategyStableTwo: 4 %).</summary>
         [Bounds(0, 2)] public Quantity<PerYear> RateSlope { get; init; } = new(0.04);
 
-        /// <summary>Rise of the rate from the kink to utilisation 1 (rateStrategyStableTwo: 75 %).</summary>
+        /// <summary>Increase in the borrow rate from the kink to utilisation 1 (rateStrategyStableTwo: 75 %).</summary>
         [Bounds(0, 10)] public Quantity<PerYear> RateSlopeHigh { get; init; } = new(0.75);
 
         public Loans.Parameters Loans { get; init; } = new();
@@ -123,7 +147,7 @@ public sealed class CdpLending(CdpLending.Parameters p) : Component
     /// <summary>The protocol's share of bonuses, in collateral.</summary>
     [Holds("base")] public Lane<Token> Treasury { get; } = Lane.State<Token>();
 
-    /// <summary>Grace left after a halt of the chain, or a pause.</summary>
+    /// <summary>Remaining grace period after a chain halt or a pause.</summary>
     public Lane<Second> Grace { get; } = Lane.State<Second>();
 
     protected override void Start(in Tick tick, int i)
@@ -139,60 +163,66 @@ public sealed class CdpLending(CdpLending.Parameters p) : Component
         Grace[i] = Vec.Select(isUp, Vec.Max(Grace[i] - tick.Seconds, 0), p.SentinelGrace);
         if (Loans.Begin(tick, i))
         {
-            var (desk, position) = (Loans.Open(tick, i), default(Position));
+            var (context, position) = (Loans.Open(tick, i), default(Position));
             var (depth, capital) = (Loans.Liquidators.Depth(i), Loans.Liquidators.CapitalLeft(i));
-            while (Loans.Next(ref position, ref desk, i))
+            while (Loans.Next(ref position, ref context, i))
             {
-                Liquidate(ref desk, ref position, ref capital, depth, i);
+                Liquidate(ref context, ref position, ref capital, depth, i);
             }
 
-            Treasury[i] += desk.Seized - desk.Sold;
-            Loans.Book(desk, i);
+            Treasury[i] += context.Seized - context.Sold;
+            Loans.Book(context, i);
         }
 
         Loans.End(tick, 0, i);
     }
 
-    /// <summary>Liquidates what rules, profit, capital and block space allow.</summary>
-    private void Liquidate(ref Desk desk, ref Position q, ref Vec capital, (Vec Base, Vec Quote) depth, int i)
+    /// <summary>
+    /// Liquidates as much of a position as the protocol's rules, profitability, capital and block space allow.
+    /// </summary>
+    private void Liquidate(
+        ref Desk context, ref Position position, ref Vec capital, (Vec Base, Vec Quote) depth, int i)
     {
-        var value = q.Collateral * desk.Price;
-        var isDeep = value * p.LiquidationThreshold <= p.FullCloseHealth * q.Debt;
-        var allowed = q.Under & desk.CanAct & (isDeep | (Grace[i] <= 0));
+        var value = position.Collateral * context.Price;
+        var isDeep = value * p.LiquidationThreshold <= p.FullCloseHealth * position.Debt;
+        var allowed = position.Under & context.CanAct & (isDeep | (Grace[i] <= 0));
         Vec bonus = 1 + p.LiquidationBonus;
         if (p.ToxicStop == ToxicRule.DynamicBonus)
         {
-            bonus = FixedSpread.DynamicBonus(value / q.Debt, 1 + p.LiquidationBonus, p.BonusSlope);
+            bonus = FixedSpread.DynamicBonus(value / position.Debt, 1 + p.LiquidationBonus, p.BonusSlope);
         }
         else if (p.ToxicStop == ToxicRule.Stop)
         {
-            allowed &= value >= bonus * q.Debt;
+            allowed &= value >= bonus * position.Debt;
         }
 
         var closeFactor = Vec.Select(isDeep, p.CloseFactorFull, p.CloseFactor);
-        var (repay, seize, exhausts) = FixedSpread.Largest(q.Collateral, desk.Price, q.Debt, closeFactor, bonus);
+        var (maxRepayment, maxSeizure, exhausts) =
+            FixedSpread.Largest(position.Collateral, context.Price, position.Debt, closeFactor, bonus);
 
-        // Keepers take what is profitable and within capital and block space.
+        // Keepers liquidate only what is profitable and fits their capital and the block space.
         var keeperShare = 1 - p.ProtocolFee * (1 - 1 / bonus);
         var costPerDollar = 1 + p.Loans.Liquidators.KeeperMargin + p.Loans.Liquidators.FlashFee
-            + desk.GasCost * q.Debt / (q.Size * repay);
-        var sellable = FixedSpread.SellableAtProfit(desk.Price, bonus * keeperShare / costPerDollar, depth.Base,
+            + context.GasCost * position.Debt / (position.Size * maxRepayment);
+        var sellable = FixedSpread.SellableAtProfit(context.Price, bonus * keeperShare / costPerDollar, depth.Base,
             depth.Quote, 1 - Loans.Liquidators.Sales.Fee[i]);
-        var byProfit = (sellable - desk.Sold) / (seize * keeperShare);
-        var most = Vec.Min(byProfit, Vec.Min(capital / repay, desk.Slots * q.Size / q.Debt));
-        var share = Vec.Where(allowed, Vec.Clamp(most, 0, 1));
+        var byProfit = (sellable - context.Sold) / (maxSeizure * keeperShare);
+        var maxShare = Vec.Min(byProfit, Vec.Min(capital / maxRepayment, context.Slots * position.Size / position.Debt));
+        var liquidatedShare = Vec.Where(allowed, Vec.Clamp(maxShare, 0, 1));
 
-        // Ending at exactly nothing keeps the cohort out of all later ticks.
-        var ends = exhausts & (share >= 1);
-        Vec paid = share * repay, taken = share * seize, lost = Vec.Where(exhausts, share * (q.Debt - repay));
-        desk.Late += Vec.Where(q.Under, repay - paid);
-        desk.Sold += taken * keeperShare;
-        desk.Seized += taken;
-        desk.Repaid += paid;
-        desk.BadDebt += lost;
-        capital = Vec.Max(capital - paid, 0);
-        desk.Count(share * q.Debt / q.Size);
-        q.Collateral = Vec.Select(ends, 0, Vec.Max(q.Collateral - taken, 0));
-        q.Debt = Vec.Select(ends, 0, Vec.Max(q.Debt - paid - lost, 0));
+        // Setting the balances to exactly zero excludes the cohort from all later ticks.
+        var isFullyClosed = exhausts & (liquidatedShare >= 1);
+        var debtRepaid = liquidatedShare * maxRepayment;
+        var collateralSeized = liquidatedShare * maxSeizure;
+        var badDebt = Vec.Where(exhausts, liquidatedShare * (position.Debt - maxRepayment));
+        context.Late += Vec.Where(position.Under, maxRepayment - debtRepaid);
+        context.Sold += collateralSeized * keeperShare;
+        context.Seized += collateralSeized;
+        context.Repaid += debtRepaid;
+        context.BadDebt += badDebt;
+        capital = Vec.Max(capital - debtRepaid, 0);
+        context.Count(liquidatedShare * position.Debt / position.Size);
+        position.Collateral = Vec.Select(isFullyClosed, 0, Vec.Max(position.Collateral - collateralSeized, 0));
+        position.Debt = Vec.Select(isFullyClosed, 0, Vec.Max(position.Debt - debtRepaid - badDebt, 0));
     }
 }

@@ -3,26 +3,35 @@ using ScenarioGrid.Models.Parts.Credit;
 
 namespace ScenarioGrid.Models.Lending;
 
-/// <summary>Lending whose protocol absorbs accounts that fail, and sells their collateral from a store front: Compound
-/// v3.</summary>
+/// <summary>
+/// Compound v3 lending. The protocol absorbs under-collateralised accounts and sells their collateral at a discount
+/// through its store front.
+/// </summary>
 /// <remarks>
-/// <para>Collateral C, debt D, oracle price P, market price M; LF liquidation factor, sf store front, g, x, y 1 - fee
-/// and reserves of the venue, h what keepers want per dollar (margin and flash fee):</para>
+/// <para>
+/// C is the collateral, D the debt, P the oracle price and M the market price. LF is the liquidation factor and sf the
+/// store front factor. g is 1 minus the venue's fee, x and y are its reserves, and h is keepers' required margin plus
+/// the flash-loan fee:
+/// </para>
 /// <code>
-/// absorb      where C P liquidationThreshold &lt; D: D -> 0, the account is credited max(C P LF - D, 0);
-///             bad debt max(D - C M, 0); the rest is the cost of the collateral
-/// sale        while reserves less that cost are below the target, at P (1 - sf (1 - LF)), of q tokens until the next
-///             one pays no more: g x y / (x + g q)^2 = ask (1 + h), if the profit is above the gas
-/// result      proceeds less cost to the reserve; a loss goes down the waterfall
-/// supply      deposits earn a curve of their own; the reserve gets the difference to what borrowers pay
+/// absorb      where C P liquidationThreshold &lt; D: D -> 0 and the account is credited max(C P LF - D, 0).
+///             Bad debt is max(D - C M, 0). The remainder is the cost basis of the collateral.
+/// sale        while reserves less the cost basis are below the target, the ask is P (1 - sf (1 - LF)). Keepers
+///             buy q tokens, with g x y / (x + g q)^2 = ask (1 + h), if the profit exceeds the gas cost.
+/// result      proceeds above the cost basis go to the reserve, and a loss goes to the loss waterfall
+/// supply      deposits earn a separate rate curve, and the reserve receives the spread to the borrow interest
 /// </code>
-/// <para>The insurance fund is the reserves at the start. Absorbing costs gas and needs no capital; keepers do it where
-/// the market value of a position exceeds the store front's price for it by more than the gas. Comet does not check the
-/// age of a price.</para>
+/// <para>
+/// The insurance fund represents the initial reserves. Absorbing an account costs gas but needs no capital. Keepers
+/// absorb a position if its market value exceeds its store front price by more than the gas cost. Comet does not check
+/// the age of a price.
+/// </para>
 /// <para>Other collateral: WBTC 70 / 77 / 95 %, COMP 65 / 70 / 93 %, UNI 75 / 81 / 93 %, LINK 79 / 85 / 93 % as
 /// borrowFactor / liquidationThreshold / liquidationFactor.</para>
-/// <para>Source: comet, Comet.sol (absorbInternal, buyCollateral, quoteCollateral) and the configuration of mainnet
-/// USDC, mid-2026; buyers: own derivation.</para>
+/// <para>
+/// Source: comet, Comet.sol (absorbInternal, buyCollateral, quoteCollateral) and the configuration of mainnet USDC,
+/// mid-2026. The buyers' behaviour is derived for this model.
+/// </para>
 /// </remarks>
 [Component("compound-lending")]
 public sealed class CompoundLending(CompoundLending.Parameters p) : Component
@@ -42,16 +51,18 @@ public sealed class CompoundLending(CompoundLending.Parameters p) : Component
         /// and LINK 93 %).</summary>
         [Bounds(0.5, 1)] public Quantity<Fraction> LiquidationFactor { get; init; } = new(0.95);
 
-        /// <summary>Part of the penalty that buyers of seized collateral get as a discount (50 %).</summary>
+        /// <summary>
+        /// Share of the liquidation penalty that buyers of seized collateral receive as a discount (50 %).
+        /// </summary>
         [Bounds(0, 1)] public Quantity<Fraction> StoreFront { get; init; } = new(0.5);
 
-        /// <summary>Reserves above which the protocol keeps seized collateral (5M).</summary>
+        /// <summary>Level of reserves above which the protocol stops selling seized collateral (5M).</summary>
         [Bounds(0, 1e12)] public Quantity<Usd> TargetReserves { get; init; } = new(5e6);
 
         /// <summary>Borrow rate at utilisation 0 (1.5 %).</summary>
         [Bounds(0, 1)] public Quantity<PerYear> BorrowBase { get; init; } = new(0.015);
 
-        /// <summary>Utilisation at which the borrow rate gets steep (80 %).</summary>
+        /// <summary>Utilisation above which the borrow rate rises steeply (80 %).</summary>
         [Bounds(0.05, 0.99)] public Quantity<Fraction> BorrowKink { get; init; } = new(0.8);
 
         /// <summary>Rise of the borrow rate per unit of utilisation below the kink (3.5 %).</summary>
@@ -60,7 +71,7 @@ public sealed class CompoundLending(CompoundLending.Parameters p) : Component
         /// <summary>Rise of the borrow rate per unit of utilisation above the kink (25 %).</summary>
         [Bounds(0, 20)] public Quantity<PerYear> BorrowHigh { get; init; } = new(0.25);
 
-        /// <summary>Utilisation at which the supply rate gets steep (80 %).</summary>
+        /// <summary>Utilisation above which the supply rate rises steeply (80 %).</summary>
         [Bounds(0.05, 0.99)] public Quantity<Fraction> SupplyKink { get; init; } = new(0.8);
 
         /// <summary>Rise of the supply rate per unit of utilisation below the kink (3.25 %).</summary>
@@ -97,13 +108,13 @@ public sealed class CompoundLending(CompoundLending.Parameters p) : Component
     /// <summary>Collateral seized and not sold yet.</summary>
     [Holds("base")] [Bounds(0)] public Lane<Token> Inventory { get; } = Lane.Output<Token>(0, Over.Max);
 
-    /// <summary>What it has cost: debts paid off and credits to accounts.</summary>
+    /// <summary>Cost basis of the seized collateral: absorbed debt plus credits to the accounts.</summary>
     public Lane<Usd> InventoryCost { get; } = Lane.State<Usd>();
 
-    /// <summary>Proceeds of the store front so far.</summary>
+    /// <summary>Cumulative proceeds from store front sales.</summary>
     [Bounds(0)] public Lane<Usd> Recovered { get; } = Lane.Output<Usd>(0, Over.Final);
 
-    /// <summary>Collateral value above debt that went back to absorbed accounts so far.</summary>
+    /// <summary>Cumulative collateral value in excess of debt that was credited to absorbed accounts.</summary>
     [Bounds(0)] public Lane<Usd> Credited { get; } = Lane.Output<Usd>(0, Over.Final);
 
     protected override void Start(in Tick tick, int i)
@@ -127,35 +138,37 @@ public sealed class CompoundLending(CompoundLending.Parameters p) : Component
     private Vec InventoryLoss(int i) =>
         Vec.Max(InventoryCost[i] - Inventory[i] * Loans.SaleValue(i) / Loans.Liquidators.DebtCost(i), 0);
 
-    /// <summary>Takes accounts that fail; what they are worth above debt and penalty is given back.</summary>
+    /// <summary>
+    /// Absorbs liquidatable accounts and credits them any value in excess of the debt and the penalty.
+    /// </summary>
     private void Absorb(in Tick tick, int i)
     {
-        var (desk, position, credits) = (Loans.Open(tick, i), default(Position), Vec.Zero);
-        while (Loans.Next(ref position, ref desk, i))
+        var (context, position, credits) = (Loans.Open(tick, i), default(Position), Vec.Zero);
+        while (Loans.Next(ref position, ref context, i))
         {
-            var oracleValue = position.Collateral * desk.Price;
+            var oracleValue = position.Collateral * context.Price;
 
             // The keeper's margin on buying one position from the store front must pay for the gas.
-            var marginPerToken = desk.MarketPrice - AskPrice(desk.Price, p.LiquidationFactor, p.StoreFront);
+            var marginPerToken = context.MarketPrice - AskPrice(context.Price, p.LiquidationFactor, p.StoreFront);
             var discount = position.Collateral / position.Debt * position.Size * marginPerToken;
-            var allowed = position.Under & desk.CanAct & (discount >= desk.GasCost);
-            var share = Vec.Where(allowed, desk.Room(position));
-            var (gone, taken) = desk.TakeOut(ref position, share);
-            var lost = Vec.Max(gone - taken * desk.MarketPrice, 0);
-            desk.Absorbed += gone - lost;
-            desk.BadDebt += lost;
-            credits += Vec.Max(share * oracleValue * p.LiquidationFactor - gone, 0);
+            var allowed = position.Under & context.CanAct & (discount >= context.GasCost);
+            var share = Vec.Where(allowed, context.Room(position));
+            var (closedDebt, seized) = context.TakeOut(ref position, share);
+            var lost = Vec.Max(closedDebt - seized * context.MarketPrice, 0);
+            context.Absorbed += closedDebt - lost;
+            context.BadDebt += lost;
+            credits += Vec.Max(share * oracleValue * p.LiquidationFactor - closedDebt, 0);
         }
 
-        Inventory[i] += desk.Seized;
-        InventoryCost[i] += desk.Absorbed + credits;
+        Inventory[i] += context.Seized;
+        InventoryCost[i] += context.Absorbed + credits;
         Loans.LoanPool.Deposits[i] += credits;
         Credited[i] += credits * Loans.Worth(i);
         Loans.BonusPaid[i] -= credits * Loans.Worth(i);
-        Loans.Book(desk, i);
+        Loans.Book(context, i);
     }
 
-    /// <summary>Sells seized collateral to whoever can resell it at a profit.</summary>
+    /// <summary>Sells seized collateral to keepers that can resell it at a profit.</summary>
     private void Sell(in Tick tick, int i)
     {
         var (keepers, pool) = (Loans.Liquidators, Loans.LoanPool);
@@ -172,10 +185,10 @@ public sealed class CompoundLending(CompoundLending.Parameters p) : Component
         Vec gamma = 1 - keepers.Sales.Fee[i], sold = keepers.Sales.Order[i];
         var ask = AskPrice(Loans.Price(i), p.LiquidationFactor, p.StoreFront);
         var outlay = ask * (1 + p.Loans.Liquidators.FlashFee);
-        var least = ask * (1 + p.Loans.Liquidators.FlashFee + p.Loans.Liquidators.KeeperMargin);
-        var room = FixedSpread.SellableAtProfit(least, 1, x, y, gamma) - sold;
+        var breakEven = ask * (1 + p.Loans.Liquidators.FlashFee + p.Loans.Liquidators.KeeperMargin);
+        var sellable = FixedSpread.SellableAtProfit(breakEven, 1, x, y, gamma) - sold;
         var capital = Vec.Max(p.Loans.Liquidators.KeeperCapital / keepers.DebtCost(i) - keepers.InFlight[i], 0) / ask;
-        var tokens = Vec.Max(Vec.Min(Vec.Min(room, capital), Inventory[i]), 0);
+        var tokens = Vec.Max(Vec.Min(Vec.Min(sellable, capital), Inventory[i]), 0);
         var profit = ConstantProduct.Out(sold + tokens, x, y, gamma) - ConstantProduct.Out(sold, x, y, gamma)
             - tokens * outlay;
         tokens = Vec.Where(open & (profit > keepers.GasCost(i)), tokens);
@@ -194,7 +207,7 @@ public sealed class CompoundLending(CompoundLending.Parameters p) : Component
         Loans.BonusPaid[i] += Vec.Max(repayableAtMarket - paid * Loans.Worth(i), 0);
     }
 
-    /// <summary>Price that the protocol asks for seized collateral.</summary>
+    /// <summary>Returns the price that the protocol asks for seized collateral.</summary>
     public static Vec AskPrice(Vec price, double liquidationFactor, double storeFront) =>
         price * (1 - storeFront * (1 - liquidationFactor));
 }

@@ -2,90 +2,109 @@ using ScenarioGrid.Models.Parts.Credit;
 
 namespace ScenarioGrid.Models.Lending;
 
-/// <summary>Positions without interest that mint a stablecoin, backed by a stability pool: Liquity v1.</summary>
+/// <summary>Liquity v1 lending: interest-free positions that mint a stablecoin, backed by a stability pool.</summary>
 /// <remarks>
-/// <para>Collateral C, debt D, oracle price P, market price M, coins S in the pool, supply = all debt, TCR = all C P /
-/// all D:</para>
+/// <para>
+/// C is the collateral, D the debt, P the oracle price, M the market price and S the coins in the pool. The coin supply
+/// equals the total debt, and the total collateral ratio is TCR = total C P / total D:
+/// </para>
 /// <code>
-/// liquidate   where C P &lt; minimumRatio D; the liquidator gets gasShare of C and the gas compensation
-/// pool        min(D, S) is burned from the pool, which gets its part of the collateral: product P' = P (1 - Q/S),
-///             sum S' = S + P E/Q; depositors bear max(Q - E M, 0) and sell a share of what they gain
-/// beyond      the rest of debt and collateral goes to all other positions in proportion to their collateral, which
-///             become fewer and larger; the last one is never liquidated
-/// recovery    while TCR &lt; criticalRatio also where C P &lt; min(TCR, criticalRatio) D, by the pool alone, which
-///             gets at most minimumRatio D of the collateral; the rest is the owner's.  Where C P &lt;= D the pool
-///             is spared, and all goes to the other positions
-/// coin        d ln c = -reversion ln c dt + volatility dW + impact redeemed/supply
-/// redeem      while c &lt; (1 - feeFloor - base) min(M, spot) / P - margin - flash fee: 1 / P tokens for a coin,
-///             lowest ratio first, until the fee that redemptions raise eats the profit;
-///             base' = base d^minutes + redeemed/(beta supply)
-/// borrow      a new loan L adds L (1 + min(feeFloor + base, borrowingFeeMax)) to the debt; in recovery mode L alone
+/// liquidate     where C P &lt; minimumRatio D. The liquidator receives gasShare of C and the gas compensation.
+/// pool          Q = min(D, S) is burned from the pool, which receives the matching collateral E. The running
+///               product becomes P' = P (1 - Q/S) and the running sum S' = S + P E/Q. Depositors lose
+///               max(Q - E M, 0) and sell a share of the collateral they receive.
+/// redistribute  the remaining debt and collateral go to all other positions in proportion to their collateral,
+///               so positions become fewer and larger. The last position is never liquidated.
+/// recovery      while TCR &lt; criticalRatio, positions with C P &lt; min(TCR, criticalRatio) D are also liquidated,
+///               by the pool alone. The pool receives collateral worth at most minimumRatio D, and the owner keeps
+///               the rest. Positions with C P &lt;= D bypass the pool and are redistributed in full.
+/// coin          d ln c = -reversion ln c dt + volatility dW + impact redeemed/supply
+/// redeem        while c &lt; (1 - feeFloor - base) min(M, spot) / P - margin - flash fee, each coin is redeemed for
+///               1 / P tokens, lowest ratio first, until the rising fee removes the profit:
+///               base' = base d^minutes + redeemed/(beta supply)
+/// borrow        a new loan L adds L (1 + min(feeFloor + base, borrowingFeeMax)) to the debt, or L in recovery mode
 /// </code>
-/// <para>Cash is room for new coins; the coins of the borrowing fee are minted beside it, for stakers who keep them. A
-/// loss of the pool counts as bad debt that insurance has met: the pool is the insurance. Redeemers sell what they get,
-/// and touch no position that can be liquidated. What the last position lacks counts at the end; the debt of an
-/// attacker who is the only borrower is lost. Liquity keeps operating on its last good price, however old. For its
-/// fallback to a second feed, use a composite-oracle with the rule liquity.</para>
-/// <para>Redistributed debt counts as liquidated, and the equity that moves with it as its owners' loss. What the
-/// receiving positions gain is not subtracted; if they are liquidated in turn, what they received counts again.</para>
-/// <para>Source: liquity/dev, TroveManager.sol, BorrowerOperations.sol, StabilityPool.sol, FeeArithmeticTest.js; R.
-/// Pardoe and R. Lauko, "Scalable reward distribution with compounding stakes", for the pool; coin, refill and
-/// redeemers: own derivation.</para>
+/// <para>
+/// Cash is the remaining capacity to mint coins. Borrowing fees are minted in addition and paid to stakers, who hold
+/// them. The stability pool acts as the insurance fund, so its losses count as insured bad debt. Redeemers sell the
+/// collateral they receive and skip liquidatable positions. A shortfall of the last position counts at the end of the
+/// run. If an attacker is the only remaining borrower, the attacker's debt is written off. Liquity keeps operating on
+/// its last valid price, however old. To model its fallback to a second feed, use a composite-oracle with the rule
+/// liquity.
+/// </para>
+/// <para>
+/// Redistributed debt counts as liquidated, and the equity that moves with it counts as its owners' loss. The gain of
+/// the receiving positions is not subtracted. If they are liquidated in turn, the debt they received counts again.
+/// </para>
+/// <para>
+/// Source: liquity/dev, TroveManager.sol, BorrowerOperations.sol, StabilityPool.sol, FeeArithmeticTest.js; R. Pardoe
+/// and R. Lauko, "Scalable reward distribution with compounding stakes", for the pool. The coin price, pool refill and
+/// redeemers are derived for this model.
+/// </para>
 /// </remarks>
 [Component("liquity-lending")]
 public sealed class LiquityLending(LiquityLending.Parameters p) : Component
 {
     private const int CoinDraw = Loans.OwnDraw, RedeemDraw = Loans.OwnDraw + 1;
 
-    /// <summary>Natural logarithm of what is left of the base rate after a minute: half of it after 12 hours.</summary>
+    /// <summary>Natural logarithm of the base rate's decay factor per minute, for a half-life of 12 hours.</summary>
     private static readonly double LogDecay = LaneMath.Log(0.999037758833783);
 
-    private double _coinKept, _coinDeviation, _decay, _refilled;
+    private double _coinPersistence, _coinDeviation, _baseRateDecay, _refillShare;
 
     /// <summary>Defaults are Liquity v1.</summary>
     public sealed record Parameters : IChecked
     {
-        /// <summary>Collateral value over debt below which a position is liquidated (110 %).</summary>
+        /// <summary>Collateral ratio below which a position is liquidated (110 %).</summary>
         [Bounds(1.001, 10)] public Quantity<Number> MinimumRatio { get; init; } = new(1.1);
 
-        /// <summary>Ratio of the whole system below which recovery mode holds (150 %).</summary>
+        /// <summary>Total collateral ratio below which the system is in recovery mode (150 %).</summary>
         [Bounds(1.001, 10)] public Quantity<Number> CriticalRatio { get; init; } = new(1.5);
 
-        /// <summary>Coins a liquidator is paid per position (200).</summary>
+        /// <summary>Stablecoins paid to the liquidator per position (200).</summary>
         [Bounds(0, 1e5)] public Quantity<Usd> GasCompensation { get; init; } = new(200);
 
         /// <summary>Share of the collateral that a liquidator is paid (0.5 %).</summary>
         [Bounds(0, 0.05)] public Quantity<Fraction> GasShare { get; init; } = new(0.005);
 
-        /// <summary>Coins in the stability pool at the start, as a share of the debt (assumption).</summary>
+        /// <summary>Initial size of the stability pool as a share of the debt (assumed).</summary>
         [Bounds(0, 1)] public Quantity<Fraction> PoolShare { get; init; } = new(0.6);
 
-        /// <summary>Speed at which deposits return to that share (assumption: a month).</summary>
+        /// <summary>
+        /// Rate at which the stability pool refills to its initial share of the debt (assumed: about one month).
+        /// </summary>
         [Bounds(0, 1000)] public Quantity<PerYear> PoolRefill { get; init; } = new(12);
 
-        /// <summary>Share of the collateral gained that depositors sell at once (assumption).</summary>
+        /// <summary>Share of liquidated collateral that stability pool depositors sell immediately (assumed).</summary>
         [Bounds(0, 1)] public Quantity<Fraction> DepositorsSell { get; init; } = new(0.5);
 
-        /// <summary>Least fee of a redemption, and of a new loan (0.5 %).</summary>
+        /// <summary>Minimum fee rate for redemptions and new loans (0.5 %).</summary>
         [Bounds(0, 0.5)] public Quantity<Fraction> FeeFloor { get; init; } = new(0.005);
 
-        /// <summary>Highest fee of a new loan (5 %).</summary>
+        /// <summary>Maximum fee rate for new loans (5 %).</summary>
         [Bounds(0, 0.5)] public Quantity<Fraction> BorrowingFeeMax { get; init; } = new(0.05);
 
-        /// <summary>The base rate rises by the redeemed share of the supply over this (2).</summary>
+        /// <summary>
+        /// Divisor of the fee increase: the base rate rises by the redeemed share of the supply divided by this value
+        /// (2).
+        /// </summary>
         [Bounds(0.1, 100)] public Quantity<Number> Beta { get; init; } = new(2);
 
-        /// <summary>Volatility of the coin's own price (2 %).</summary>
+        /// <summary>Volatility of the stablecoin's price (2 %).</summary>
         [Bounds(0, 5)] public Quantity<Volatility> CoinVolatility { get; init; } = new(0.02);
 
-        /// <summary>Speed at which it returns to a dollar (200 a year, a half-life of 30 hours).</summary>
+        /// <summary>
+        /// Speed at which the stablecoin's price reverts to one dollar (200 per year, a half-life of 30 hours).
+        /// </summary>
         [Bounds(0, 1e5)] public Quantity<PerYear> CoinReversion { get; init; } = new(200);
 
-        /// <summary>Rise of the log of the coin's price per share of the supply redeemed (assumption).</summary>
+        /// <summary>Increase in the stablecoin's log price per share of the supply redeemed (assumed).</summary>
         [Bounds(0, 100)] public Quantity<Number> RedemptionImpact { get; init; } = new(1);
 
-        /// <summary>No fund and no interest. Liquity has no debt ceiling, so the room for new coins is the largest that
-        /// utilisationStart allows: 19 times the debt.</summary>
+        /// <summary>
+        /// Loan parameters, with no insurance fund and no interest. Liquity has no debt ceiling, so the minting
+        /// capacity is the largest that utilisationStart allows: 19 times the debt.
+        /// </summary>
         public Loans.Parameters Loans { get; init; } = new()
         {
             LoanPool = new() { InsuranceStart = new(0), UtilisationStart = new(0.05) }, RateElsewhere = new(0),
@@ -106,29 +125,37 @@ public sealed class LiquityLending(LiquityLending.Parameters p) : Component
         }
     }
 
-    /// <summary>What the stability pool can take in a tick and has taken.</summary>
+    /// <summary>State of the stability pool.</summary>
+    /// <param name="Coins">Coins in the pool.</param>
+    /// <param name="Product">Remaining share of an initial deposit.</param>
+    /// <param name="Sum">Collateral gained per coin of an initial deposit.</param>
+    public readonly record struct PoolState(Vec Coins, Vec Product, Vec Sum);
+
+    /// <summary>The stability pool's remaining capacity and running totals for the liquidations of one tick.</summary>
     private struct Relief
     {
-        /// <summary>Coins of the pool, all debt before liquidations, and that of one ordinary position.</summary>
+        /// <summary>Coins in the pool, total debt before liquidations, and the debt of one ordinary position.</summary>
         public Vec Coins, Debt, Last;
 
-        /// <summary>Coins burned, collateral they got, what that is short of them, debt beyond the pool, and collateral
-        /// left to owners.</summary>
+        /// <summary>
+        /// Coins burned, collateral received by the pool, the pool's loss, debt to redistribute, and collateral left to
+        /// owners.
+        /// </summary>
         public Vec Burned, Tokens, Lost, Spread, Claimed;
     }
 
     public Loans Loans { get; } = new(p.Loans, p.Rules);
 
-    /// <summary>Collateral of debts that nobody was left to take.</summary>
+    /// <summary>Collateral of written-off debt for which no position remained to take it over.</summary>
     [Holds("base")] public Lane<Token> Treasury { get; } = Lane.State<Token>();
 
-    /// <summary>Multiple by which the debts of others have made positions larger.</summary>
+    /// <summary>Factor by which redistribution has increased the size of each position.</summary>
     public Lane<Number> PositionGrowth { get; } = Lane.State<Number>(1);
 
-    /// <summary>Added to the log of the coin's price: a run on it.</summary>
+    /// <summary>Shift added to the stablecoin's log price, for example to model a run.</summary>
     public Lane<Number> LogShift { get; } = Lane.Dial<Number>(0);
 
-    /// <summary>Log of the coin's price without the shift.</summary>
+    /// <summary>Log price of the stablecoin, excluding the shift.</summary>
     public Lane<Number> CoinLog { get; } = Lane.State<Number>();
 
     /// <summary>Price of the stablecoin.</summary>
@@ -137,10 +164,10 @@ public sealed class LiquityLending(LiquityLending.Parameters p) : Component
     /// <summary>Coins in the stability pool.</summary>
     [Reserve] [Holds("usd")] [Bounds(0)] public Lane<Usd> PoolCoins { get; } = Lane.Output<Usd>(0, Over.Min);
 
-    /// <summary>Share of a coin deposited at the start that is left.</summary>
+    /// <summary>Remaining share of an initial deposit in the stability pool.</summary>
     [Bounds(0, 1)] public Lane<Fraction> PoolProduct { get; } = Lane.Output<Fraction>(1, Over.Final);
 
-    /// <summary>Collateral that a coin deposited at the start has gained.</summary>
+    /// <summary>Collateral gained per coin initially deposited in the stability pool.</summary>
     [Bounds(0)] public Lane<Token> PoolSum { get; } = Lane.Output<Token>(0, Over.Final);
 
     /// <summary>Base rate of the redemption fee.</summary>
@@ -149,13 +176,15 @@ public sealed class LiquityLending(LiquityLending.Parameters p) : Component
     /// <summary>Debt redeemed.</summary>
     [Bounds(0)] public Lane<Usd> Redeemed { get; } = Lane.Output<Usd>(0, Over.Total);
 
-    /// <summary>Fees on new loans so far: debt that nobody was lent.</summary>
+    /// <summary>Cumulative fees on new loans. They are added to the debt but not paid out to borrowers.</summary>
     [Bounds(0)] public Lane<Usd> BorrowingFees { get; } = Lane.Output<Usd>(0, Over.Final);
 
-    /// <summary>Debt moved to other positions so far, as the stability pool was empty.</summary>
+    /// <summary>
+    /// Cumulative debt redistributed to other positions instead of being offset by the stability pool.
+    /// </summary>
     [Bounds(0)] public Lane<Usd> Redistributed { get; } = Lane.Output<Usd>(0, Over.Final);
 
-    /// <summary>1 while recovery mode holds.</summary>
+    /// <summary>1 while the system is in recovery mode.</summary>
     [Bounds(0, 1)] public Lane<Fraction> RecoveryMode { get; } = Lane.Output<Fraction>(0, Over.Mean);
 
     protected override void Start(in Tick tick, int i)
@@ -169,10 +198,10 @@ public sealed class LiquityLending(LiquityLending.Parameters p) : Component
     {
         double reversion = p.CoinReversion;
         var variance = reversion > 0 ? -LaneMath.Expm1(-2 * reversion * tick.Years) / (2 * reversion) : tick.Years;
-        _coinKept = LaneMath.Exp(-reversion * tick.Years);
+        _coinPersistence = LaneMath.Exp(-reversion * tick.Years);
         _coinDeviation = p.CoinVolatility * Math.Sqrt(variance);
-        _decay = DecayOf(tick.Seconds);
-        _refilled = -LaneMath.Expm1(-p.PoolRefill * tick.Years);
+        _baseRateDecay = DecayOf(tick.Seconds);
+        _refillShare = -LaneMath.Expm1(-p.PoolRefill * tick.Years);
     }
 
     protected override void Step(in Tick tick, int i)
@@ -183,12 +212,12 @@ public sealed class LiquityLending(LiquityLending.Parameters p) : Component
         }
 
         BorrowingFees[i] += Loans.LoanPool.UsdOut[i] * Loans.LoanFee[i];
-        CoinLog[i] = CoinLog[i] * _coinKept + tick.Normal(CoinDraw, i) * _coinDeviation;
+        CoinLog[i] = CoinLog[i] * _coinPersistence + tick.Normal(CoinDraw, i) * _coinDeviation;
         CoinPrice[i] = LaneMath.Exp(CoinLog[i] + LogShift[i]);
-        BaseRate[i] *= _decay;
+        BaseRate[i] *= _baseRateDecay;
         var (supply, _) = System(i);
         var deposited = Vec.Where(Loans.Liquidators.Keepers.IsOpen(i),
-            Vec.Max(p.PoolShare * supply - PoolCoins[i], 0) * _refilled);
+            Vec.Max(p.PoolShare * supply - PoolCoins[i], 0) * _refillShare);
         PoolCoins[i] += deposited;
         Loans.LoanPool.UsdIn[i] += deposited;
         RecoveryMode[i] = InRecovery(i).AsOne();
@@ -200,7 +229,7 @@ public sealed class LiquityLending(LiquityLending.Parameters p) : Component
     private Vec LoanFee(int i) =>
         Vec.Where(RecoveryMode[i] < 0.5, FeeAt(BaseRate[i], p.FeeFloor, p.BorrowingFeeMax));
 
-    /// <summary>All debt, and the value of all collateral at the oracle price.</summary>
+    /// <summary>Returns the total debt and the value of all collateral at the oracle price.</summary>
     private (Vec Debt, Vec Value) System(int i) => (Loans.AllDebt(i), Loans.AllCollateral(i) * Loans.OraclePrice[i]);
 
     private Mask InRecovery(int i)
@@ -209,20 +238,22 @@ public sealed class LiquityLending(LiquityLending.Parameters p) : Component
         return (value < debt * p.CriticalRatio) & (debt > 0);
     }
 
-    /// <summary>The pool burns coins for collateral; what it cannot pay for goes to other positions.</summary>
+    /// <summary>
+    /// Liquidates positions against the stability pool and redistributes the debt that the pool cannot offset.
+    /// </summary>
     private void Liquidate(in Tick tick, int i)
     {
-        var (desk, position) = (Loans.Open(tick, i), default(Position));
+        var (context, position) = (Loans.Open(tick, i), default(Position));
         var (debt, value) = System(i);
         var last = p.Loans.Borrowers.PositionSize * PositionGrowth[i];
         var pool = new Relief { Coins = PoolCoins[i], Debt = debt, Last = last };
-        desk.Ratio = Vec.Where(InRecovery(i), Vec.Min(value / debt, p.CriticalRatio));
-        var marketRatio = Loans.AllCollateral(i) * desk.MarketPrice / debt;
-        desk.RatioAtMarket = Vec.Where(marketRatio < p.CriticalRatio, marketRatio);
-        while (Loans.Next(ref position, ref desk, i))
+        context.Ratio = Vec.Where(InRecovery(i), Vec.Min(value / debt, p.CriticalRatio));
+        var marketRatio = Loans.AllCollateral(i) * context.MarketPrice / debt;
+        context.RatioAtMarket = Vec.Where(marketRatio < p.CriticalRatio, marketRatio);
+        while (Loans.Next(ref position, ref context, i))
         {
             position.Size *= position.Number > 1 ? PositionGrowth[i] : 1;
-            Liquidate(ref desk, ref pool, ref position);
+            Liquidate(ref context, ref pool, ref position);
         }
 
         (PoolCoins[i], PoolProduct[i], PoolSum[i]) =
@@ -230,84 +261,92 @@ public sealed class LiquityLending(LiquityLending.Parameters p) : Component
         Loans.LoanPool.Cash[i] += pool.Burned;
         Loans.BaseOut[i] += pool.Tokens + pool.Claimed;
         Loans.Liquidators.Sales.Order[i] += pool.Tokens * p.DepositorsSell;
-        Loans.Liquidators.KeeperProfit[i] += desk.Positions * p.GasCompensation;
+        Loans.Liquidators.KeeperProfit[i] += context.Positions * p.GasCompensation;
         Loans.LoanPool.BadDebtRealised[i] += pool.Lost;
         Loans.LoanPool.Waterfall.InsuranceDraw[i] += pool.Lost;
 
-        // Owners keep what they can claim. The shortfall of insolvent positions does not offset the loss of others.
-        Loans.BonusPaid[i] += desk.Uncovered - pool.Claimed * desk.MarketPrice;
+        // Collateral that owners can claim is not a loss. Insolvent positions do not offset other owners' losses.
+        Loans.BonusPaid[i] += context.Uncovered - pool.Claimed * context.MarketPrice;
         if ((pool.Spread > 0).Any)
         {
-            var tokens = Vec.Max(desk.Seized - desk.Sold - pool.Tokens - pool.Claimed, 0);
-            Spread(ref desk, pool.Spread, tokens, i);
+            var tokens = Vec.Max(context.Seized - context.Sold - pool.Tokens - pool.Claimed, 0);
+            Spread(ref context, pool.Spread, tokens, i);
         }
 
-        Loans.Book(desk, i);
+        Loans.Book(context, i);
     }
 
-    private void Liquidate(ref Desk desk, ref Relief pool, ref Position q)
+    private void Liquidate(ref Desk context, ref Relief pool, ref Position position)
     {
-        var value = q.Collateral * desk.Price;
-        var isFailing = value * (1 / p.MinimumRatio) < q.Debt;
-        var pay = p.GasCompensation + q.Collateral * desk.MarketPrice / q.Debt * q.Size * p.GasShare;
+        var value = position.Collateral * context.Price;
+        var isBelowMinimum = value * (1 / p.MinimumRatio) < position.Debt;
+        var collateralPerPosition = position.Collateral * context.MarketPrice / position.Debt * position.Size;
+        var reward = p.GasCompensation + collateralPerPosition * p.GasShare;
 
-        // Positions come whole: less than one and a half are the last one.
-        var left = pool.Debt - pool.Burned - pool.Spread;
-        var share = Vec.Where(q.Under & desk.CanAct & (pay >= desk.GasCost) & (left > 1.5 * pool.Last),
-            Vec.Min(desk.Room(q), (left - pool.Last) / q.Debt));
+        // Positions are indivisible, so a remaining debt of less than 1.5 positions counts as the last position.
+        var remainingDebt = pool.Debt - pool.Burned - pool.Spread;
+        var allowed = position.Under & context.CanAct & (reward >= context.GasCost) & (remainingDebt > 1.5 * pool.Last);
+        var share = Vec.Where(allowed, Vec.Min(context.Room(position), (remainingDebt - pool.Last) / position.Debt));
 
-        // Sound positions are only taken as far as the pool can pay.
-        share = Vec.Select(isFailing, share, Vec.Where(share > 0, Vec.Min(share, pool.Coins / q.Debt)));
-        var sparesPool = (desk.Ratio > 0) & (value <= q.Debt);
-        var (gone, taken) = desk.TakeOut(ref q, share);
-        var forKeeper = taken * p.GasShare;
-        var burned = Vec.Where(!sparesPool, Vec.Min(gone, pool.Coins));
-        var claim = Vec.Where(!isFailing, Vec.Max(taken - forKeeper - gone * p.MinimumRatio / desk.Price, 0));
-        var toPool = (taken - forKeeper - claim) * Vec.Where(gone > 0, burned / gone);
-        desk.Sold += forKeeper;
-        desk.Absorbed += burned;
-        pool.Lost += Vec.Max(burned - toPool * desk.MarketPrice, 0);
+        // Positions above the minimum ratio are liquidated only to the extent that the pool can offset them.
+        share = Vec.Select(isBelowMinimum, share, Vec.Where(share > 0, Vec.Min(share, pool.Coins / position.Debt)));
+        var bypassesPool = (context.Ratio > 0) & (value <= position.Debt);
+        var (closedDebt, seized) = context.TakeOut(ref position, share);
+        var forKeeper = seized * p.GasShare;
+        var burned = Vec.Where(!bypassesPool, Vec.Min(closedDebt, pool.Coins));
+        var surplus = Vec.Max(seized - forKeeper - closedDebt * p.MinimumRatio / context.Price, 0);
+        var claim = Vec.Where(!isBelowMinimum, surplus);
+        var toPool = (seized - forKeeper - claim) * Vec.Where(closedDebt > 0, burned / closedDebt);
+        context.Sold += forKeeper;
+        context.Absorbed += burned;
+        pool.Lost += Vec.Max(burned - toPool * context.MarketPrice, 0);
         pool.Coins = Vec.Max(pool.Coins - burned, 0);
         pool.Burned += burned;
         pool.Tokens += toPool;
         pool.Claimed += claim;
-        pool.Spread += gone - burned;
+        pool.Spread += closedDebt - burned;
     }
 
-    /// <summary>Moves debt and collateral to the positions that are left, in proportion to their collateral.</summary>
-    private void Spread(ref Desk desk, Vec debt, Vec tokens, int i)
+    /// <summary>
+    /// Redistributes debt and collateral to the remaining positions in proportion to their collateral.
+    /// </summary>
+    private void Spread(ref Desk context, Vec debt, Vec tokens, int i)
     {
         var others = Loans.Borrowers;
-        var (left, owed, index) = (Vec.Zero, Vec.Zero, others.Index[i]);
+        var (collateral, owed, index) = (Vec.Zero, Vec.Zero, others.Index[i]);
         for (var row = 0; row < others.Rows; row++)
         {
-            left += others.CohortCollateral[row, i];
+            collateral += others.CohortCollateral[row, i];
             owed += others.CohortDebt[row, i];
         }
 
-        var spreads = debt > 0;
-        var hasHeirs = spreads & (left > 0);
-        Vec debtEach = Vec.Where(hasHeirs, debt / (left * index)), growth = Vec.Where(hasHeirs, tokens / left);
+        var redistributes = debt > 0;
+        var hasRecipients = redistributes & (collateral > 0);
+        var debtPerToken = Vec.Where(hasRecipients, debt / (collateral * index));
+        var growth = Vec.Where(hasRecipients, tokens / collateral);
         Vec allTokens = 0, allDebt = 0;
         for (var row = 0; row < others.Rows; row++)
         {
-            others.CohortDebt[row, i] += others.CohortCollateral[row, i] * debtEach;
+            others.CohortDebt[row, i] += others.CohortCollateral[row, i] * debtPerToken;
             others.CohortCollateral[row, i] += others.CohortCollateral[row, i] * growth;
             allTokens += others.CohortCollateral[row, i];
             allDebt += others.CohortDebt[row, i];
         }
 
-        others.Collateral[i] = Vec.Select(spreads, allTokens, others.Collateral[i]);
-        others.BorrowersDebt[i] = Vec.Select(spreads, allDebt * index, others.BorrowersDebt[i]);
-        PositionGrowth[i] *= Vec.Select(hasHeirs & (owed > 0), allDebt / owed, 1);
-        Redistributed[i] += Vec.Where(hasHeirs, debt);
-        var isLost = spreads & !hasHeirs;
+        others.Collateral[i] = Vec.Select(redistributes, allTokens, others.Collateral[i]);
+        others.BorrowersDebt[i] = Vec.Select(redistributes, allDebt * index, others.BorrowersDebt[i]);
+        PositionGrowth[i] *= Vec.Select(hasRecipients & (owed > 0), allDebt / owed, 1);
+        Redistributed[i] += Vec.Where(hasRecipients, debt);
+        var isLost = redistributes & !hasRecipients;
         Treasury[i] += Vec.Where(isLost, tokens);
-        desk.Absorbed += Vec.Where(hasHeirs, debt);
-        desk.BadDebt += Vec.Where(isLost, debt);
+        context.Absorbed += Vec.Where(hasRecipients, debt);
+        context.BadDebt += Vec.Where(isLost, debt);
     }
 
-    /// <summary>Arbitrage of a cheap coin: redemptions from the lowest ratio up, until the fee eats profit.</summary>
+    /// <summary>
+    /// Redeems coins that trade below their redemption value, starting from the lowest collateral ratio, until the
+    /// rising fee removes the profit.
+    /// </summary>
     private void Redeem(in Tick tick, Vec supply, int i)
     {
         Redeemed[i] = 0;
@@ -322,17 +361,17 @@ public sealed class LiquityLending(LiquityLending.Parameters p) : Component
             return;
         }
 
-        // Each share of the supply raises the fee by 1/beta and the price of the coin by the impact.
+        // Per share of the supply redeemed, the fee rises by 1/beta and the coin's price by redemptionImpact.
         open &= tick.Uniform(RedeemDraw, i) < keepers.Chance(tick, i);
         var rise = proceedsPerCoin / p.Beta + p.RedemptionImpact;
         var wanted = Vec.Where(open, Vec.Min(Vec.Min(gap / rise, 1) * supply, keepers.CapitalLeft(i)));
         var profit = wanted * (gap - 0.5 * rise * wanted / supply);
         var (debt, tokens) = TakeLowest(Vec.Where(profit > keepers.GasCost(i), wanted), i);
-        var part = Vec.Where(debt > 0, debt / supply);
-        var raised = Raised(BaseRate[i], part, p.Beta);
+        var redeemedShare = Vec.Where(debt > 0, debt / supply);
+        var raised = Raised(BaseRate[i], redeemedShare, p.Beta);
 
-        // Many small redemptions, each at the fee of its time: the mean of before and after. It is paid in collateral,
-        // to stakers who keep it.
+        // The total stands for many small redemptions, so it pays the mean of the fee before and after. The fee is paid
+        // in collateral to stakers, who do not sell it.
         var fee = FeeAt(0.5 * (BaseRate[i] + raised), p.FeeFloor, 1);
         var cost = debt * CoinPrice[i] * (1 + p.Loans.Liquidators.FlashFee)
             + Vec.Where(debt > 0, keepers.GasCost(i));
@@ -340,10 +379,12 @@ public sealed class LiquityLending(LiquityLending.Parameters p) : Component
         Loans.BonusPaid[i] += Vec.Max(tokens * marketPrice - debt, 0);
         Redeemed[i] = debt;
         BaseRate[i] = raised;
-        CoinLog[i] += part * p.RedemptionImpact;
+        CoinLog[i] += redeemedShare * p.RedemptionImpact;
     }
 
-    /// <summary>Takes debt, and collateral worth as much, from the lowest ratios that cannot be liquidated.</summary>
+    /// <summary>
+    /// Removes debt and an equal value of collateral from the non-liquidatable positions with the lowest ratios.
+    /// </summary>
     private (Vec Debt, Vec Tokens) TakeLowest(Vec wanted, int i)
     {
         var owners = Loans.Borrowers;
@@ -351,8 +392,8 @@ public sealed class LiquityLending(LiquityLending.Parameters p) : Component
         for (var row = 0; row < owners.Rows && (left > 0).Any; row++)
         {
             ref Vec collateral = ref owners.CohortCollateral[row, i], scaled = ref owners.CohortDebt[row, i];
-            var may = (left > 0) & (collateral * price >= scaled * index * p.MinimumRatio);
-            var taken = Vec.Where(may, Vec.Min(left, scaled * index));
+            var isEligible = (left > 0) & (collateral * price >= scaled * index * p.MinimumRatio);
+            var taken = Vec.Where(isEligible, Vec.Min(left, scaled * index));
             var paid = Vec.Min(taken / price, collateral);
             collateral -= paid;
             scaled = Vec.Max(scaled - taken / index, 0);
@@ -367,22 +408,24 @@ public sealed class LiquityLending(LiquityLending.Parameters p) : Component
         return (wanted - left, tokens);
     }
 
-    /// <summary>Pays off a debt out of a pool of coins, at most all of them, and takes its collateral.</summary>
-    /// <returns>Coins left; the share left of a coin deposited at the start, and what it has gained.</returns>
-    public static (Vec Coins, Vec Product, Vec Sum) Offset(Vec coins, Vec product, Vec sum, Vec debt, Vec collateral)
+    /// <summary>
+    /// Offsets debt against the stability pool, up to the pool's balance, and credits the collateral.
+    /// </summary>
+    public static PoolState Offset(Vec coins, Vec product, Vec sum, Vec debt, Vec collateral)
     {
-        var takes = (coins > 0) & (debt > 0);
-        var share = Vec.Min(Vec.Where(takes, debt / coins), 1);
-        return (Vec.Where(share < 1, coins - Vec.Where(takes, debt)), product * (1 - share),
-            sum + product * Vec.Where(takes, collateral / coins));
+        var offsets = (coins > 0) & (debt > 0);
+        var share = Vec.Min(Vec.Where(offsets, debt / coins), 1);
+        var remainingCoins = Vec.Where(share < 1, coins - Vec.Where(offsets, debt));
+        return new PoolState(
+            remainingCoins, product * (1 - share), sum + product * Vec.Where(offsets, collateral / coins));
     }
 
-    /// <summary>What is left of the base rate after some seconds.</summary>
+    /// <summary>Returns the factor by which the base rate decays over the given time.</summary>
     public static double DecayOf(double seconds) => LaneMath.Exp(LogDecay * (seconds / 60));
 
-    /// <summary>The base rate after a share of the supply is redeemed.</summary>
+    /// <summary>Returns the base rate after a share of the supply is redeemed.</summary>
     public static Vec Raised(Vec baseRate, Vec share, double beta) => Vec.Min(baseRate + share / beta, 1);
 
-    /// <summary>The fee rate of a redemption, or a loan, at a base rate.</summary>
-    public static Vec FeeAt(Vec baseRate, double floor, double most) => Vec.Min(baseRate + floor, most);
+    /// <summary>Returns the fee rate of a redemption or a loan at a base rate.</summary>
+    public static Vec FeeAt(Vec baseRate, double floor, double cap) => Vec.Min(baseRate + floor, cap);
 }

@@ -2,18 +2,25 @@ using ScenarioGrid.Models.Parts.Credit;
 
 namespace ScenarioGrid.Models.Lending;
 
-/// <summary>Vaults that mint a stablecoin; what fails is auctioned: Maker, English or Dutch.</summary>
+/// <summary>
+/// Maker vaults that mint a stablecoin. Unsafe vaults are liquidated in English (flip) or Dutch (clip) auctions.
+/// </summary>
 /// <remarks>
-/// <para>Collateral C, debt D, oracle price P, penalty c, venue with 1 - fee g and reserves x, y:</para>
+/// <para>C is the collateral, D the debt, P the oracle price and c the liquidation penalty:</para>
 /// <code>
-/// bark        where C P &lt; liquidationRatio D: C goes to an auction that has to raise D (1 + c), within the hole
-/// bad debt    D less what was raised, when a lot is gone; what is raised above D goes to the reserve
+/// liquidate   where C P &lt; liquidationRatio D: C is auctioned to raise D (1 + c), up to the limit hole
+/// bad debt    D less the proceeds, once the lot is sold. Proceeds above D go to the reserve.
 /// waterfall   reserve (fees and penalties), surplus buffer, minted tokens at a stressed price, holders
 /// </code>
-/// <para>Cash is room under the debt ceiling. With an oracle that is an hour late (the security module) vaults are
-/// barked at a price that the market has left. Keepers of flips need capital, those of clips may borrow it. Maker
-/// does not check the age of a price.</para>
-/// <para>Maker of 2020: auction flip, hole 1e12, insuranceStart 500k USD. LIQ-2.0: the defaults.</para>
+/// <para>
+/// Cash is the unused debt ceiling. If the oracle is delayed by an hour (the Oracle Security Module), vaults are
+/// liquidated at an outdated price. Keepers need capital to bid in flip auctions, but can borrow it for clip auctions.
+/// Maker does not check the age of a price.
+/// </para>
+/// <para>
+/// To model Maker in 2020, set auction to flip, hole to 1e12 and insuranceStart to 500k USD. The defaults model
+/// LIQ-2.0.
+/// </para>
 /// <para>Source: dss, cat.sol and dog.sol.</para>
 /// </remarks>
 [Component("maker-lending")]
@@ -22,21 +29,26 @@ public sealed class MakerLending(MakerLending.Parameters p) : Component
     /// <summary>Defaults are ETH-A of LIQ-2.0.</summary>
     public sealed record Parameters : IChecked
     {
-        /// <summary>Collateral value over debt below which a vault is liquidated (ETH-A: 150 %).</summary>
+        /// <summary>Collateral ratio below which a vault is liquidated (ETH-A: 150 %).</summary>
         [Bounds(1.001, 10)] public Quantity<Number> LiquidationRatio { get; init; } = new(1.5);
 
-        /// <summary>Penalty added to the debt to raise (13 %).</summary>
+        /// <summary>Liquidation penalty, added to the debt that an auction must raise (13 %).</summary>
         [Bounds(0, 0.5)] public Quantity<Fraction> Penalty { get; init; } = new(0.13);
 
         /// <summary>Yearly fee on debt (4 %, unverified).</summary>
         [Bounds(0, 1)] public Quantity<PerYear> StabilityFee { get; init; } = new(0.04);
 
-        /// <summary>Debt that may be in auctions at a time (35M for ETH types).</summary>
+        /// <summary>
+        /// Maximum amount that open auctions may have to raise at one time (35M for ETH vault types).
+        /// </summary>
         [Bounds(1e3, 1e12)] public Quantity<Usd> Hole { get; init; } = new(35e6);
 
         public Auctions.Parameters Auctions { get; init; } = new();
 
-        /// <summary>Vaults of ETH-A: a surplus buffer, tokens to mint, keepers who set gas by hand.</summary>
+        /// <summary>
+        /// Loan parameters for ETH-A vaults, with a surplus buffer, mintable governance tokens and keepers that use
+        /// static gas bids.
+        /// </summary>
         public Loans.Parameters Loans { get; init; } = new()
         {
             Borrowers = new() { RatioHigh = new(8) },
@@ -55,13 +67,15 @@ public sealed class MakerLending(MakerLending.Parameters p) : Component
 
     public Auctions Auctions { get; } = new(p.Auctions, p.Loans.Liquidators);
 
-    /// <summary>Dollars raised by auctions so far.</summary>
+    /// <summary>Cumulative proceeds of auctions.</summary>
     [Bounds(0)] public Lane<Usd> Recovered { get; } = Lane.Output<Usd>(0, Over.Final);
 
-    /// <summary>Raised above the debts so far: penalties.</summary>
+    /// <summary>Cumulative penalties collected: auction proceeds in excess of the debt.</summary>
     [Bounds(0)] public Lane<Usd> Surplus { get; } = Lane.Output<Usd>(0, Over.Final);
 
-    /// <summary>Collateral that went back to owners of vaults after the tab was raised, so far.</summary>
+    /// <summary>
+    /// Cumulative collateral returned to vault owners after auctions raised the debt and the penalty.
+    /// </summary>
     [Bounds(0)] public Lane<Token> Returned { get; } = Lane.Output<Token>(0, Over.Final);
 
     protected override void Start(in Tick tick, int i) => Loans.Start(tick, i);
@@ -97,21 +111,23 @@ public sealed class MakerLending(MakerLending.Parameters p) : Component
         Loans.End(tick, tick.IsLast ? Auctions.LossAt(Loans.SaleValue(i), i) : 0, i);
     }
 
-    /// <summary>Seizes vaults that fail, as long as there is room in the hole, and puts them up for auction.</summary>
+    /// <summary>
+    /// Seizes unsafe vaults and starts their auctions (Maker's bark), up to the limit on open auctions.
+    /// </summary>
     private void Bark(in Tick tick, int i)
     {
-        var (desk, vault, tabs) = (Loans.Open(tick, i), default(Position), Auctions.InAuction[i]);
-        while (Loans.Next(ref vault, ref desk, i))
+        var (context, vault, tabs) = (Loans.Open(tick, i), default(Position), Auctions.InAuction[i]);
+        while (Loans.Next(ref vault, ref context, i))
         {
             var room = Vec.Max(p.Hole - tabs, 0) / (vault.Debt * (1 + p.Penalty));
-            var share = Vec.Where(vault.Under & desk.CanAct, Vec.Min(desk.Room(vault), room));
-            var (gone, _) = desk.TakeOut(ref vault, share);
-            desk.Absorbed += gone;
-            tabs += gone * (1 + p.Penalty);
+            var share = Vec.Where(vault.Under & context.CanAct, Vec.Min(context.Room(vault), room));
+            var (closedDebt, _) = context.TakeOut(ref vault, share);
+            context.Absorbed += closedDebt;
+            tabs += closedDebt * (1 + p.Penalty);
         }
 
-        Loans.BonusPaid[i] -= desk.Seized * desk.MarketPrice - desk.Absorbed;
-        Auctions.Put(Loans, desk, p.Penalty, i);
-        Loans.Book(desk, i);
+        Loans.BonusPaid[i] -= context.Seized * context.MarketPrice - context.Absorbed;
+        Auctions.Put(Loans, context, p.Penalty, i);
+        Loans.Book(context, i);
     }
 }

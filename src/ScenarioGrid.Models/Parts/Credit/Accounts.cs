@@ -3,91 +3,106 @@ using ScenarioGrid.Models.Parts.Trading;
 
 namespace ScenarioGrid.Models.Parts.Credit;
 
-/// <summary>Accounts behind leveraged positions, in cohorts, and how winners bear what losers cannot pay.</summary>
+/// <summary>
+/// Margin accounts of leveraged traders, grouped into cohorts, and the allocation of bankrupt traders' losses to
+/// profitable traders.
+/// </summary>
 /// <remarks>
-/// <para>A cohort has the signed size s and the quote Q; P is the mark price less the funding a long token has paid, P0
-/// the entry:</para>
+/// <para>
+/// A cohort has signed size s and quote balance Q. P is the mark price less the cumulative funding paid per long token,
+/// and P0 is the entry price:
+/// </para>
 /// <code>
 /// equity         E = Q + s P
 /// profit         clip(s (P - P0), 0, E)
-/// deleveraging   bankrupt positions are closed at the price at which E = 0 against winners, by rank
-/// socialising    all winners lose the same share of their profit; what is left falls on who took positions over
+/// deleveraging   bankrupt positions are closed against profitable ones, in rank order, at the price where E = 0
+/// socialisation  all profitable traders lose the same share of their profit, and takers bear any remainder
 /// </code>
-/// <para>The exchange liquidates, ranks and socialises at the mark price. Losses are valued at the market price.</para>
+/// <para>
+/// Takers are the counterparties that take over liquidated positions on the venue. The exchange liquidates, ranks and
+/// socialises at the mark price. Losses are valued at the market price.
+/// </para>
 /// </remarks>
-/// <param name="cohorts">Cohorts on each side, long and short.</param>
+/// <param name="cohorts">Number of cohorts on each side, long and short.</param>
 public sealed class Accounts(int cohorts) : Part
 {
-    /// <summary>Who pays before winners do.</summary>
+    /// <summary>Reserve and insurance fund, which absorb losses before profitable traders do.</summary>
     public Waterfall Waterfall { get; } = new();
 
     public Valuation Valuation { get; } = new();
 
     public ForcedClosures ForcedClosures { get; } = new();
 
-    /// <summary>Mark price: what positions are valued at.</summary>
+    /// <summary>Mark price at which the exchange values positions.</summary>
     public Lane<UsdPerToken> OraclePrice { get; } = Lane.Input<UsdPerToken>("oracle.price");
 
-    /// <summary>Signed size of each cohort: longs first, on each side the highest leverage first.</summary>
+    /// <summary>Signed size of each cohort. Longs come first, and each side is sorted by descending leverage.</summary>
     public Lane<Token> CohortSize { get; } = Lane.State<Token>(0, 2 * cohorts);
 
-    /// <summary>Quote of each cohort, as if funding had never been paid: margin less the entry value of longs, margin
-    /// and entry value of shorts.</summary>
+    /// <summary>
+    /// Quote balance of each cohort, excluding funding: margin minus entry value for longs, and margin plus entry value
+    /// for shorts.
+    /// </summary>
     [Holds("usd")] public Lane<Usd> CohortBalance { get; } = Lane.State<Usd>(0, 2 * cohorts);
 
-    /// <summary>Tokens of each cohort that the last tick ordered to be closed.</summary>
+    /// <summary>Size of each cohort's liquidation order in the previous tick.</summary>
     public Lane<Token> Ordered { get; } = Lane.State<Token>(0, 2 * cohorts);
 
-    /// <summary>Tokens ordered before that and not filled, or not known to be.</summary>
+    /// <summary>Size of each cohort's earlier liquidation orders that are unfilled or not yet confirmed.</summary>
     public Lane<Token> OrderedEarlier { get; } = Lane.State<Token>(0, 2 * cohorts);
 
-    /// <summary>Market price at the last order of each cohort.</summary>
+    /// <summary>Market price at the time of each cohort's latest liquidation order.</summary>
     public Lane<UsdPerToken> OrderMarketPrice { get; } = Lane.State<UsdPerToken>(0, 2 * cohorts);
 
-    /// <summary>1 where a cohort met its margin at that price.</summary>
+    /// <summary>
+    /// 1 if the cohort met its maintenance margin at the market price of its latest liquidation order.
+    /// </summary>
     public Lane<Fraction> OrderIsWrongful { get; } = Lane.State<Fraction>(0, 2 * cohorts);
 
-    /// <summary>Signed size of those who took positions over in the venue.</summary>
+    /// <summary>Net signed size of the takers, which took over liquidated positions on the venue.</summary>
     public Lane<Token> TakerSize { get; } = Lane.State<Token>();
 
-    /// <summary>Their quote, as if funding had never been paid.</summary>
+    /// <summary>Quote balance of the takers, excluding funding.</summary>
     [Holds("usd")] public Lane<Usd> TakerBalance { get; } = Lane.State<Usd>();
 
-    /// <summary>Funding that a long token has paid since the start.</summary>
+    /// <summary>Cumulative funding paid per long token.</summary>
     public Lane<UsdPerToken> Funding { get; } = Lane.State<UsdPerToken>();
 
-    /// <summary>Mark price at the start: the entry of all positions.</summary>
+    /// <summary>Initial mark price, which is the entry price of all positions.</summary>
     public Lane<UsdPerToken> PriceStart { get; } = Lane.State<UsdPerToken>(1);
 
-    /// <summary>The part of the bad debt that winners bore when deleveraged at the bankruptcy price.</summary>
+    /// <summary>Bad debt borne by profitable traders through auto-deleveraging (ADL) at the bankruptcy price.</summary>
     [Harm(IsLost = false)] [Called("loss by deleveraging")]
     [Bounds(0)] public Lane<Usd> AdlLoss { get; } = Lane.Output<Usd>(0, Over.Final);
 
-    /// <summary>The part that was taken out of the profits of all winners.</summary>
+    /// <summary>Bad debt deducted pro rata from the profits of all profitable traders.</summary>
     [Harm(IsLost = false)] [Bounds(0)] public Lane<Usd> SocialisedLoss { get; } = Lane.Output<Usd>(0, Over.Final);
 
-    /// <summary>The rest: profits of those who took positions over that nobody could pay.</summary>
+    /// <summary>
+    /// Bad debt that remains after all other loss absorbers. It is borne by the counterparties that took over
+    /// liquidated positions.
+    /// </summary>
     [Bounds(0)] public Lane<Usd> UnpaidLoss { get; } = Lane.Output<Usd>(0, Over.Final);
 
-    /// <summary>Value of winning positions that were deleveraged, at the market price.</summary>
+    /// <summary>Market value of the profitable positions closed by auto-deleveraging.</summary>
     [Called("positions deleveraged")]
     [Bounds(0)] public Lane<Usd> AdlNotional { get; } = Lane.Output<Usd>(0, Over.Total);
 
-    /// <summary>Share of long positions that liquidation and deleveraging have closed.</summary>
+    /// <summary>Share of long positions closed by liquidation or auto-deleveraging.</summary>
     [Called("share of long positions closed")]
     [Bounds(0, 1)] public Lane<Fraction> LongsClosed { get; } = Lane.Output<Fraction>(0, Over.Final);
 
-    /// <summary>Share of short positions that they have closed.</summary>
+    /// <summary>Share of short positions closed by liquidation or auto-deleveraging.</summary>
     [Called("share of short positions closed")]
     [Bounds(0, 1)] public Lane<Fraction> ShortsClosed { get; } = Lane.Output<Fraction>(0, Over.Final);
 
-    /// <summary>Share of their money that traders have lost to what others could not pay.</summary>
+    /// <summary>Share of traders' equity lost to uninsured bad debt.</summary>
     [Bounds(0, 1)] public Lane<Fraction> Haircut { get; } = Lane.Output<Fraction>();
 
-    /// <summary>Smallest move of the price that makes a position liquidatable; 1 where none does.</summary>
+    /// <summary>Smallest relative price move that makes a position liquidatable, or 1 if there is none.</summary>
     [Bounds(0, 1)] public Lane<Fraction> NearestLiquidation { get; } = Lane.Output<Fraction>(1, Over.Min);
 
-    /// <summary>Opens the positions of a cohort at the mark price, of which some margin is their owners'.</summary>
+    /// <summary>Opens the positions of a cohort at the mark price, with the given notional value and margin.</summary>
     public void Open(int row, double value, double margin, int i)
     {
         var signed = row < cohorts ? value : -value;
@@ -96,11 +111,12 @@ public sealed class Accounts(int cohorts) : Part
         CohortBalance[row, i] = margin - signed;
     }
 
-    /// <summary>Looks at all positions: how many there are, how far from liquidation, and what is left of their
-    /// money.</summary>
+    /// <summary>
+    /// Publishes the share of positions closed, the distance to the nearest liquidation and the haircut.
+    /// </summary>
     public void Survey(double maintenance, double value, int i)
     {
-        Vec price = OraclePrice[i], perPrice = 1 / price, closest = 1, money = 0;
+        Vec price = OraclePrice[i], perPrice = 1 / price, closest = 1, totalEquity = 0;
         var marketPrice = MarketPrice(i);
         for (var side = 0; side < 2; side++)
         {
@@ -113,7 +129,7 @@ public sealed class Accounts(int cohorts) : Part
                 var distance = Vec.Where(isSafe, Vec.Abs(trigger * perPrice - 1));
                 closest = Vec.Select(held > 0, Vec.Min(distance, closest), closest);
                 open += held;
-                money += Vec.Max(quote + size * marketPrice, 0);
+                totalEquity += Vec.Max(quote + size * marketPrice, 0);
             }
 
             (side == 0 ? LongsClosed : ShortsClosed)[i] = Vec.Max(1 - open / (value / PriceStart[i]), 0);
@@ -121,13 +137,13 @@ public sealed class Accounts(int cohorts) : Part
 
         NearestLiquidation[i] = closest;
         var lost = Vec.Max(Waterfall.BadDebt[i] - Waterfall.InsuranceDraw[i], 0);
-        Haircut[i] = Vec.Where(lost > 0, lost / (lost + money));
+        Haircut[i] = Vec.Where(lost > 0, lost / (lost + totalEquity));
     }
 
-    /// <summary>Margin and profit of a cohort at a price less funding.</summary>
+    /// <summary>Returns the margin plus unrealised profit of a cohort at a price net of funding.</summary>
     public Vec Equity(int row, Vec price, int i) => CohortBalance[row, i] + CohortSize[row, i] * price;
 
-    /// <summary>Mark price less funding.</summary>
+    /// <summary>Returns the mark price net of funding.</summary>
     public Vec NetPrice(int i) => OraclePrice[i] - Funding[i];
 
     /// <summary>Returns the market price of the token.</summary>
@@ -150,8 +166,10 @@ public sealed class Accounts(int cohorts) : Part
         return found;
     }
 
-    /// <summary>Stores how a cohort stands at the market price on the paths where it is ordered to close. The closure
-    /// is measured against this when it is filled.</summary>
+    /// <summary>
+    /// Records the market price and the health of a cohort on the paths where a liquidation order is placed. The loss
+    /// from the closure is measured against these values when the order is filled.
+    /// </summary>
     public void NoteOrder(int row, Mask isOrdered, double maintenance, int i)
     {
         var marketPrice = MarketPrice(i);
@@ -160,10 +178,10 @@ public sealed class Accounts(int cohorts) : Part
         OrderIsWrongful[row, i] = Vec.Select(isOrdered, isHealthy.AsOne(), OrderIsWrongful[row, i]);
     }
 
-    /// <summary>What a token is worth to who has to close a position at a venue.</summary>
+    /// <summary>Returns the price per token that a forced seller can expect on a venue.</summary>
     public Vec SaleValue(Orders<Token> venue, int i) => Valuation.At(venue, OraclePrice[i], i);
 
-    /// <summary>Hands a part of a cohort's positions over to who takes them in the venue.</summary>
+    /// <summary>Transfers part of a cohort's positions to the takers on the venue.</summary>
     public void HandOver(int row, Vec closed, Vec quote, Vec fee, int i)
     {
         var marketPrice = OrderMarketPrice[row, i];
@@ -171,16 +189,18 @@ public sealed class Accounts(int cohorts) : Part
         ForcedClosures.Record(Vec.Abs(closed) * marketPrice, equityLost, OrderIsWrongful[row, i] > 0.5, i);
         CohortSize[row, i] -= closed;
 
-        // The change is added, not the balance made anew: a path that closes nothing keeps every bit of it.
+        // Adding the change, instead of recomputing the balance, leaves paths that close nothing bit-for-bit unchanged.
         CohortBalance[row, i] += quote - fee;
         TakerSize[i] += closed;
         TakerBalance[i] -= quote;
     }
 
-    /// <summary>Passes a loss down the line: reserve, fund, winners, and who took positions over.</summary>
+    /// <summary>
+    /// Allocates a loss to the reserve, the insurance fund, profitable traders and takers, in that order.
+    /// </summary>
     public void Bear(Vec loss, ref Vec reserve, int i) => Bear(loss, NetPrice(i), ref reserve, i);
 
-    /// <summary>Passes a loss down the line, with the winners' profits taken at a price less funding.</summary>
+    /// <summary>Allocates a loss, valuing traders' profits at the given price net of funding.</summary>
     private void Bear(Vec loss, Vec price, ref Vec reserve, int i)
     {
         if ((loss > 0).None)
@@ -201,7 +221,7 @@ public sealed class Accounts(int cohorts) : Part
             profits += Profit(row, price, i);
         }
 
-        // All winners lose the same share of their unrealised profits.
+        // All profitable traders lose the same share of their unrealised profits.
         var paid = Waterfall.Pay(ref loss, profits);
         var haircut = Vec.Where(profits > 0, paid / profits);
         for (var row = 0; row < 2 * cohorts; row++)
@@ -214,29 +234,31 @@ public sealed class Accounts(int cohorts) : Part
         TakerBalance[i] -= loss;
     }
 
-    /// <summary>What open positions owe beyond their margin at a price less funding is lost as well.</summary>
+    /// <summary>Realises the negative equity of open positions as a loss, at a price net of funding.</summary>
     public void MarkToMarket(Vec price, ref Vec reserve, int i)
     {
         var loss = Vec.Zero;
         for (var row = 0; row < 2 * cohorts; row++)
         {
-            var missing = Vec.Max(-Equity(row, price, i), 0);
-            CohortBalance[row, i] += missing;
-            loss += missing;
+            var deficit = Vec.Max(-Equity(row, price, i), 0);
+            CohortBalance[row, i] += deficit;
+            loss += deficit;
         }
 
         Bear(loss, price, ref reserve, i);
     }
 
-    /// <summary>Unrealised profit of a cohort, as far as its equity covers it.</summary>
+    /// <summary>Returns the unrealised profit of a cohort, capped at its equity.</summary>
     private Vec Profit(int row, Vec price, int i) =>
         Vec.Max(Vec.Min(CohortSize[row, i] * (price - PriceStart[i]), Equity(row, price, i)), 0);
 
-    /// <summary>Closes bankrupt positions against winners of the other side, at the mean bankruptcy price.</summary>
-    public void Deleverage(int first, ReadOnlySpan<Vec> beyond, int i)
+    /// <summary>
+    /// Closes bankrupt positions against profitable positions on the other side, at the mean bankruptcy price.
+    /// </summary>
+    public void Deleverage(int first, ReadOnlySpan<Vec> bankruptSizes, int i)
     {
         Vec amount = 0, quote = 0, loss = 0;
-        foreach (var tokens in beyond)
+        foreach (var tokens in bankruptSizes)
         {
             amount += tokens;
         }
@@ -248,52 +270,52 @@ public sealed class Accounts(int cohorts) : Part
 
         for (var k = 0; k < cohorts; k++)
         {
-            var share = ShareOf(first + k, beyond[k], i);
+            var share = ShareOf(first + k, bankruptSizes[k], i);
             quote -= share * CohortBalance[first + k, i];
             loss += share * Vec.Max(-MarketEquity(first + k, i), 0);
         }
 
         var marketPrice = MarketPrice(i);
         var signed = first == 0 ? amount : -amount;
-        var done = CloseWinners(cohorts - first, amount, Vec.Where(amount > 0, quote / signed), i);
+        var matchedShare = CloseWinners(cohorts - first, amount, Vec.Where(amount > 0, quote / signed), i);
         for (var k = 0; k < cohorts; k++)
         {
-            var share = ShareOf(first + k, beyond[k], i) * done;
+            var share = ShareOf(first + k, bankruptSizes[k], i) * matchedShare;
             var isWrongful = OrderIsWrongful[first + k, i] > 0.5;
-            ForcedClosures.Record(beyond[k] * done * marketPrice, share * MarketEquity(first + k, i), isWrongful, i);
+            ForcedClosures.Record(bankruptSizes[k] * matchedShare * marketPrice, share * MarketEquity(first + k, i), isWrongful, i);
             CohortBalance[first + k, i] -= share * CohortBalance[first + k, i];
             CohortSize[first + k, i] -= share * CohortSize[first + k, i];
         }
 
-        AdlNotional[i] += amount * done * marketPrice;
-        AdlLoss[i] += loss * done;
-        Waterfall.BadDebt[i] += loss * done;
+        AdlNotional[i] += amount * matchedShare * marketPrice;
+        AdlLoss[i] += loss * matchedShare;
+        Waterfall.BadDebt[i] += loss * matchedShare;
     }
 
-    /// <summary>Part of a cohort that some tokens are.</summary>
+    /// <summary>Returns a number of tokens as a share of a cohort's size.</summary>
     public Vec ShareOf(int row, Vec tokens, int i) => Vec.Where(tokens > 0, tokens / Vec.Abs(CohortSize[row, i]));
 
-    /// <summary>Closes positions of winners, the highest rank first.</summary>
-    /// <returns>Share of the amount that found a winner.</returns>
+    /// <summary>Closes profitable positions in descending order of their auto-deleveraging rank.</summary>
+    /// <returns>The share of the amount that was matched.</returns>
     private Vec CloseWinners(int first, Vec amount, Vec price, int i)
     {
-        Span<Vec> open = stackalloc Vec[cohorts], left = stackalloc Vec[cohorts], ranks = stackalloc Vec[cohorts];
+        Span<Vec> open = stackalloc Vec[cohorts], remaining = stackalloc Vec[cohorts], ranks = stackalloc Vec[cohorts];
         Vec entry = PriceStart[i], mark = OraclePrice[i], net = NetPrice(i);
         var gain = first == 0 ? mark / entry : entry / mark;
         for (var k = 0; k < cohorts; k++)
         {
-            Vec held = Vec.Abs(CohortSize[first + k, i]), after = Equity(first + k, price, i);
-            open[k] = Vec.Where((amount > 0) & (after > 0),
+            Vec held = Vec.Abs(CohortSize[first + k, i]), equityAfter = Equity(first + k, price, i);
+            open[k] = Vec.Where((amount > 0) & (equityAfter > 0),
                 Vec.Max(held - Ordered[first + k, i] - OrderedEarlier[first + k, i], 0));
-            var leverage = held * mark / Vec.Max(Equity(first + k, net, i), after);
+            var leverage = held * mark / Vec.Max(Equity(first + k, net, i), equityAfter);
             ranks[k] = Vec.Where(open[k] > 0, PerpetualLiquidation.Rank(gain, leverage));
         }
 
-        open.CopyTo(left);
-        var unmatched = PerpetualLiquidation.Deleverage(amount, left, ranks);
+        open.CopyTo(remaining);
+        var unmatched = PerpetualLiquidation.Deleverage(amount, remaining, ranks);
         for (var k = 0; k < cohorts; k++)
         {
-            var closed = first == 0 ? open[k] - left[k] : left[k] - open[k];
+            var closed = first == 0 ? open[k] - remaining[k] : remaining[k] - open[k];
             CohortBalance[first + k, i] += closed * price;
             CohortSize[first + k, i] -= closed;
         }

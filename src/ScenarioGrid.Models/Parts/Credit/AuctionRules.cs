@@ -1,54 +1,61 @@
 namespace ScenarioGrid.Models.Parts.Credit;
 
-/// <summary>How the price of a Dutch auction falls.</summary>
+/// <summary>Price decay function of a Dutch auction.</summary>
 public enum AuctionPrice
 {
-    /// <summary>By a factor in steps: top cut^floor(t / step).</summary>
+    /// <summary>Stair-step exponential decay: top cut^floor(t / step).</summary>
     Stair,
 
-    /// <summary>On a straight line to nothing: top (1 - t / tau).</summary>
+    /// <summary>Linear decay to zero: top (1 - t / tau).</summary>
     Linear,
 
-    /// <summary>By the same factor, but evenly: top cut^(t / step).</summary>
+    /// <summary>Continuous exponential decay: top cut^(t / step).</summary>
     Exponential,
 }
 
 /// <summary>Prices and fills of Maker's Dutch and English auctions.</summary>
 /// <remarks>
-/// <para>Source: dss, abaci.sol (StairstepExponentialDecrease, LinearDecrease, ExponentialDecrease), clip.sol and
-/// flip.sol (tend, dent); where an English auction ends: own derivation.</para>
+/// <para>
+/// Source: dss, abaci.sol (StairstepExponentialDecrease, LinearDecrease, ExponentialDecrease), clip.sol and flip.sol
+/// (tend, dent). The closing price of an English auction is derived for this model.
+/// </para>
 /// </remarks>
 public static class AuctionRules
 {
-    /// <summary>Price of a Dutch auction some seconds after its start.</summary>
-    public static Vec PriceAt(AuctionPrice form, Vec top, Vec seconds, double cut, double step, double line) =>
+    /// <summary>Returns the price of a Dutch auction at a given time after its start.</summary>
+    public static Vec PriceAt(AuctionPrice form, Vec top, Vec seconds, double cut, double step, double tau) =>
         form switch
         {
             AuctionPrice.Stair => top * LaneMath.Pow(cut, Vec.Floor(seconds / step)),
-            AuctionPrice.Linear => top * Vec.Max(1 - seconds / line, 0),
+            AuctionPrice.Linear => top * Vec.Max(1 - seconds / tau, 0),
             _ => top * LaneMath.Pow(cut, seconds / step),
         };
 
-    /// <summary>What a bid of so many tokens gets at the price of a Dutch auction.</summary>
+    /// <summary>
+    /// Fills a bid for a number of tokens at the current price of a Dutch auction, and reduces the tab (the amount
+    /// still to raise) and the lot (the collateral on sale).
+    /// </summary>
     public static (Vec Taken, Vec Paid) Take(ref Vec tab, ref Vec lot, Vec amount, Vec price, Vec dust)
     {
         var slice = Vec.Min(lot, amount);
-        var owes = Vec.Min(slice * price, tab);
-        var leavesDust = (owes < tab) & (slice < lot) & (tab - owes < dust);
-        owes = Vec.Select(leavesDust, Vec.Max(tab - dust, 0), owes);
-        var isWhole = Vec.Equal(owes, tab);
-        var taken = Vec.Select(isWhole | leavesDust, Vec.Min(owes / price, lot), slice);
-        tab = Vec.Where(!isWhole, tab - owes);
+        var payment = Vec.Min(slice * price, tab);
+        var leavesDust = (payment < tab) & (slice < lot) & (tab - payment < dust);
+        payment = Vec.Select(leavesDust, Vec.Max(tab - dust, 0), payment);
+        var coversTab = Vec.Equal(payment, tab);
+        var taken = Vec.Select(coversTab | leavesDust, Vec.Min(payment / price, lot), slice);
+        tab = Vec.Where(!coversTab, tab - payment);
         lot = Vec.Max(lot - taken, 0);
-        return (taken, owes);
+        return (taken, payment);
     }
 
-    /// <summary>How an English auction ends: bids rise up to the tab, then they ask for less of the lot, until the
-    /// runner-up has no answer left.</summary>
+    /// <summary>
+    /// Computes the outcome of an English auction. Bids first rise to the tab and then compete by accepting less of the
+    /// lot, until the runner-up can no longer outbid the leader.
+    /// </summary>
     public static (Vec Taken, Vec Paid) Settle(Vec tab, Vec lot, Vec value, double step)
     {
-        var worth = value * lot;
-        var paid = Vec.Select(worth < tab, worth / step, tab);
+        var lotValue = value * lot;
+        var paid = Vec.Select(lotValue < tab, lotValue / step, tab);
         return (Vec.Where(value > 0, Vec.Min(lot, paid * step / value)), paid);
     }
 }

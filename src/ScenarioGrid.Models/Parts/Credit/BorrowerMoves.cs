@@ -1,9 +1,9 @@
 namespace ScenarioGrid.Models.Parts.Credit;
 
-/// <summary>What borrowers do before they are liquidated.</summary>
+/// <summary>Action that borrowers take to avoid liquidation.</summary>
 public enum BorrowerPolicy
 {
-    /// <summary>Nothing.</summary>
+    /// <summary>No action.</summary>
     Passive,
 
     /// <summary>Add collateral bought with their own cash.</summary>
@@ -12,7 +12,10 @@ public enum BorrowerPolicy
     /// <summary>Repay debt with their own cash.</summary>
     Repay,
 
-    /// <summary>A bot keeps the ratio in a band: it sells collateral to repay, and borrows to buy collateral.</summary>
+    /// <summary>
+    /// An automation bot keeps the collateral ratio within a band. It sells collateral to repay debt, and borrows to
+    /// buy more collateral.
+    /// </summary>
     Band,
 }
 
@@ -26,8 +29,10 @@ public struct BorrowerMoves
     /// <summary>Market price of the collateral, at which borrowers trade.</summary>
     public Vec MarketPrice;
 
-    /// <summary>Dollars per unit of debt, fee of a new loan, cash that can be borrowed, and the room under the supply
-    /// cap at the oracle price.</summary>
+    /// <summary>
+    /// Dollar price of a unit of debt, origination fee rate, cash available to borrow, and remaining capacity under the
+    /// supply cap valued at the oracle price.
+    /// </summary>
     public Vec Worth, LoanFee, Cash, Room;
 
     /// <summary>Tokens pledged and withdrawn, debt repaid and borrowed, loan fees, and the cost of swaps.</summary>
@@ -49,8 +54,9 @@ public struct BorrowerMoves
     /// <summary>Returns the share of its oracle value that collateral loses when it is sold in the market.</summary>
     public readonly Vec SaleCostAtOracle(double swapCost) => 1 - (1 - swapCost) / OraclePremium;
 
-    /// <summary>Returns the loan that brings a position down to a collateral ratio when it is spent on
-    /// collateral.</summary>
+    /// <summary>
+    /// Returns the loan that lowers a position to a target collateral ratio when the loan is spent on more collateral.
+    /// </summary>
     /// <returns>Infinity where the oracle is so high that each purchase supports a larger loan than it cost.</returns>
     public readonly Vec LoanToReach(double ratio, Vec oracleValue, Vec debt, double swapCost)
     {

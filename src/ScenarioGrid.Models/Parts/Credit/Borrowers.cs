@@ -2,84 +2,106 @@ using ScenarioGrid.Models.Parts.Time;
 
 namespace ScenarioGrid.Models.Parts.Credit;
 
-/// <summary>Borrowers in cohorts of equal positions, sorted by their ratios, the weakest first.</summary>
+/// <summary>Balances of a cohort of borrowers.</summary>
+/// <param name="Collateral">Collateral of the whole cohort, in tokens.</param>
+/// <param name="Debt">Debt of the whole cohort, including interest.</param>
+/// <param name="Size">Debt of a single position.</param>
+public readonly record struct CohortBalances(Vec Collateral, Vec Debt, Vec Size);
+
+/// <summary>Borrowers grouped into cohorts of identical positions, sorted by ascending collateral ratio.</summary>
 /// <remarks>
-/// <para>Cohort k has collateral C and debt D; P is the price of collateral in units of debt, LT the liquidation
-/// threshold, f the cost of a bot's swap:</para>
+/// <para>
+/// A cohort has collateral C and debt D. P is the collateral price in units of debt, LT is the liquidation threshold
+/// and f is the cost of a bot's swap:
+/// </para>
 /// <code>
-/// start       ratios C P / D log-spaced from headroom / LT to ratioHigh, debt weighted by
-///             exp(-decay (ratio / lowest - 1)); whales are single positions of one health
-/// health      C P LT / D; target ratio t = targetHealth / LT
-/// defence     below actHealth they top up t D - C P, or repay D - C P / t, or sell so that
-///             (t D - C P) / (t - 1/(1 - f)) is repaid; above boostHealth a bot borrows (C P - t D) / (t - (1 - f))
+/// start       ratios C P / D are log-spaced from ratioHeadroom / LT to ratioHigh, with debt weighted by
+///             exp(-decay (ratio / lowest - 1)). Whales are single positions with a common health factor.
+/// health      C P LT / D, and the target ratio is t = targetHealth / LT
+/// defence     below actHealth, borrowers add collateral worth t D - C P, or repay D - C P / t, or sell collateral
+///             to repay (t D - C P) / (t - 1/(1 - f))
+/// releverage  above boostHealth, a bot borrows (C P - t D) / (t - (1 - f))
 /// </code>
-/// <para>Borrowers watch their health at the oracle price, because the contract liquidates by it. They buy and sell
-/// collateral at the market price, and abandon a position whose debt exceeds its market value.</para>
-/// <para>Debts are kept per unit of the debt index, so that interest touches no cohort.</para>
+/// <para>
+/// Borrowers monitor their health factor at the oracle price, because the contract liquidates at that price. They trade
+/// collateral at the market price, and abandon a position whose debt exceeds its market value.
+/// </para>
+/// <para>Debts are stored per unit of the debt index, so accruing interest does not update any cohort.</para>
 /// </remarks>
 public sealed class Borrowers(Borrowers.Parameters p, LoanRules rules) : Part
 {
     private const int FirstDraw = 1;
 
-    /// <summary>A trigger price nothing reaches.</summary>
-    private const double Never = 1e300;
+    /// <summary>A trigger price that is never reached.</summary>
+    private const double UnreachablePrice = 1e300;
 
-    private readonly (double Ratio, double Debt)[] _book = BookOf(p, rules.Threshold);
+    private readonly (double Ratio, double Debt)[] _initialCohorts = CreateInitialCohorts(p, rules.Threshold);
 
     public sealed record Parameters : PartParameters
     {
-        /// <summary>Number of cohorts of equal positions per path.</summary>
+        /// <summary>Number of cohorts of identical positions per path.</summary>
         [Bounds(2, 128, Whole = true)] public Quantity<Count> Cohorts { get; init; } = new(64);
 
-        /// <summary>Debt of all cohorts at the start.</summary>
+        /// <summary>Initial debt of all borrowers.</summary>
         [Bounds(1e3, 1e12), Chance("more debt", Worse.Higher)]
         public Quantity<Usd> Debt { get; init; } = new(100e6);
 
-        /// <summary>Health of the weakest cohort at the start; ratios run from this over the threshold
-        /// to ratioHigh.</summary>
+        /// <summary>
+        /// Initial health factor of the weakest cohort. Collateral ratios range from this value divided by the
+        /// liquidation threshold up to ratioHigh.
+        /// </summary>
         [Bounds(1.001, 2)] public Quantity<Number> RatioHeadroom { get; init; } = new(1.02);
 
-        /// <summary>Collateral ratio of the strongest cohort at the start.</summary>
+        /// <summary>Initial collateral ratio of the strongest cohort.</summary>
         [Bounds(1.01, 1000)] public Quantity<Number> RatioHigh { get; init; } = new(6);
 
-        /// <summary>Decay of debt over the ratio: weight exp(-decay (CR/CR of the weakest - 1)). 1 gives a mean ratio
-        /// of about 2.</summary>
+        /// <summary>
+        /// Rate at which debt decays with the collateral ratio CR. A cohort has the weight exp(-decay (CR / lowest CR -
+        /// 1)). A value of 1 gives a mean ratio of about 2.
+        /// </summary>
         [Bounds(0, 20)] public Quantity<Number> RatioDecay { get; init; } = new(1);
 
-        /// <summary>Debt of one position; its liquidation pays one gas bill.</summary>
+        /// <summary>Debt of a single position. Each liquidated position costs one transaction's gas.</summary>
         [Bounds(100, 1e9)] public Quantity<Usd> PositionSize { get; init; } = new(50_000);
 
-        /// <summary>Owners with one large position each, beside the cohorts.</summary>
+        /// <summary>Number of whales: borrowers with one large position each, in addition to the cohorts.</summary>
         [Bounds(0, 8, Whole = true)] public Quantity<Count> Whales { get; init; } = new(0);
 
-        /// <summary>Share of the debt that the whales owe, in equal parts; 0 without whales.</summary>
+        /// <summary>
+        /// Share of the debt owed by whales, split equally between them. It is ignored if there are no whales.
+        /// </summary>
         [Bounds(0, 0.9)] public Quantity<Fraction> WhaleShare { get; init; } = new(0.2);
 
-        /// <summary>Health of the whales at the start (assumption).</summary>
+        /// <summary>Initial health factor of the whales (assumed).</summary>
         [Bounds(1.001, 5)] public Quantity<Number> WhaleHealth { get; init; } = new(1.3);
 
-        /// <summary>What attentive borrowers do.</summary>
+        /// <summary>Action that responsive borrowers take to avoid liquidation.</summary>
         public BorrowerPolicy Policy { get; init; } = BorrowerPolicy.TopUp;
 
-        /// <summary>Probability that a cohort is attentive (drawn once per path and cohort; assumption).</summary>
+        /// <summary>
+        /// Probability that a cohort monitors its positions and responds, drawn once per path and cohort (assumed).
+        /// </summary>
         [Bounds(0, 1)] public Quantity<Fraction> Attentive { get; init; } = new(0.3);
 
-        /// <summary>Cash an attentive cohort can add, as a share of its debt at the start (30 %).</summary>
+        /// <summary>Cash that a responsive cohort can add, as a share of its initial debt (30 %).</summary>
         [Bounds(0, 2)] public Quantity<Fraction> BorrowerCash { get; init; } = new(0.3);
 
-        /// <summary>Mean time until an attentive cohort acts (assumption).</summary>
+        /// <summary>Mean time until a responsive cohort acts (assumed).</summary>
         [Bounds(0, 604_800)] public Quantity<Second> ReactionDelay { get; init; } = new(600);
 
-        /// <summary>Health below which attentive borrowers act (assumption).</summary>
+        /// <summary>Health factor below which responsive borrowers act (assumed).</summary>
         [Bounds(1, 3)] public Quantity<Number> ActHealth { get; init; } = new(1.05);
 
-        /// <summary>Health they aim at (assumption).</summary>
+        /// <summary>Health factor that responsive borrowers restore when they act (assumed).</summary>
         [Bounds(1.05, 5)] public Quantity<Number> TargetHealth { get; init; } = new(1.25);
 
-        /// <summary>Health above which a band bot borrows more (assumption: above all starting positions).</summary>
+        /// <summary>
+        /// Health factor above which an automation bot borrows more (assumed to be above that of every initial
+        /// position).
+        /// </summary>
         [Bounds(1.2, 30)] public Quantity<Number> BoostHealth { get; init; } = new(8);
 
-        /// <summary>Fee and slippage a band bot reckons with (Uniswap: 30 bps).</summary>
+        /// <summary>Fee and slippage that an automation bot expects on a swap (Uniswap: 30 bps).</summary>
         [Bounds(0, 0.05)] public Quantity<Fraction> BotCost { get; init; } = new(0.003);
 
         internal int Rows => (int)(Cohorts + Whales);
@@ -91,10 +113,10 @@ public sealed class Borrowers(Borrowers.Parameters p, LoanRules rules) : Part
     /// <summary>Debt of each cohort per unit of the debt index.</summary>
     public Lane<Usd> CohortDebt { get; } = Lane.State<Usd>(0, p.Rows);
 
-    /// <summary>Own cash each cohort can still add; 0 for those who do not watch.</summary>
+    /// <summary>Cash that each cohort can still add. It is 0 for unresponsive cohorts.</summary>
     public Lane<Usd> CohortCash { get; } = Lane.State<Usd>(0, p.Rows);
 
-    /// <summary>Debt of one position of each cohort; kept where there are whales.</summary>
+    /// <summary>Debt of a single position in each cohort. It is only stored if there are whales.</summary>
     public Lane<Usd> CohortSize { get; } = Lane.State<Usd>(0, p.Whales > 0 ? p.Rows : 1);
 
     /// <summary>Debt index of the cohorts.</summary>
@@ -106,28 +128,36 @@ public sealed class Borrowers(Borrowers.Parameters p, LoanRules rules) : Part
     /// <summary>Collateral of all cohorts.</summary>
     [Holds("base")] public Lane<Token> Collateral { get; } = Lane.State<Token>();
 
-    /// <summary>Price per unit of the index below which a cohort is liquidatable or acts.</summary>
+    /// <summary>Price, per unit of the debt index, below which a cohort becomes liquidatable or acts.</summary>
     public Lane<UsdPerToken> Trigger { get; } = Lane.State<UsdPerToken>();
 
-    /// <summary>Price per unit of the index above which a bot borrows more.</summary>
-    public Lane<UsdPerToken> BoostTrigger { get; } = Lane.State<UsdPerToken>(Never);
+    /// <summary>Price, per unit of the debt index, above which a bot borrows more.</summary>
+    public Lane<UsdPerToken> BoostTrigger { get; } = Lane.State<UsdPerToken>(UnreachablePrice);
 
-    /// <summary>Mean price, per unit of the index, at which owners who acted would have been liquidated.</summary>
+    /// <summary>
+    /// Mean price, per unit of the debt index, at which defended positions would otherwise have been liquidated.
+    /// </summary>
     public Lane<UsdPerToken> RescuedPrice { get; } = Lane.State<UsdPerToken>();
 
-    /// <summary>Penalties they will have avoided then.</summary>
+    /// <summary>
+    /// Penalties that defended positions will have avoided if the price falls to their original liquidation price.
+    /// </summary>
     public Lane<Usd> RescuedPenalty { get; } = Lane.State<Usd>();
 
-    /// <summary>Collateral borrowers pledged or debt they repaid this tick to avoid liquidation, in dollars.</summary>
+    /// <summary>
+    /// Dollar value of the collateral added and debt repaid by borrowers in this tick to avoid liquidation.
+    /// </summary>
     [Bounds(0)] public Lane<Usd> Defended { get; } = Lane.Output<Usd>(0, Over.Total);
 
-    /// <summary>Penalties that owners have avoided by acting, less what their bots paid for swaps, so far.</summary>
+    /// <summary>
+    /// Cumulative liquidation penalties that borrowers avoided by acting, less their bots' swap costs.
+    /// </summary>
     public Lane<Usd> PenaltySaved { get; } = Lane.Output<Usd>(0, Over.Final);
 
-    /// <summary>Cohorts and whales.</summary>
-    public int Rows => _book.Length;
+    /// <summary>Number of cohorts plus the number of whales.</summary>
+    public int Rows => _initialCohorts.Length;
 
-    private static (double Ratio, double Debt)[] BookOf(Parameters p, double threshold)
+    private static (double Ratio, double Debt)[] CreateInitialCohorts(Parameters p, double threshold)
     {
         var lowest = p.RatioHeadroom / threshold;
         var step = LaneMath.Log(p.RatioHigh / lowest) / (p.Cohorts - 1);
@@ -147,7 +177,7 @@ public sealed class Borrowers(Borrowers.Parameters p, LoanRules rules) : Part
         (BorrowersDebt[i], Collateral[i]) = (p.Debt, 0);
         for (var row = 0; row < Rows; row++)
         {
-            var (ratio, debt) = _book[row];
+            var (ratio, debt) = _initialCohorts[row];
             var cash = p.Policy == BorrowerPolicy.Band ? debt : debt * p.BorrowerCash;
             CohortCollateral[row, i] = debt * ratio / price;
             CohortDebt[row, i] = debt;
@@ -164,20 +194,28 @@ public sealed class Borrowers(Borrowers.Parameters p, LoanRules rules) : Part
         Aim(i);
     }
 
-    /// <summary>Collateral and debt of a cohort, and the debt of one position; nothing after the last.</summary>
-    public (Vec Collateral, Vec Debt, Vec Size) At(int row, int i) => row == Rows ? default :
-        (CohortCollateral[row, i], CohortDebt[row, i] * Index[i], p.Whales > 0 ? CohortSize[row, i] : p.PositionSize);
+    /// <summary>Returns the balances of a cohort, or zeros for the row after the last cohort.</summary>
+    public CohortBalances At(int row, int i)
+    {
+        if (row == Rows)
+        {
+            return default;
+        }
 
-    /// <summary>Cohorts below actHealth (and bots above boostHealth) move towards targetHealth.</summary>
+        var positionSize = p.Whales > 0 ? CohortSize[row, i] : p.PositionSize;
+        return new CohortBalances(CohortCollateral[row, i], CohortDebt[row, i] * Index[i], positionSize);
+    }
+
+    /// <summary>Moves cohorts below actHealth, and bots above boostHealth, towards targetHealth.</summary>
     public void Defend(in Tick tick, ref BorrowerMoves moves, Mask open, Vec included, int i)
     {
         var scaled = moves.Price / Index[i];
 
-        // The penalties that did not fall due because their owners had acted.
-        var isMet = scaled < RescuedPrice[i];
-        PenaltySaved[i] += Vec.Where(isMet, RescuedPenalty[i]) * moves.Worth;
-        RescuedPenalty[i] = Vec.Where(!isMet, RescuedPenalty[i]);
-        RescuedPrice[i] = Vec.Where(!isMet, RescuedPrice[i]);
+        // Count the penalties as saved once the price reaches the level at which they would have been charged.
+        var isReached = scaled < RescuedPrice[i];
+        PenaltySaved[i] += Vec.Where(isReached, RescuedPenalty[i]) * moves.Worth;
+        RescuedPenalty[i] = Vec.Where(!isReached, RescuedPenalty[i]);
+        RescuedPrice[i] = Vec.Where(!isReached, RescuedPrice[i]);
 
         var acts = included * (p.ReactionDelay > 0 ? -LaneMath.Expm1(-tick.Seconds / p.ReactionDelay) : 1);
         for (var row = 0; row < Rows; row++)
@@ -190,14 +228,15 @@ public sealed class Borrowers(Borrowers.Parameters p, LoanRules rules) : Part
             }
 
             var (collateral, debt, _) = At(row, i);
-            var may = isWeak & open & moves.IsWorthRescuing(p.Policy, collateral, debt, CohortCash[row, i], p.BotCost);
-            if (may.Any)
+            var isWorthRescuing = moves.IsWorthRescuing(p.Policy, collateral, debt, CohortCash[row, i], p.BotCost);
+            var canAct = isWeak & open & isWorthRescuing;
+            if (canAct.Any)
             {
-                Strengthen(ref moves, may & (tick.Uniform(FirstDraw + row, i) < acts), row, i);
+                Strengthen(ref moves, canAct & (tick.Uniform(FirstDraw + row, i) < acts), row, i);
             }
         }
 
-        // A weak cohort and a strong one never share a row, so they may share its random number.
+        // A cohort is never both weak and strong, so the two loops can use the same random draw.
         for (var row = Rows - 1; row >= 0 && p.Policy == BorrowerPolicy.Band; row--)
         {
             var isStrong = CohortCollateral[row, i] * scaled * rules.Threshold > CohortDebt[row, i] * p.BoostHealth;
@@ -206,10 +245,10 @@ public sealed class Borrowers(Borrowers.Parameters p, LoanRules rules) : Part
                 break;
             }
 
-            var may = isStrong & open & (CohortCash[row, i] > 0) & (CohortDebt[row, i] > 0);
-            if (may.Any)
+            var canAct = isStrong & open & (CohortCash[row, i] > 0) & (CohortDebt[row, i] > 0);
+            if (canAct.Any)
             {
-                Boost(ref moves, may & (tick.Uniform(FirstDraw + row, i) < acts), row, i);
+                Boost(ref moves, canAct & (tick.Uniform(FirstDraw + row, i) < acts), row, i);
             }
         }
 
@@ -273,40 +312,43 @@ public sealed class Borrowers(Borrowers.Parameters p, LoanRules rules) : Part
         moves.Pledged += bought;
     }
 
-    /// <summary>Remembers the price at which positions would have been liquidated had they not acted now, and what it
-    /// would have cost them. All of it lies within actHealth of the lowest price so far, so one mean price
-    /// serves.</summary>
+    /// <summary>
+    /// Records the price at which defended positions would otherwise have been liquidated, and the penalty they would
+    /// have paid.
+    /// </summary>
+    /// <remarks>
+    /// All these prices lie within a factor of actHealth of the lowest price so far, so one mean price is enough.
+    /// </remarks>
     private void Rescue(Mask acts, Vec collateral, Vec scaledDebt, Vec debt, int i)
     {
         var avoided = Vec.Where(acts, debt * rules.PenaltyPerDebt);
-        var all = RescuedPenalty[i] + avoided;
+        var totalPenalty = RescuedPenalty[i] + avoided;
         var weighted = Vec.Where(acts, scaledDebt / (collateral * rules.Threshold) * avoided);
-        RescuedPrice[i] = Vec.Where(all > 0, (RescuedPrice[i] * RescuedPenalty[i] + weighted) / all);
-        RescuedPenalty[i] = all;
+        RescuedPrice[i] = Vec.Where(totalPenalty > 0, (RescuedPrice[i] * RescuedPenalty[i] + weighted) / totalPenalty);
+        RescuedPenalty[i] = totalPenalty;
     }
 
-    /// <summary>Adds to a loss what positions owe above the value of their collateral at a price.</summary>
+    /// <summary>Adds to a loss the debt that positions owe in excess of their collateral value at a price.</summary>
     public Vec AddMissing(Vec loss, Vec price, int i)
     {
         for (var row = 0; row < Rows; row++)
         {
-            var missing = CohortDebt[row, i] * Index[i] - CohortCollateral[row, i] * price;
+            var shortfall = CohortDebt[row, i] * Index[i] - CohortCollateral[row, i] * price;
 
-            // Cohorts are sorted, the weakest first.
-            if ((missing > 0).None)
+            // Cohorts are sorted by ascending ratio, so no later cohort has a shortfall.
+            if ((shortfall > 0).None)
             {
                 break;
             }
 
-            loss += Vec.Max(missing, 0);
+            loss += Vec.Max(shortfall, 0);
         }
 
         return loss;
     }
 
-    /// <summary>Puts cohorts into the order of their ratios again, those without debt last.</summary>
-    /// <remarks>A pass carries the largest ratio met so far to the end; a few suffice because few cohorts change in a
-    /// tick.</remarks>
+    /// <summary>Sorts the cohorts by ascending collateral ratio, with debt-free cohorts last.</summary>
+    /// <remarks>This is a bubble sort. A few passes are enough, because few cohorts change in a tick.</remarks>
     public void Sort(int i)
     {
         var isSorted = false;
@@ -337,12 +379,14 @@ public sealed class Borrowers(Borrowers.Parameters p, LoanRules rules) : Part
 
     private static void Swap(Lane lane, int row, Mask swaps, int i)
     {
-        Vec own = lane[row, i], next = lane[row + 1, i];
-        lane[row, i] = Vec.Select(swaps, next, own);
-        lane[row + 1, i] = Vec.Select(swaps, own, next);
+        Vec current = lane[row, i], next = lane[row + 1, i];
+        lane[row, i] = Vec.Select(swaps, next, current);
+        lane[row + 1, i] = Vec.Select(swaps, current, next);
     }
 
-    /// <summary>Finds the prices, per unit of the index, at which somebody has a reason to act again.</summary>
+    /// <summary>
+    /// Updates the prices, per unit of the debt index, at which a borrower or keeper next has reason to act.
+    /// </summary>
     public void Aim(int i)
     {
         var liquidatable = 1 / rules.Threshold * (1 + 1e-12);
@@ -358,11 +402,14 @@ public sealed class Borrowers(Borrowers.Parameters p, LoanRules rules) : Part
         {
             var strongest = DebtPerToken(Rows - 1, -1, i);
             var rise = strongest * (p.BoostHealth / rules.Threshold * (1 - 1e-12));
-            BoostTrigger[i] = Vec.Select(strongest > 0, rise, Never);
+            BoostTrigger[i] = Vec.Select(strongest > 0, rise, UnreachablePrice);
         }
     }
 
-    /// <summary>Debt per token of the first cohort from one end that can act: it has collateral and cash.</summary>
+    /// <summary>
+    /// Returns the debt per token of the first cohort that has both collateral and cash, searching from a row in the
+    /// given direction.
+    /// </summary>
     private Vec DebtPerToken(int row, int step, int i)
     {
         var found = Vec.Zero;

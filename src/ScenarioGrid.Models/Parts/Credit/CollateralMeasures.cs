@@ -13,10 +13,12 @@ public sealed class CollateralMeasures(double liquidationThreshold) : Part
     /// <summary>Lower bound of 1 - LTV, which avoids a division by zero.</summary>
     private const double MinHaircut = 1e-3;
 
-    /// <summary>All collateral at the market price.</summary>
+    /// <summary>Value of all collateral at the market price.</summary>
     [Bounds(0)] public Lane<Usd> CollateralValue { get; } = Lane.Output<Usd>(0, Over.Final);
 
-    /// <summary>Share of collateral value that no debt needs at the threshold: idle capital.</summary>
+    /// <summary>
+    /// Idle capital: the share of collateral value that is not needed to back debt at the liquidation threshold.
+    /// </summary>
     [Bounds(0, 1)] public Lane<Fraction> IdleCollateral { get; } = Lane.Output<Fraction>(0, Over.Mean);
 
     /// <summary>Oracle premium over the lower of venue and market price, divided by the break-even premium

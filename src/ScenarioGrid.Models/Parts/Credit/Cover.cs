@@ -1,14 +1,18 @@
 namespace ScenarioGrid.Models.Parts.Credit;
 
-/// <summary>What the users of a protocol are short of, and what somebody who covers it pays them.</summary>
+/// <summary>
+/// Ports through which a protocol reports its users' shortfall and receives compensation from an insurer.
+/// </summary>
 public sealed class Cover : Part
 {
-    /// <summary>Money paid to make them whole.</summary>
+    /// <summary>Compensation paid to the protocol's users in this tick.</summary>
     public Lane<Usd> CoverPaid { get; } = Lane.Inbox<Usd>();
 
-    /// <summary>Money that stands ready for it: who counts on it does not run.</summary>
+    /// <summary>Remaining insurance cover. Users do not run over a loss that it covers.</summary>
     public Lane<Usd> CoverLeft { get; } = Lane.Inbox<Usd>();
 
-    /// <summary>Claims of users that nothing stands behind, as far as it is known; at the end all of them.</summary>
+    /// <summary>
+    /// Known user claims that are not backed by assets. At the end of the run it includes all unbacked claims.
+    /// </summary>
     [Bounds(0)] public Lane<Usd> Shortfall { get; } = Lane.Output<Usd>();
 }

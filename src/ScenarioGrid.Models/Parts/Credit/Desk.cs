@@ -1,51 +1,63 @@
 namespace ScenarioGrid.Models.Parts.Credit;
 
-/// <summary>Equal positions that may be liquidated: those of a cohort, or the loan of an attacker.</summary>
+/// <summary>A group of identical positions that may be liquidated: a cohort, or an attacker's loan.</summary>
 public struct Position
 {
-    /// <summary>1 for an attacker's loan, 2 for the first cohort.</summary>
+    /// <summary>
+    /// Position in the liquidation order: 1 for the attacker's loan, 2 for the first cohort, and so on.
+    /// </summary>
     public int Number;
 
-    /// <summary>Tokens and debt of all, and the debt of one.</summary>
+    /// <summary>Total collateral in tokens, total debt, and the debt of a single position.</summary>
     public Vec Collateral, Debt, Size;
 
-    /// <summary>Paths on which they are liquidatable; better ratios are only looked at where any are.</summary>
+    /// <summary>
+    /// Paths on which the positions are liquidatable. If there are none, healthier cohorts are skipped.
+    /// </summary>
     public Mask Under;
 }
 
-/// <summary>What keepers can still do in a tick, and what they have done; money in units of debt.</summary>
+/// <summary>
+/// Keepers' remaining capacity and running totals for the liquidations of one tick. Money is in units of debt.
+/// </summary>
 public struct Desk
 {
     /// <summary>Paths on which keepers act.</summary>
     public Mask CanAct;
 
-    /// <summary>Ratio below which sound positions may be taken too.</summary>
+    /// <summary>
+    /// Collateral ratio below which otherwise healthy positions are also liquidatable (recovery mode).
+    /// </summary>
     public Vec Ratio;
 
     /// <summary>The value that <see cref="Ratio"/> would have if the oracle showed the market price.</summary>
     public Vec RatioAtMarket;
 
-    /// <summary>Oracle price and that of the market, gas of one liquidation, and how many still fit into
-    /// blocks.</summary>
+    /// <summary>
+    /// Oracle price, market price, gas cost per liquidation, and the number of liquidations that still fit into this
+    /// tick's blocks.
+    /// </summary>
     public Vec Price, MarketPrice, GasCost, Slots;
 
-    /// <summary>Tokens that go to keepers, tokens taken from positions, positions liquidated, and their gas.</summary>
+    /// <summary>Tokens paid to keepers, tokens seized, number of positions liquidated, and total gas cost.</summary>
     public Vec Sold, Seized, Positions, Gas;
 
-    /// <summary>Debt that keepers repay, that others take over, that is lost, and that is late.</summary>
+    /// <summary>
+    /// Debt repaid by keepers, debt taken over by other parties, debt written off, and liquidatable debt left open.
+    /// </summary>
     public Vec Repaid, Absorbed, BadDebt, Late;
 
-    /// <summary>What positions that are taken out owed above the market value of their collateral.</summary>
+    /// <summary>Debt of seized positions in excess of the market value of their collateral.</summary>
     public Vec Uncovered;
 
-    /// <summary>The part of attackers' loans in what is seized and gone.</summary>
+    /// <summary>Seized collateral and closed debt that belong to attackers' loans.</summary>
     public Vec SeizedOfAttacks, GoneOfAttacks;
 
-    /// <summary>All debt that has left the book.</summary>
+    /// <summary>Total debt closed.</summary>
     public readonly Vec Gone => Repaid + Absorbed + BadDebt;
 
-    /// <summary>Share of a cohort whose liquidations still fit into blocks.</summary>
-    public readonly Vec Room(in Position q) => Vec.Min(Slots * q.Size / q.Debt, 1);
+    /// <summary>Returns the share of a cohort whose liquidations still fit into this tick's blocks.</summary>
+    public readonly Vec Room(in Position position) => Vec.Min(Slots * position.Size / position.Debt, 1);
 
     /// <summary>Returns the paths on which a position would be liquidatable if the oracle showed the market
     /// price.</summary>
@@ -55,7 +67,7 @@ public struct Desk
         return (value * threshold < debt) | (value < debt * RatioAtMarket);
     }
 
-    /// <summary>Counts positions that are liquidated: their gas, and their place in blocks.</summary>
+    /// <summary>Records the gas cost and block space used to liquidate a number of positions.</summary>
     public void Count(Vec positions)
     {
         Positions += positions;
@@ -63,20 +75,20 @@ public struct Desk
         Slots = Vec.Max(Slots - positions, 0);
     }
 
-    /// <summary>Takes a share of the positions of a cohort out of the book, each as a whole.</summary>
-    /// <returns>Debt and tokens taken.</returns>
-    public (Vec Debt, Vec Tokens) TakeOut(ref Position q, Vec share)
+    /// <summary>Seizes a share of a cohort's positions, each position in full.</summary>
+    /// <returns>The debt closed and the tokens seized.</returns>
+    public (Vec Debt, Vec Tokens) TakeOut(ref Position position, Vec share)
     {
-        Vec gone = share * q.Debt, taken = share * q.Collateral;
-        Count(gone / q.Size);
-        Seized += taken;
-        Uncovered += Vec.Max(gone - taken * MarketPrice, 0);
-        Late += Vec.Where(q.Under, q.Debt - gone);
+        Vec closedDebt = share * position.Debt, seized = share * position.Collateral;
+        Count(closedDebt / position.Size);
+        Seized += seized;
+        Uncovered += Vec.Max(closedDebt - seized * MarketPrice, 0);
+        Late += Vec.Where(position.Under, position.Debt - closedDebt);
 
-        // Ending at exactly nothing keeps the cohort out of all later ticks.
-        var ends = share >= 1;
-        q.Collateral = Vec.Where(!ends, Vec.Max(q.Collateral - taken, 0));
-        q.Debt = Vec.Where(!ends, Vec.Max(q.Debt - gone, 0));
-        return (gone, taken);
+        // Setting the balances to exactly zero excludes the cohort from all later ticks.
+        var isFullyClosed = share >= 1;
+        position.Collateral = Vec.Where(!isFullyClosed, Vec.Max(position.Collateral - seized, 0));
+        position.Debt = Vec.Where(!isFullyClosed, Vec.Max(position.Debt - closedDebt, 0));
+        return (closedDebt, seized);
     }
 }

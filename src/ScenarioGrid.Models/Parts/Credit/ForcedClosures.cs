@@ -1,6 +1,6 @@
 namespace ScenarioGrid.Models.Parts.Credit;
 
-/// <summary>Measures of the harm that liquidations do to the traders of an exchange, at the market price.</summary>
+/// <summary>Measures of the losses that liquidations cause to an exchange's traders, at the market price.</summary>
 /// <remarks>
 /// <code>
 /// false liquidations  value of the closed positions that met their margin at the market price
@@ -9,12 +9,13 @@ namespace ScenarioGrid.Models.Parts.Credit;
 /// </remarks>
 public sealed class ForcedClosures : Part
 {
-    /// <summary>Market value of positions that were closed only because the oracle was wrong: at the market price they
-    /// met their margin.</summary>
+    /// <summary>
+    /// Market value of positions that were closed only because of an oracle error. They met their margin requirement at
+    /// the market price.
+    /// </summary>
     [Harm(IsLost = false)] [Bounds(0)] public Lane<Usd> FalseLiquidations { get; } = Lane.Output<Usd>(0, Over.Total);
 
-    /// <summary>The traders' loss: equity at the market price that liquidations took from them, fees
-    /// included.</summary>
+    /// <summary>Equity that traders lost to liquidations, at the market price and including fees.</summary>
     [Called("equity lost to liquidations")]
     [Bounds(0)] public Lane<Usd> LiquidationLoss { get; } = Lane.Output<Usd>(0, Over.Total);
 
@@ -29,7 +30,7 @@ public sealed class ForcedClosures : Part
     /// <param name="marketValue">Value of the closed positions at the market price, at least 0.</param>
     /// <param name="equityLost">Equity that their owners lost. A gain counts as 0.</param>
     /// <param name="isHealthyAtMarket">Paths on which the positions met their margin at the market price.</param>
-    /// <param name="i">Vector of paths.</param>
+    /// <param name="i">Index of the vector of paths.</param>
     public void Record(Vec marketValue, Vec equityLost, Mask isHealthyAtMarket, int i)
     {
         FalseLiquidations[i] += Vec.Where(isHealthyAtMarket, marketValue);

@@ -3,59 +3,69 @@ using ScenarioGrid.Models.Parts.Trading;
 
 namespace ScenarioGrid.Models.Parts.Credit;
 
-/// <summary>How keepers set the gas price of their transactions.</summary>
+/// <summary>Policy by which keepers set the gas price of their transactions.</summary>
 public enum KeeperGas
 {
-    /// <summary>By the chain as it is: included as a standard bid.</summary>
+    /// <summary>
+    /// Keepers follow the current gas price, and their transactions are included like a standard bid.
+    /// </summary>
     Dynamic,
 
-    /// <summary>By a multiple of the mean of the time before, as many keepers of March 2020 did; each has his own
-    /// multiple.</summary>
+    /// <summary>
+    /// Keepers bid a multiple of the historical mean gas price, as many did in March 2020. The multiple varies between
+    /// keepers.
+    /// </summary>
     Static,
 
-    /// <summary>By the fixed rule of the chain's bidders; whoever has bid too little stays out.</summary>
+    /// <summary>Keepers use the chain's fixed bidding rule. A bid that is too low is never included.</summary>
     ChainRule,
 }
 
-/// <summary>Keepers who pay debts off, or buy what a lender has seized, and sell the collateral.</summary>
+/// <summary>Keepers that repay debt or buy seized collateral, and then sell the collateral on a venue.</summary>
 /// <remarks>
 /// <code>
-/// chance   = reacting included (1 - rejected);   keepers of a static gas policy times
-///            Phi(ln(staticBid mean gas / gas) / bidSpread)
-/// capital' = keeperCapital - cost of what is not sold yet          a venue sends back what it does not fill, and it is
-///                                                                  offered again; a router keeps trying
+/// probability = reacting included (1 - rejected), which the static gas policy multiplies by
+///               Phi(ln(staticBid mean gas / gas) / bidSpread)
+/// capital'    = keeperCapital - cost of unsold collateral
 /// </code>
-/// <para>Money is counted in units of the token that is lent that were worth a dollar at the start.</para>
+/// <para>
+/// A venue returns the unfilled part of an order, and keepers offer it again. A router retries by itself. Money is
+/// measured in units of the borrowed token, scaled so that one unit is initially worth one dollar.
+/// </para>
 /// </remarks>
 public sealed class Liquidators(Liquidators.Parameters p) : Part
 {
     public sealed record Parameters : PartParameters
     {
-        /// <summary>Profit per dollar repaid below which keepers stay away (assumption).</summary>
+        /// <summary>Minimum profit that keepers require per dollar repaid (assumed).</summary>
         [Bounds(0, 0.2)] public Quantity<Fraction> KeeperMargin { get; init; } = new(0.001);
 
-        /// <summary>Fee of the flash loan that keepers repay with (5 to 9 bps).</summary>
+        /// <summary>Fee of the flash loan that funds keepers' repayments (5 to 9 bps).</summary>
         [Bounds(0, 0.05)] public Quantity<Fraction> FlashFee { get; init; } = new(0.0005);
 
-        /// <summary>Repayments all keepers together can have under way (assumption).</summary>
+        /// <summary>Total capital that keepers can commit to unsettled liquidations (assumed).</summary>
         [Bounds(1e3, 1e12), Chance("slower keepers", Worse.Lower)]
         public Quantity<Usd> KeeperCapital { get; init; } = new(50e6);
 
-        /// <summary>Liquidations that fit into a block (30M gas / 350k).</summary>
+        /// <summary>Maximum number of liquidations per block (30M gas / 350k).</summary>
         [Bounds(0.1, 10_000), Chance("slower keepers", Worse.Lower)]
         public Quantity<Count> LiquidationsPerBlock { get; init; } = new(85);
 
-        /// <summary>How keepers set the gas price of their transactions.</summary>
+        /// <summary>Policy by which keepers set the gas price of their transactions.</summary>
         public KeeperGas GasPolicy { get; init; }
 
-        /// <summary>What keepers bid who do not adapt: this many times the mean gas price. With 3, gas at six times its
-        /// mean leaves a quarter of them in the auction.</summary>
+        /// <summary>
+        /// Gas bid of keepers with the static policy, as a multiple of the mean gas price. With 3, a quarter of them
+        /// still get included when gas costs six times its mean.
+        /// </summary>
         [Bounds(0.1, 100)] public Quantity<Number> StaticBid { get; init; } = new(3);
 
-        /// <summary>Time over which those keepers take the mean (assumption: they look at it once a month).</summary>
+        /// <summary>
+        /// Period over which keepers with the static policy average the gas price (assumed: one month).
+        /// </summary>
         [Bounds(600, 31_536_000)] public Quantity<Second> BidMemory { get; init; } = new(2_592_000);
 
-        /// <summary>Standard deviation of the log of bids (1).</summary>
+        /// <summary>Standard deviation of the logarithm of keepers' gas bids (1).</summary>
         [Bounds(0.01, 5)] public Quantity<Number> BidSpread { get; init; } = new(1);
 
         public Keepers.Parameters Keepers { get; init; } = new();
@@ -63,65 +73,77 @@ public sealed class Liquidators(Liquidators.Parameters p) : Part
 
     public Keepers Keepers { get; } = new(p.Keepers, "gateway.criticalDelay");
 
-    /// <summary>Collateral sold by keepers and bots; open are tokens of keepers alone.</summary>
+    /// <summary>
+    /// Collateral sales by keepers and borrowers' bots. The open amount includes only keepers' tokens.
+    /// </summary>
     [Loop(nameof(Loans.Liquidated), nameof(Waterfall.BadDebt))]
     public Orders<Token> Sales { get; } = new("router");
 
-    /// <summary>Quote reserve of the venue the collateral is sold at.</summary>
+    /// <summary>Quote reserve of the venue on which collateral is sold.</summary>
     public Lane<Usd> ReserveQuote { get; } = Lane.Input<Usd>("router.reserveQuote");
 
-    /// <summary>Price of the token that is lent; a dollar where none is named. A protocol that mints its token reckons
-    /// it at a dollar all the same, and only keepers pay the price.</summary>
+    /// <summary>
+    /// Price of the borrowed token, or one dollar if none is connected. A protocol that mints its own token always
+    /// values it at one dollar, and only keepers pay this price.
+    /// </summary>
     public Lane<UsdPerToken> DebtPrice { get; } = Lane.Input<UsdPerToken>("borrowed.price", absent: 1);
 
-    /// <summary>Probability that a bid by the chain's fixed rule is included.</summary>
+    /// <summary>Probability that a bid under the chain's fixed bidding rule is included.</summary>
     public Lane<Fraction> StaticInclusion { get; } = Lane.Input<Fraction>("chain.staticInclusion", absent: 1);
 
-    /// <summary>Share of keepers' requests that are lost on the way.</summary>
+    /// <summary>Share of keepers' requests that the gateway rejects.</summary>
     public Lane<Fraction> GatewayRejects { get; } = Lane.Input<Fraction>("gateway.criticalRejectShare", absent: 0);
 
-    /// <summary>Rise of the gas price when protocols use more gas, both in percent.</summary>
+    /// <summary>Elasticity of the gas price with respect to the gas used by protocols.</summary>
     public Lane<Number> FeeResponse { get; } = Lane.Input<Number>("chain.feeResponse", absent: 0);
 
-    /// <summary>Price of that token at the start, at which debts are counted; 1 for coins that are minted.</summary>
+    /// <summary>
+    /// Initial price of the borrowed token, which defines the unit of debt. It is 1 for minted stablecoins.
+    /// </summary>
     public Lane<UsdPerToken> DebtPriceStart { get; } = Lane.State<UsdPerToken>(1);
 
-    /// <summary>Mean gas price of the time before, for keepers who bid by it.</summary>
+    /// <summary>Moving average of the gas price, used by keepers with the static policy.</summary>
     public Lane<Gwei> GasMean { get; } = Lane.State<Gwei>();
 
     /// <summary>Tokens that keepers sell in this tick.</summary>
     public Lane<Token> Sold { get; } = Lane.State<Token>();
 
-    /// <summary>What they cost.</summary>
+    /// <summary>Cost of the tokens that keepers sell in this tick.</summary>
     public Lane<Usd> Spent { get; } = Lane.State<Usd>();
 
-    /// <summary>What open sales have cost: keepers' money that is not back.</summary>
+    /// <summary>Keepers' capital tied up in unsettled sales.</summary>
     public Lane<Usd> InFlight { get; } = Lane.State<Usd>();
 
-    /// <summary>Tokens of keepers that the venue had no room for.</summary>
+    /// <summary>Keepers' tokens that the venue did not fill.</summary>
     public Lane<Token> Unsold { get; } = Lane.State<Token>();
 
-    /// <summary>Proceeds of keepers less repayments, flash-loan fees and gas, when the sale is settled.</summary>
+    /// <summary>
+    /// Keepers' sale proceeds less repayments, flash-loan fees and gas, recorded when the sale settles.
+    /// </summary>
     public Lane<Usd> KeeperProfit { get; } = Lane.Output<Usd>(0, Over.Total);
 
-    /// <summary>Fall in the share of keepers who get into a block, in percent, when liquidations use one percent more
-    /// gas; 0 for keepers who bid what it takes.</summary>
+    /// <summary>
+    /// Gain of the gas price feedback loop: the percentage fall in the share of keepers that get included when
+    /// liquidations use 1 % more gas. It is 0 for keepers that follow the current gas price.
+    /// </summary>
     [Bounds(0)] public Lane<Number> GasGain { get; } = Lane.Output<Number>(0, Over.Max);
 
-    /// <summary>Dollars that a unit of debt costs in the market.</summary>
+    /// <summary>Returns the market price of a unit of debt in dollars.</summary>
     public Vec DebtCost(int i) => DebtPrice[i] / DebtPriceStart[i];
 
-    /// <summary>Gas for one liquidation.</summary>
+    /// <summary>Returns the gas cost of one liquidation in units of debt.</summary>
     public Vec GasCost(int i) => Keepers.Cost(i) / DebtCost(i);
 
-    /// <summary>What keepers can still spend after sales under way and what they have spent in this tick.</summary>
+    /// <summary>Returns keepers' capital less unsettled sales and spending in this tick.</summary>
     public Vec CapitalLeft(int i) => Vec.Max(p.KeeperCapital / DebtCost(i) - InFlight[i] - Spent[i], 0);
 
-    /// <summary>Books what the venue has filled of earlier sales; keepers' money stays in the rest.</summary>
+    /// <summary>
+    /// Settles the filled part of earlier sales. Keepers' capital stays tied up in the unfilled part.
+    /// </summary>
     public void Settle(int i)
     {
-        var isNext = Sales.Latency[i] < 1.5;
-        Vec newer = Vec.Where(!isNext, Sold[i]), newerCost = Vec.Where(!isNext, Spent[i]);
+        var fillsNextTick = Sales.Latency[i] < 1.5;
+        Vec newer = Vec.Where(!fillsNextTick, Sold[i]), newerCost = Vec.Where(!fillsNextTick, Spent[i]);
         Vec due = Sales.Open[i] + (Sold[i] - newer), dueCost = InFlight[i] + (Spent[i] - newerCost);
         var share = Sales.Fill[i];
         KeeperProfit[i] = share * due * Sales.AveragePrice[i] - share * dueCost * DebtCost(i);
@@ -131,7 +153,7 @@ public sealed class Liquidators(Liquidators.Parameters p) : Part
         Keepers.GasUsed[i] = Sales.Order[i] = Sold[i] = Spent[i] = 0;
     }
 
-    /// <summary>Offers again what a venue has sent back, and tells how much gas matters.</summary>
+    /// <summary>Offers unfilled tokens again, updates the mean gas price and publishes the gas loop gain.</summary>
     public void Close(in Tick tick, int i)
     {
         Sales.Order[i] += Vec.Where(Sales.Latency[i] < 1.5, Unsold[i]);
@@ -140,16 +162,24 @@ public sealed class Liquidators(Liquidators.Parameters p) : Part
             GasMean[i] += (Keepers.GasBill.GasPrice[i] - GasMean[i]) * -LaneMath.Expm1(-tick.Seconds / p.BidMemory);
         }
 
-        GasGain[i] = p.GasPolicy == KeeperGas.Dynamic || (FeeResponse[i] > 0).None ? 0 : FeeResponse[i]
-            * Bids.Elasticity(p.GasPolicy == KeeperGas.Static ? BidsThatClear(i) : StaticInclusion[i], p.BidSpread);
+        if (p.GasPolicy == KeeperGas.Dynamic || (FeeResponse[i] > 0).None)
+        {
+            GasGain[i] = 0;
+            return;
+        }
+
+        var includedShare = p.GasPolicy == KeeperGas.Static ? BidsThatClear(i) : StaticInclusion[i];
+        GasGain[i] = FeeResponse[i] * Bids.Elasticity(includedShare, p.BidSpread);
     }
 
-    /// <summary>What open sales would bring at a price, less what they have cost.</summary>
+    /// <summary>Adds the unrealised profit of unsettled sales at a price to keepers' profit.</summary>
     public void MarkToMarket(Vec price, int i) => KeeperProfit[i] += (Sold[i] + Sales.Open[i]) * price
         * (1 - Sales.Fee[i]) - (Spent[i] + InFlight[i]) * DebtCost(i);
 
-    /// <summary>Reserves of the constant product that keepers reckon with, when it has taken what already waits to be
-    /// sold: those of the venue, or of a pool that is as deep down to 10 % below the spot.</summary>
+    /// <summary>
+    /// Returns the constant-product reserves that keepers expect after pending sales have executed. For a venue with a
+    /// liquidity ladder, these are the reserves of a pool with the same depth down to 10 % below the spot price.
+    /// </summary>
     public (Vec Base, Vec Quote) Depth(int i)
     {
         Vec cost = DebtCost(i), x = Sales.Reserve[i], y = ReserveQuote[i] / cost, waiting = Unsold[i];
@@ -161,21 +191,25 @@ public sealed class Liquidators(Liquidators.Parameters p) : Part
         return (Vec.Select(waiting > 0, after, x), Vec.Select(waiting > 0, x * y / after, y));
     }
 
-    /// <summary>Probability that keepers react and get into a block in this tick.</summary>
+    /// <summary>Returns the probability that keepers react and are included in a block in this tick.</summary>
     public Vec Chance(in Tick tick, int i) =>
         Keepers.Reacting(tick.Seconds, i) * Included(Keepers.Blocks[i], i) * LetThrough(i) * BidsThatClear(i);
 
-    /// <summary>Share of keepers' requests that reach the chain.</summary>
+    /// <summary>Returns the share of keepers' requests that reach the chain.</summary>
     public Vec LetThrough(int i) => 1 - Vec.Clamp(GatewayRejects[i], 0, 1);
 
-    /// <summary>Probability that a keeper's transaction is included within some blocks; one by a fixed rule does not
-    /// get better by waiting.</summary>
+    /// <summary>
+    /// Returns the probability that a keeper's transaction is included within a number of blocks. Under the chain's
+    /// fixed bidding rule it does not increase with more blocks.
+    /// </summary>
     public Vec Included(Vec blocks, int i) => p.GasPolicy == KeeperGas.ChainRule
         ? Vec.Clamp(StaticInclusion[i], 0, 1)
         : Keepers.Included(blocks, i);
 
-    /// <summary>Share of keepers whose gas price is enough: of those with a multiple of their own, Phi(ln(bid / gas
-    /// price) / spread).</summary>
+    /// <summary>
+    /// Returns the share of keepers whose gas bid is high enough. For the static policy this is Phi(ln(bid / gas price)
+    /// / spread).
+    /// </summary>
     public Vec BidsThatClear(int i)
     {
         var gas = Keepers.GasBill.GasPrice[i];

@@ -1,66 +1,74 @@
 namespace ScenarioGrid.Models.Parts.Credit;
 
-/// <summary>Money that is lent: cash, what its owners are owed, interest, and who bears a loss.</summary>
+/// <summary>Balance sheet of a lending pool: cash, deposits, interest and the loss waterfall.</summary>
 /// <remarks>
 /// <code>
 /// interest    U = D / (cash + D), kinked rate r(U), index growth n r + n(n-1)/2 r^2 + n(n-1)(n-2)/6 r^3
 /// waterfall   reserve, insurance fund, safety stake and minted tokens, then depositors or holders
-/// tokens      a dollar of them at the start brings min(move^beta, 1) (1 - impact)
+/// tokens      sale proceeds per dollar of initial value = min(move^beta, 1) (1 - impact)
 /// </code>
-/// <para>All is counted in units of the token that is lent; worth is the dollars that one is reckoned at, and move the
-/// price of the collateral over that of the start.</para>
+/// <para>
+/// Amounts are in units of the borrowed token. The variable move is the collateral price divided by its initial value.
+/// </para>
 /// </remarks>
-public sealed class LoanPool(LoanPool.Parameters p, LoanRules rules, double debtStart) : Part
+public sealed class LoanPool(LoanPool.Parameters p, LoanRules rules, double initialDebt) : Part
 {
-    /// <summary>Utilisation from which on depositors cannot withdraw to speak of.</summary>
-    private const double Blocked = 0.995;
+    /// <summary>Utilisation at or above which withdrawals count as blocked.</summary>
+    private const double BlockedUtilisation = 0.995;
 
     public sealed record Parameters : PartParameters
     {
-        /// <summary>Cash in the insurance fund at the start (assumption).</summary>
+        /// <summary>Initial balance of the insurance fund (assumed).</summary>
         [Bounds(0, 1e12)] public Quantity<Usd> InsuranceStart { get; init; } = new(1e6);
 
-        /// <summary>Debt over debt and cash at the start (assumption).</summary>
+        /// <summary>Initial utilisation: debt divided by the sum of debt and cash (assumed).</summary>
         [Bounds(0.05, 1)] public Quantity<Fraction> UtilisationStart { get; init; } = new(0.7);
 
-        /// <summary>Value of the stake that stands behind the insurance fund at the start: a safety module (assumption:
-        /// none).</summary>
+        /// <summary>
+        /// Initial value of the safety module, a stake that absorbs losses after the insurance fund (assumed to be
+        /// zero).
+        /// </summary>
         [Bounds(0, 1e12)] public Quantity<Usd> SafetyStake { get; init; } = new(0);
 
-        /// <summary>Share of that stake that may be taken (Aave: 20 to 30 %, unverified).</summary>
+        /// <summary>Share of the safety module that can be slashed (Aave: 20 to 30 %, unverified).</summary>
         [Bounds(0, 1)] public Quantity<Fraction> SafetyShare { get; init; } = new(0.3);
 
-        /// <summary>Value of governance tokens that can be minted, at the first price (assumption: none).</summary>
+        /// <summary>
+        /// Value of the governance tokens that can be minted to cover losses, at their initial price (assumed to be
+        /// zero).
+        /// </summary>
         [Bounds(0, 1e12)] public Quantity<Usd> MintCapacity { get; init; } = new(0);
 
-        /// <summary>Share lost when stake or minted tokens are sold (assumption).</summary>
+        /// <summary>Share of value lost to price impact when slashed or minted tokens are sold (assumed).</summary>
         [Bounds(0, 0.9)] public Quantity<Fraction> MintImpact { get; init; } = new(0.1);
 
-        /// <summary>Fall of the log-price of these tokens per fall of that of the collateral (assumption).</summary>
+        /// <summary>
+        /// Beta of the log price of staked and minted tokens to falls in the log price of the collateral (assumed).
+        /// </summary>
         [Bounds(0, 5)] public Quantity<Number> TokenBeta { get; init; } = new(1.5);
     }
 
     public Waterfall Waterfall { get; } = new();
 
-    /// <summary>What depositors are short of, and who pays it.</summary>
+    /// <summary>Depositors' shortfall and the external insurance that covers it.</summary>
     public Cover Cover { get; } = new();
 
-    /// <summary>Share of interest kept by the protocol: a claim, not cash.</summary>
+    /// <summary>Interest retained by the protocol. It is a claim on the pool, not cash.</summary>
     public Lane<Usd> Reserve { get; } = Lane.State<Usd>();
 
-    /// <summary>What depositors are owed.</summary>
+    /// <summary>Amount owed to depositors.</summary>
     public Lane<Usd> Deposits { get; } = Lane.State<Usd>();
 
-    /// <summary>Deposits asked back and not paid yet.</summary>
+    /// <summary>Withdrawals requested but not yet paid.</summary>
     public Lane<Usd> Waiting { get; } = Lane.State<Usd>();
 
-    /// <summary>Realised bad debt that neither reserve nor fund met.</summary>
+    /// <summary>Realised bad debt that the reserve and the insurance fund did not cover.</summary>
     public Lane<Usd> Uncovered { get; } = Lane.State<Usd>();
 
-    /// <summary>Stake that can still be taken, at its price of the start.</summary>
+    /// <summary>Remaining slashable stake, at its initial price.</summary>
     public Lane<Usd> Stake { get; } = Lane.State<Usd>(p.SafetyStake * p.SafetyShare);
 
-    /// <summary>Tokens that can still be minted, at their price of the start.</summary>
+    /// <summary>Remaining mintable tokens, at their initial price.</summary>
     public Lane<Usd> MintLeft { get; } = Lane.State<Usd>(p.MintCapacity);
 
     /// <summary>Dollars repaid this tick.</summary>
@@ -69,71 +77,75 @@ public sealed class LoanPool(LoanPool.Parameters p, LoanRules rules, double debt
     /// <summary>Dollars lent this tick.</summary>
     [Leaves("usd")] public Lane<Usd> UsdOut { get; } = Lane.State<Usd>();
 
-    /// <summary>Cash that can be borrowed, at the price of the start.</summary>
+    /// <summary>Cash available to borrow, valued at the initial price of the borrowed token.</summary>
     [Bounds(0)] [Holds("usd")] public Lane<Usd> Cash { get; } = Lane.Output<Usd>();
 
-    /// <summary>Debt over debt and cash; at 1 depositors cannot withdraw.</summary>
+    /// <summary>Debt divided by the sum of debt and cash. At 1, depositors cannot withdraw.</summary>
     [Bounds(0, 1)] public Lane<Fraction> Utilisation { get; } = Lane.Output<Fraction>(0, Over.Max);
 
-    /// <summary>1 while withdrawals wait, or utilisation is so high that nobody can withdraw or borrow.</summary>
+    /// <summary>1 while withdrawals are queued or utilisation is too high to withdraw or borrow.</summary>
     [Bounds(0, 1)] public Lane<Fraction> WithdrawalsBlocked { get; } = Lane.Output<Fraction>(0, Over.Mean);
 
-    /// <summary>Rate borrowers pay.</summary>
+    /// <summary>Interest rate paid by borrowers.</summary>
     [Bounds(0)] public Lane<PerYear> BorrowRate { get; } = Lane.Output<PerYear>(0, Over.Mean);
 
-    /// <summary>Rate depositors earn.</summary>
+    /// <summary>Interest rate earned by depositors.</summary>
     [Bounds(0)] public Lane<PerYear> SupplyRate { get; } = Lane.Output<PerYear>(0, Over.Mean);
 
     /// <summary>Bad debt of liquidated positions, before reserve and insurance.</summary>
     [Bounds(0)] public Lane<Usd> BadDebtRealised { get; } = Lane.Output<Usd>(0, Over.Final);
 
-    /// <summary>Reserve and insurance fund.</summary>
+    /// <summary>Combined balance of the reserve and the insurance fund.</summary>
     [Bounds(0)] public Lane<Usd> Insurance { get; } = Lane.Output<Usd>(0, Over.Final);
 
-    /// <summary>What stake and minted tokens would raise now.</summary>
+    /// <summary>Amount that selling the slashable stake and the mintable tokens would raise now.</summary>
     [Reserve] [Bounds(0)] public Lane<Usd> Backstop { get; } = Lane.Output<Usd>(0, Over.Min);
 
-    /// <summary>Losses met by minting governance tokens so far.</summary>
+    /// <summary>Cumulative losses covered by minting governance tokens.</summary>
     [Bounds(0)] public Lane<Usd> Minted { get; } = Lane.Output<Usd>(0, Over.Final);
 
     /// <summary>Share of deposits lost after reserve and insurance.</summary>
     [Bounds(0)] public Lane<Fraction> Haircut { get; } = Lane.Output<Fraction>(0, Over.Final);
 
-    /// <summary>1 until a loss falls on depositors or holders; its mean times the horizon is the time to
-    /// insolvency.</summary>
+    /// <summary>
+    /// 1 until a loss falls on depositors or stablecoin holders. Its mean multiplied by the horizon is the time to
+    /// insolvency.
+    /// </summary>
     [Called("share of time covered")]
     [Bounds(0, 1)] public Lane<Fraction> IsCovered { get; } = Lane.Output<Fraction>(1, Over.Mean);
 
-    /// <summary>True where there is stake to sell, or tokens to mint.</summary>
+    /// <summary>True if there is stake to slash or there are tokens to mint.</summary>
     public bool HasTokens { get; } = p.SafetyStake * p.SafetyShare + p.MintCapacity > 0;
 
-    /// <summary>Deposits at the start.</summary>
-    public double DepositsStart { get; } = debtStart / p.UtilisationStart;
+    /// <summary>Initial deposits.</summary>
+    public double DepositsStart { get; } = initialDebt / p.UtilisationStart;
 
-    /// <summary>Rate of depositors at the start.</summary>
+    /// <summary>Initial interest rate earned by depositors.</summary>
     public Vec SupplyRateStart => rules.SupplyAt(p.UtilisationStart, rules.Borrow.At(p.UtilisationStart));
 
     public void Start(int i)
     {
-        Cash[i] = debtStart * (1 / p.UtilisationStart - 1);
-        Deposits[i] = rules.Mints ? debtStart : Cash[i] + debtStart;
+        Cash[i] = initialDebt * (1 / p.UtilisationStart - 1);
+        Deposits[i] = rules.Mints ? initialDebt : Cash[i] + initialDebt;
         Waterfall.Fund[i] = Insurance[i] = p.InsuranceStart;
         Utilisation[i] = p.UtilisationStart;
     }
 
-    /// <summary>Opens the books of a tick: borrowers take money, or repay it where that is below 0, and whoever covers
-    /// depositors pays.</summary>
-    public void Open(Vec lent, Vec worth, int i)
+    /// <summary>
+    /// Starts a tick by recording net new lending, which is negative for repayments, and payments from external
+    /// insurance.
+    /// </summary>
+    public void Open(Vec lent, Vec debtUnitPrice, int i)
     {
-        var covered = Cover.CoverPaid[i] / worth;
+        var covered = Cover.CoverPaid[i] / debtUnitPrice;
         Cash[i] += covered - lent;
         Reserve[i] += Vec.Max(covered - Uncovered[i], 0);
         Uncovered[i] = Vec.Max(Uncovered[i] - covered, 0);
         (UsdIn[i], UsdOut[i]) = (covered + Vec.Max(-lent, 0), Vec.Max(lent, 0));
     }
 
-    /// <summary>Interest on all debt falls due.</summary>
-    /// <returns>Growth of each debt.</returns>
+    /// <summary>Accrues interest on all debt.</summary>
+    /// <returns>The relative growth of each debt.</returns>
     public Vec Accrue(Vec debt, double seconds, int i)
     {
         var utilisation = UtilisationOf(debt, i);
@@ -160,15 +172,17 @@ public sealed class LoanPool(LoanPool.Parameters p, LoanRules rules, double debt
         UsdIn[i] += amount;
     }
 
-    /// <summary>Passes a loss down the waterfall: reserve, insurance fund, stake, minted tokens, depositors.</summary>
-    public void Bear(Vec loss, Vec worth, Vec move, int i)
+    /// <summary>
+    /// Allocates a loss to the reserve, the insurance fund, the stake, minted tokens and depositors, in that order.
+    /// </summary>
+    public void Bear(Vec loss, Vec debtUnitPrice, Vec priceRatio, int i)
     {
-        Cash[i] += Waterfall.Bear(ref loss, ref Reserve[i], worth, i);
+        Cash[i] += Waterfall.Bear(ref loss, ref Reserve[i], debtUnitPrice, i);
         if (HasTokens && (loss > 0).Any)
         {
-            var (byStake, byMint) = SellTokens(loss, TokenPrice(move) / worth, i);
-            Waterfall.InsuranceDraw[i] += byStake * worth;
-            Minted[i] += byMint * worth;
+            var (byStake, byMint) = SellTokens(loss, TokenPrice(priceRatio) / debtUnitPrice, i);
+            Waterfall.InsuranceDraw[i] += byStake * debtUnitPrice;
+            Minted[i] += byMint * debtUnitPrice;
             TakeBack(byStake + byMint, i);
             loss -= byStake + byMint;
         }
@@ -176,10 +190,13 @@ public sealed class LoanPool(LoanPool.Parameters p, LoanRules rules, double debt
         Uncovered[i] += loss;
     }
 
-    /// <summary>What a dollar of tokens of the start brings when the collateral has moved by a multiple.</summary>
-    public Vec TokenPrice(Vec move) => Vec.Min(LaneMath.Pow(move, p.TokenBeta), 1) * (1 - p.MintImpact);
+    /// <summary>
+    /// Returns the sale proceeds of backstop tokens per dollar of initial value, given the ratio of the collateral
+    /// price to its initial value.
+    /// </summary>
+    public Vec TokenPrice(Vec priceRatio) => Vec.Min(LaneMath.Pow(priceRatio, p.TokenBeta), 1) * (1 - p.MintImpact);
 
-    /// <summary>Sells stake, and then minted tokens, at a price, until a need is met.</summary>
+    /// <summary>Sells staked tokens and then minted tokens at a price, until the required amount is raised.</summary>
     public (Vec ByStake, Vec ByMint) SellTokens(Vec needed, Vec price, int i)
     {
         var byStake = Vec.Min(Stake[i] * price, needed);
@@ -189,30 +206,30 @@ public sealed class LoanPool(LoanPool.Parameters p, LoanRules rules, double debt
         return (byStake, byMint);
     }
 
-    /// <summary>Tells how much is lent.</summary>
+    /// <summary>Publishes the utilisation and whether withdrawals are blocked.</summary>
     public void PublishUse(Vec debt, int i)
     {
         Utilisation[i] = UtilisationOf(debt, i);
-        WithdrawalsBlocked[i] = ((Utilisation[i] >= Blocked) | (Waiting[i] > 0)).AsOne();
+        WithdrawalsBlocked[i] = ((Utilisation[i] >= BlockedUtilisation) | (Waiting[i] > 0)).AsOne();
         Deposits[i] = rules.Mints ? debt + Uncovered[i] : Deposits[i];
     }
 
-    /// <summary>Tells what stands behind deposits, and what they have lost.</summary>
-    public void PublishCover(Vec worth, Vec move, int i)
+    /// <summary>Publishes the funds that protect deposits and the loss that depositors have suffered.</summary>
+    public void PublishCover(Vec debtUnitPrice, Vec priceRatio, int i)
     {
-        Insurance[i] = Vec.Max(Waterfall.Fund[i] + Reserve[i], 0) * worth;
-        Cover.Shortfall[i] = Uncovered[i] * worth;
+        Insurance[i] = Vec.Max(Waterfall.Fund[i] + Reserve[i], 0) * debtUnitPrice;
+        Cover.Shortfall[i] = Uncovered[i] * debtUnitPrice;
         IsCovered[i] = (Uncovered[i] <= 0).AsOne();
         Haircut[i] = Vec.Where((Uncovered[i] > 0) & (Deposits[i] > 0), Uncovered[i] / Deposits[i]);
         if (HasTokens)
         {
-            Backstop[i] = (Stake[i] + MintLeft[i]) * TokenPrice(move);
+            Backstop[i] = (Stake[i] + MintLeft[i]) * TokenPrice(priceRatio);
         }
     }
 
     private Vec UtilisationOf(Vec debt, int i)
     {
-        var all = debt + Cash[i];
-        return Vec.Where(all > 0, debt / all);
+        var total = debt + Cash[i];
+        return Vec.Where(total > 0, debt / total);
     }
 }

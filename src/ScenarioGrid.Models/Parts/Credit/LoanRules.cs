@@ -1,23 +1,30 @@
 namespace ScenarioGrid.Models.Parts.Credit;
 
-/// <summary>What a protocol fixes for its loans.</summary>
+/// <summary>Risk parameters and interest rate curves that a protocol sets for its loans.</summary>
 /// <param name="Threshold">Share of the collateral value that debt may reach before liquidation.</param>
 /// <param name="LoanToValue">Share of the collateral value that a new loan may reach.</param>
-/// <param name="PenaltyPerDebt">What a liquidation takes from its owner, per dollar of debt.</param>
-/// <param name="Borrow">Rate of borrowers.</param>
+/// <param name="PenaltyPerDebt">Borrower's loss from a liquidation, per dollar of debt.</param>
+/// <param name="Borrow">Borrow rate curve.</param>
 public sealed record LoanRules(double Threshold, double LoanToValue, double PenaltyPerDebt, RateCurve Borrow)
 {
-    /// <summary>Share of the interest that the protocol keeps, where suppliers have no curve of their own.</summary>
+    /// <summary>
+    /// Share of interest that the protocol keeps. It applies only if there is no separate supply rate curve.
+    /// </summary>
     public double ReserveFactor { get; init; } = 1;
 
-    /// <summary>Rate of suppliers, where it does not follow from that of borrowers.</summary>
+    /// <summary>Supply rate curve, or null if the supply rate follows from the borrow rate.</summary>
     public RateCurve? Supply { get; init; }
 
-    /// <summary>The protocol mints what it lends: cash is room under a ceiling, and holders have its debt.</summary>
+    /// <summary>
+    /// True if the protocol mints the token it lends. Cash is then the unused debt ceiling, and the token's holders
+    /// take the place of depositors.
+    /// </summary>
     public bool Mints { get; init; }
 
-    /// <summary>Rate of suppliers: a curve of their own, or what borrowers pay, spread over all deposits, less the
-    /// share of the reserve.</summary>
+    /// <summary>
+    /// Returns the supply rate. Without a separate curve, it is the interest paid by borrowers, spread over all
+    /// deposits, less the reserve factor.
+    /// </summary>
     public Vec SupplyAt(Vec utilisation, Vec borrowRate) =>
         Supply?.At(utilisation) ?? borrowRate * utilisation * (1 - ReserveFactor);
 }

@@ -2,29 +2,37 @@ using ScenarioGrid.Models.Parts.Prices;
 
 namespace ScenarioGrid.Models.Parts.Credit;
 
-/// <summary>Loans against one token: interest, who borrows, who liquidates, and who bears a loss. How a position is
-/// liquidated is up to the protocol.</summary>
+/// <summary>
+/// Loans against a single collateral token: interest, borrowers, liquidators and loss allocation. Each protocol
+/// supplies its own liquidation mechanism.
+/// </summary>
 /// <remarks>
 /// <code>
-/// demand      dD/dt = -elasticity (r - r elsewhere) D, growth only out of cash
+/// demand      dD/dt = -elasticity (r - external rate) D, with growth limited by the available cash
 /// </code>
-/// <para>Where the token that is lent is named (<c>borrowed</c>), debts, cash and deposits are counted in units of it
-/// that were worth a dollar at the start, and P is the price of the collateral in that unit: a squeeze of the debt
-/// liquidates as a fall of the collateral does. Everything published in dollars is at the price of the tick.</para>
+/// <para>
+/// If the slot <c>borrowed</c> names the borrowed token, debts, cash and deposits are measured in units of that token,
+/// scaled so that one unit is initially worth one dollar. P is the collateral price in that unit, so a rise in the
+/// borrowed token triggers liquidations just as a fall in the collateral does. Dollar outputs use the current price.
+/// </para>
 /// </remarks>
 public sealed class Loans(Loans.Parameters p, LoanRules rules) : Part
 {
-    /// <summary>First draw number that a protocol may use for itself.</summary>
+    /// <summary>First random draw number that is free for the protocol's use.</summary>
     public const int OwnDraw = 1000;
 
     private const int KeeperDraw = 0;
 
     public sealed record Parameters : PartParameters
     {
-        /// <summary>Rate at which borrowers neither add nor repay (assumption).</summary>
+        /// <summary>
+        /// Interest rate available elsewhere. At this rate borrowers neither add nor repay debt (assumed).
+        /// </summary>
         [Bounds(0, 2)] public Quantity<PerYear> RateElsewhere { get; init; } = new(0.04);
 
-        /// <summary>Relative change of debt per year and unit of rate difference to elsewhere (assumption).</summary>
+        /// <summary>
+        /// Relative change in debt per year and per unit of difference from the external rate (assumed).
+        /// </summary>
         [Bounds(0, 100)] public Quantity<Number> RateElasticity { get; init; } = new(1);
 
         public Borrowers.Parameters Borrowers { get; init; } = new();
@@ -37,18 +45,18 @@ public sealed class Loans(Loans.Parameters p, LoanRules rules) : Part
 
         public PriceCheckParameters PriceCheck { get; init; } = new();
 
-        /// <summary>The rules between these parameters that values break at a liquidation threshold.</summary>
+        /// <summary>Returns the errors in these parameters for a given liquidation threshold.</summary>
         internal IEnumerable<(string Parameter, string Message)> Check(double threshold)
         {
-            var (b, lowest) = (Borrowers, Borrowers.RatioHeadroom / threshold);
-            (string Name, double Value, double Least, string What)[] rules =
+            var (borrowers, lowest) = (Borrowers, Borrowers.RatioHeadroom / threshold);
+            (string Name, double Value, double Bound, string BoundName)[] rules =
             [
-                ("ratioHigh", b.RatioHigh, lowest, "the ratio of the weakest cohort"),
-                ("targetHealth", b.TargetHealth, b.ActHealth, "actHealth"),
-                ("boostHealth", b.BoostHealth, b.TargetHealth, "targetHealth"),
+                ("ratioHigh", borrowers.RatioHigh, lowest, "the ratio of the weakest cohort"),
+                ("targetHealth", borrowers.TargetHealth, borrowers.ActHealth, "actHealth"),
+                ("boostHealth", borrowers.BoostHealth, borrowers.TargetHealth, "targetHealth"),
             ];
-            return rules.Where(r => r.Value <= r.Least).Select(r =>
-                (r.Name, $"{r.Name} is {r.Value:0.####}; it must be above {r.What}, which is {r.Least:0.####}"));
+            return rules.Where(r => r.Value <= r.Bound).Select(r =>
+                (r.Name, $"{r.Name} is {r.Value:0.####}; it must be above {r.BoundName}, which is {r.Bound:0.####}"));
         }
     }
 
@@ -66,16 +74,18 @@ public sealed class Loans(Loans.Parameters p, LoanRules rules) : Part
 
     public CollateralMeasures CollateralMeasures { get; } = new(rules.Threshold);
 
-    /// <summary>Price the protocol values collateral at.</summary>
+    /// <summary>Price at which the protocol values collateral.</summary>
     public Lane<UsdPerToken> OraclePrice { get; } = Lane.Input<UsdPerToken>("oracle.price");
 
-    /// <summary>Collateral an attacker pledges.</summary>
+    /// <summary>Collateral pledged by attackers in this tick.</summary>
     public Lane<Token> AttackCollateral { get; } = Lane.Inbox<Token>();
 
-    /// <summary>Loan the attacker asks for; granted up to the loan-to-value and the cash.</summary>
+    /// <summary>
+    /// Loan requested by attackers. It is granted up to the loan-to-value limit and the available cash.
+    /// </summary>
     public Lane<Usd> AttackDebt { get; } = Lane.Inbox<Usd>();
 
-    /// <summary>Money spent on collateral this tick by bots.</summary>
+    /// <summary>Amount that borrowers' bots spend on collateral in this tick.</summary>
     public Lane<Usd> Buy { get; } = Lane.Push<Usd>("router.buy");
 
     /// <summary>Collateral of the attacker.</summary>
@@ -84,10 +94,10 @@ public sealed class Loans(Loans.Parameters p, LoanRules rules) : Part
     /// <summary>Debt of the attacker.</summary>
     public Lane<Usd> AttackerDebt { get; } = Lane.State<Usd>();
 
-    /// <summary>Fee of a new loan, over the loan: debt on top of what is lent.</summary>
+    /// <summary>Origination fee rate. The fee is added to the debt on top of the amount lent.</summary>
     public Lane<Fraction> LoanFee { get; } = Lane.State<Fraction>();
 
-    /// <summary>Market price at the start.</summary>
+    /// <summary>Initial market price of the collateral.</summary>
     public Lane<UsdPerToken> PriceStart { get; } = Lane.State<UsdPerToken>();
 
     /// <summary>Collateral pledged this tick.</summary>
@@ -96,73 +106,91 @@ public sealed class Loans(Loans.Parameters p, LoanRules rules) : Part
     /// <summary>Collateral seized by keepers or sold by bots this tick.</summary>
     [Leaves("base")] public Lane<Token> BaseOut { get; } = Lane.State<Token>();
 
-    /// <summary>Debt above what its collateral would sell for, of what is not liquidated yet at the end.</summary>
+    /// <summary>
+    /// Unrealised bad debt: debt in excess of the sale value of its collateral, for loans that are not fully liquidated
+    /// at the end of the run.
+    /// </summary>
     [Bounds(0)] public Lane<Usd> BadDebtMarked { get; } = Lane.Output<Usd>(0, Over.Final);
 
-    /// <summary>What attackers' own loans owed above their collateral when they were liquidated, or at the end: what
-    /// manipulation took. Where the price recovers before the collateral is sold, bad debt can end below it.</summary>
+    /// <summary>
+    /// Bad debt from manipulation: attackers' debt in excess of their collateral, at liquidation or at the end of the
+    /// run. Total bad debt can be lower if the price recovers before the collateral is sold.
+    /// </summary>
     [Bounds(0)] public Lane<Usd> BadDebtOfAttacks { get; } = Lane.Output<Usd>(0, Over.Final);
 
-    /// <summary>Bad debt over the debt at the start.</summary>
+    /// <summary>Bad debt as a share of the initial debt.</summary>
     [Bounds(0)] public Lane<Fraction> ShortfallShare { get; } = Lane.Output<Fraction>(0, Over.Final);
 
     /// <summary>Debt that liquidations closed: repaid, absorbed, redistributed or written off.</summary>
     [Harm(IsLost = false)] [Bounds(0)] public Lane<Usd> Liquidated { get; } = Lane.Output<Usd>(0, Over.Total);
 
-    /// <summary>Debt liquidated so far, over the debt at the start.</summary>
+    /// <summary>Cumulative liquidated debt as a share of the initial debt.</summary>
     [Bounds(0)] public Lane<Fraction> LiquidatedShare { get; } = Lane.Output<Fraction>(0, Over.Final);
 
-    /// <summary>Debt liquidated only because the oracle was off: at the market price it was sound.</summary>
+    /// <summary>
+    /// Debt liquidated only because of an oracle error. The positions were healthy at the market price.
+    /// </summary>
     [Harm(IsLost = false)] [Bounds(0)] public Lane<Usd> FalseLiquidations { get; } = Lane.Output<Usd>(0, Over.Total);
 
     /// <summary>Liquidatable debt that was not liquidated in the tick.</summary>
     [Bounds(0)] public Lane<Usd> LateLiquidations { get; } = Lane.Output<Usd>(0, Over.Max);
 
-    /// <summary>Ticks in a row with liquidations.</summary>
+    /// <summary>Number of consecutive ticks with liquidations.</summary>
     [Bounds(0)] public Lane<Count> CascadeDepth { get; } = Lane.Output<Count>(0, Over.Max);
 
-    /// <summary>The borrowers' loss: collateral taken from them, at the market price, less refunds and the debt that it
-    /// repaid. Debt that is written off is not subtracted, so where collateral is sold below the market price, the
-    /// write-off is in both this measure and badDebt. Do not add the two, except as an upper bound.</summary>
+    /// <summary>
+    /// Borrowers' loss from liquidations: seized collateral at the market price, less refunds and the debt it repaid.
+    /// Written-off debt is not subtracted, so if collateral is sold below the market price, the write-off appears in
+    /// both this measure and badDebt. Their sum is only an upper bound on the total loss.
+    /// </summary>
     /// <remarks>Debt that a stability pool or other borrowers take over counts as repaid. Collateral that is unsold at
     /// the end counts as sold at the market price.</remarks>
     [Called("collateral lost to liquidators")]
     public Lane<Usd> BonusPaid { get; } = Lane.Output<Usd>(0, Over.Total);
 
-    /// <summary>All debt, with interest.</summary>
+    /// <summary>Total debt, including interest.</summary>
     [Bounds(0)] public Lane<Usd> Debt { get; } = Lane.Output<Usd>(0, Over.Final);
 
-    /// <summary>Loan a dollar of collateral raises: the loan-to-value, 0 while lending is closed.</summary>
+    /// <summary>
+    /// Amount that can be borrowed per dollar of collateral: the loan-to-value ratio, or 0 while lending is closed.
+    /// </summary>
     [Bounds(0, 1)] public Lane<Fraction> CapitalEfficiency { get; } = Lane.Output<Fraction>(0, Over.Mean);
 
-    /// <summary>Loan-to-value offered now; 0 while the price is rejected, the chain down or lending paused.</summary>
+    /// <summary>
+    /// Loan-to-value ratio currently offered. It is 0 while the oracle price is rejected, the chain is down or lending
+    /// is paused.
+    /// </summary>
     [Bounds(0, 1)] public Lane<Fraction> BorrowLimit { get; } = Lane.Output<Fraction>();
 
     /// <summary>Loan granted to attackers this tick.</summary>
     [Bounds(0)] public Lane<Usd> AttackBorrowed { get; } = Lane.Output<Usd>(0, Over.Total);
 
-    /// <summary>Loans that they asked for: each gets as much of what is granted as of this.</summary>
+    /// <summary>
+    /// Total loans requested by attackers in this tick. The granted amount is shared in proportion to the requests.
+    /// </summary>
     [Bounds(0)] public Lane<Usd> AttackAsked { get; } = Lane.Output<Usd>();
 
-    /// <summary>Dollars that the protocol reckons a unit of debt at: one that mints its token always at one.</summary>
+    /// <summary>
+    /// Returns the protocol's dollar price for a unit of debt. It is always 1 if the protocol mints the token.
+    /// </summary>
     public Vec Worth(int i) => rules.Mints ? 1 : Liquidators.DebtCost(i);
 
-    /// <summary>Oracle price of the collateral in units of debt.</summary>
+    /// <summary>Returns the oracle price of the collateral in units of debt.</summary>
     public Vec Price(int i) => OraclePrice[i] / Worth(i);
 
     /// <summary>Returns the market price of the collateral in dollars.</summary>
     public Vec MarketPrice(int i) => Valuation.MarketPrice(OraclePrice[i], i);
 
-    /// <summary>Dollars that collateral is worth to who has to sell it.</summary>
+    /// <summary>Returns the dollars per token that a forced seller of collateral can expect.</summary>
     public Vec SaleValue(int i) => Valuation.At(Liquidators.Sales, OraclePrice[i], i);
 
-    /// <summary>Debt of borrowers and attackers.</summary>
+    /// <summary>Returns the total debt of borrowers and attackers.</summary>
     public Vec AllDebt(int i) => Borrowers.BorrowersDebt[i] + AttackerDebt[i];
 
     /// <summary>Returns the tokens that borrowers and attackers have pledged.</summary>
     public Vec AllCollateral(int i) => Borrowers.Collateral[i] + AttackerCollateral[i];
 
-    /// <summary>Paths on which anybody can borrow, defend or liquidate.</summary>
+    /// <summary>Returns the paths on which borrowing, defending positions and liquidating are possible.</summary>
     public Mask IsOpen(int i) => PriceCheck.IsAccepted(i) & Liquidators.Keepers.IsOpen(i);
 
     public void Start(in Tick tick, int i)
@@ -182,8 +210,8 @@ public sealed class Loans(Loans.Parameters p, LoanRules rules) : Part
         Caps.Publish(AllCollateral(i), PriceStart[i], Lendable(i) * Worth(i), i);
     }
 
-    /// <summary>A tick begins: old sales are settled, interest falls due, and an attacker borrows.</summary>
-    /// <returns>True where a price, or the attacker's loan, gives somebody a reason to act.</returns>
+    /// <summary>Starts a tick: settles earlier sales, accrues interest and lends to attackers.</summary>
+    /// <returns>True if the price has crossed a trigger, or the attacker's loan is liquidatable, on any path.</returns>
     public bool Begin(in Tick tick, int i)
     {
         PriceCheck.Update(tick, i);
@@ -192,16 +220,16 @@ public sealed class Loans(Loans.Parameters p, LoanRules rules) : Part
         AttackAsked[i] = AttackDebt[i];
         Buy[i] = Liquidated[i] = BonusPaid[i] = LateLiquidations[i] = FalseLiquidations[i] = Borrowers.Defended[i] = 0;
 
-        // Interest, and the debt that borrowers add or repay because of the rate.
+        // Accrue interest, then apply the debt that borrowers add or repay in response to the rate.
         var isUp = Liquidators.Keepers.IsOpen(i);
         var borrowed = Borrowers.BorrowersDebt[i];
         var growth = LoanPool.Accrue(borrowed + AttackerDebt[i], tick.Seconds, i);
         var excess = LoanPool.BorrowRate[i] - p.RateElsewhere;
         var change = Vec.Max(-p.RateElasticity * tick.Years * excess * borrowed, -borrowed);
         change = Vec.Where(isUp & (!(change > 0) | PriceCheck.IsAccepted(i)), Vec.Min(change, Lendable(i)));
-        var after = borrowed * growth + (change + Vec.Max(change, 0) * LoanFee[i]) + borrowed;
-        Borrowers.Index[i] *= Vec.Select(borrowed > 0, after / borrowed, 1);
-        Borrowers.BorrowersDebt[i] = after;
+        var newDebt = borrowed * growth + (change + Vec.Max(change, 0) * LoanFee[i]) + borrowed;
+        Borrowers.Index[i] *= Vec.Select(borrowed > 0, newDebt / borrowed, 1);
+        Borrowers.BorrowersDebt[i] = newDebt;
 
         LoanPool.Open(change, Worth(i), i);
         AttackerDebt[i] += AttackerDebt[i] * growth;
@@ -216,25 +244,25 @@ public sealed class Loans(Loans.Parameters p, LoanRules rules) : Part
             | (AttackerCollateral[i] * price * rules.Threshold < AttackerDebt[i])).Any;
     }
 
-    /// <summary>What can be lent now.</summary>
+    /// <summary>Returns the amount that can be lent now.</summary>
     private Vec Lendable(int i) => Caps.Lend(LoanPool.Cash[i], AllDebt(i), i);
 
-    /// <summary>Takes an attacker's collateral and lends what it supports at the oracle price.</summary>
+    /// <summary>Accepts an attacker's collateral and lends as much as it supports at the oracle price.</summary>
     private void LendToAttacker(Vec price, int i)
     {
         BaseIn[i] = Vec.Max(AttackCollateral[i], 0);
         AttackerCollateral[i] += BaseIn[i];
-        var owed = 1 + LoanFee[i];
-        var room = (AttackerCollateral[i] * price * rules.LoanToValue - AttackerDebt[i]) / owed;
+        var debtPerUnitLent = 1 + LoanFee[i];
+        var room = (AttackerCollateral[i] * price * rules.LoanToValue - AttackerDebt[i]) / debtPerUnitLent;
         var wanted = Vec.Min(AttackDebt[i] / Worth(i), Vec.Min(room, Lendable(i)));
         var lent = Vec.Where(IsOpen(i), Vec.Max(wanted, 0));
-        AttackerDebt[i] += lent * owed;
+        AttackerDebt[i] += lent * debtPerUnitLent;
         AttackBorrowed[i] = lent * Worth(i);
         LoanPool.Cash[i] -= lent;
         LoanPool.UsdOut[i] += lent;
     }
 
-    /// <summary>Borrowers act before they are liquidated.</summary>
+    /// <summary>Lets borrowers defend their positions before liquidations start.</summary>
     private void Defend(in Tick tick, int i)
     {
         var keepers = Liquidators.Keepers;
@@ -245,7 +273,7 @@ public sealed class Loans(Loans.Parameters p, LoanRules rules) : Part
         };
         Borrowers.Defend(tick, ref moves, IsOpen(i), keepers.Included(keepers.Blocks[i], i), i);
 
-        // Loans that take all cash may sum to a rounding more than there is.
+        // Loans that use all the cash can exceed it by a rounding error.
         LoanPool.Cash[i] = Vec.Max(LoanPool.Cash[i] + (moves.Repaid - moves.Borrowed), 0);
         LoanPool.UsdIn[i] += moves.Repaid;
         LoanPool.UsdOut[i] += moves.Borrowed;
@@ -254,11 +282,13 @@ public sealed class Loans(Loans.Parameters p, LoanRules rules) : Part
         Liquidators.Sales.Order[i] += moves.Withdrawn;
         Buy[i] += moves.Borrowed * Liquidators.DebtCost(i);
 
-        // The liquidation stops at the first cohort that is safe on all paths, so the order must hold.
+        // Liquidation stops at the first cohort that is healthy on all paths, so the cohorts must be sorted.
         Borrowers.Sort(i);
     }
 
-    /// <summary>Borrowers act first; then what keepers can do in this tick.</summary>
+    /// <summary>
+    /// Lets borrowers defend their positions, then returns keepers' liquidation capacity for this tick.
+    /// </summary>
     public Desk Open(in Tick tick, int i)
     {
         if (p.Borrowers.Policy != BorrowerPolicy.Passive)
@@ -266,10 +296,11 @@ public sealed class Loans(Loans.Parameters p, LoanRules rules) : Part
             Defend(tick, i);
         }
 
+        var isIncluded = tick.Uniform(KeeperDraw, i) < Liquidators.Chance(tick, i);
+        var canAct = IsOpen(i) & (Liquidators.Sales.IsUp[i] > 0.5) & isIncluded;
         return new()
         {
-            CanAct = IsOpen(i) & (Liquidators.Sales.IsUp[i] > 0.5)
-                & (tick.Uniform(KeeperDraw, i) < Liquidators.Chance(tick, i)),
+            CanAct = canAct,
             Price = Price(i),
             MarketPrice = MarketPrice(i) / Worth(i),
             GasCost = Liquidators.GasCost(i),
@@ -277,65 +308,79 @@ public sealed class Loans(Loans.Parameters p, LoanRules rules) : Part
         };
     }
 
-    /// <summary>Books what was done to some positions, and goes on to the next that are liquidatable: first an
-    /// attacker's loan, then cohorts, the weakest first.</summary>
-    /// <returns>False when there are no more.</returns>
-    public bool Next(ref Position q, ref Desk desk, int i)
+    /// <summary>
+    /// Stores the changes to the current position and moves to the next liquidatable one. The attacker's loan comes
+    /// first, followed by the cohorts from the weakest to the strongest.
+    /// </summary>
+    /// <returns>False if no liquidatable position remains.</returns>
+    public bool Next(ref Position position, ref Desk context, int i)
     {
-        if (q.Number == 1)
+        if (position.Number == 1)
         {
-            (AttackerCollateral[i], AttackerDebt[i]) = (q.Collateral, q.Debt);
-            BadDebtOfAttacks[i] += Vec.Max(desk.BadDebt, desk.Uncovered) * Worth(i);
-            (desk.SeizedOfAttacks, desk.GoneOfAttacks) = (desk.Seized, desk.Gone);
+            (AttackerCollateral[i], AttackerDebt[i]) = (position.Collateral, position.Debt);
+            BadDebtOfAttacks[i] += Vec.Max(context.BadDebt, context.Uncovered) * Worth(i);
+            (context.SeizedOfAttacks, context.GoneOfAttacks) = (context.Seized, context.Gone);
         }
-        else if (q.Number > 1)
+        else if (position.Number > 1)
         {
-            ref var collateral = ref Borrowers.CohortCollateral[q.Number - 2, i];
-            ref var debt = ref Borrowers.CohortDebt[q.Number - 2, i];
+            ref var collateral = ref Borrowers.CohortCollateral[position.Number - 2, i];
+            ref var debt = ref Borrowers.CohortDebt[position.Number - 2, i];
             var owed = debt * Borrowers.Index[i];
-            var isWrongful = q.Under & !desk.IsLiquidatableAtMarket(collateral, owed, rules.Threshold);
-            FalseLiquidations[i] += Vec.Where(isWrongful, owed - q.Debt) * Worth(i);
-            debt = Vec.Select(Vec.Equal(q.Collateral, collateral), debt, q.Debt / Borrowers.Index[i]);
-            collateral = q.Collateral;
+            var isFalse = position.Under & !context.IsLiquidatableAtMarket(collateral, owed, rules.Threshold);
+            FalseLiquidations[i] += Vec.Where(isFalse, owed - position.Debt) * Worth(i);
+            var isUnchanged = Vec.Equal(position.Collateral, collateral);
+            debt = Vec.Select(isUnchanged, debt, position.Debt / Borrowers.Index[i]);
+            collateral = position.Collateral;
         }
 
         do
         {
-            (q.Collateral, q.Debt, q.Size) = ++q.Number == 1
-                ? (AttackerCollateral[i], AttackerDebt[i], p.Borrowers.PositionSize)
-                : Borrowers.At(q.Number - 2, i);
-            var value = q.Collateral * desk.Price;
-            q.Under = ((value * rules.Threshold < q.Debt) | (value < q.Debt * desk.Ratio)) & (q.Collateral > 0);
+            position.Number++;
+            var balances = position.Number == 1
+                ? new CohortBalances(AttackerCollateral[i], AttackerDebt[i], p.Borrowers.PositionSize)
+                : Borrowers.At(position.Number - 2, i);
+            position.Collateral = balances.Collateral;
+            position.Debt = balances.Debt;
+            position.Size = balances.Size;
+            var value = position.Collateral * context.Price;
+            var isUnhealthy = (value * rules.Threshold < position.Debt) | (value < position.Debt * context.Ratio);
+            position.Under = isUnhealthy & (position.Collateral > 0);
         }
-        while (q.Under.None && q.Number == 1);
+        while (position.Under.None && position.Number == 1);
 
-        if (q.Under.None)
+        if (position.Under.None)
         {
-            Borrowers.Collateral[i] = Vec.Max(Borrowers.Collateral[i] - (desk.Seized - desk.SeizedOfAttacks), 0);
-            Borrowers.BorrowersDebt[i] = Vec.Max(Borrowers.BorrowersDebt[i] - (desk.Gone - desk.GoneOfAttacks), 0);
+            var seizedFromBorrowers = context.Seized - context.SeizedOfAttacks;
+            var closedBorrowerDebt = context.Gone - context.GoneOfAttacks;
+            Borrowers.Collateral[i] = Vec.Max(Borrowers.Collateral[i] - seizedFromBorrowers, 0);
+            Borrowers.BorrowersDebt[i] = Vec.Max(Borrowers.BorrowersDebt[i] - closedBorrowerDebt, 0);
         }
 
-        return q.Under.Any;
+        return position.Under.Any;
     }
 
-    /// <summary>Books what keepers did: cash, collateral, loss and order.</summary>
-    public void Book(in Desk desk, int i)
+    /// <summary>Records the results of this tick's liquidations: cash, collateral, losses and the sell order.</summary>
+    public void Book(in Desk context, int i)
     {
         Borrowers.Sort(i);
         Borrowers.Aim(i);
-        Resell(desk.Sold, desk.Sold, desk.Repaid, desk.Repaid * (1 + p.Liquidators.FlashFee) + desk.Gas, i);
-        Liquidators.Keepers.GasUsed[i] = desk.Positions * p.Liquidators.Keepers.LiquidationGas;
-        var debtRepaid = desk.Repaid + desk.Absorbed;
-        var worth = Worth(i);
-        Liquidated[i] = desk.Gone * worth;
-        LiquidatedShare[i] += desk.Gone / p.Borrowers.Debt;
-        BonusPaid[i] += (desk.Seized * desk.MarketPrice - debtRepaid) * worth;
-        LateLiquidations[i] = desk.Late * worth;
-        Lose(desk.BadDebt, i);
+        var keeperCost = context.Repaid * (1 + p.Liquidators.FlashFee) + context.Gas;
+        Resell(context.Sold, context.Sold, context.Repaid, keeperCost, i);
+        Liquidators.Keepers.GasUsed[i] = context.Positions * p.Liquidators.Keepers.LiquidationGas;
+        var debtRepaid = context.Repaid + context.Absorbed;
+        var debtUnitPrice = Worth(i);
+        Liquidated[i] = context.Gone * debtUnitPrice;
+        LiquidatedShare[i] += context.Gone / p.Borrowers.Debt;
+        BonusPaid[i] += (context.Seized * context.MarketPrice - debtRepaid) * debtUnitPrice;
+        LateLiquidations[i] = context.Late * debtUnitPrice;
+        Lose(context.BadDebt, i);
     }
 
-    /// <summary>Keepers buy collateral from the protocol, or from who has redeemed it: tokens are taken from it and
-    /// some of them sold; it is paid a part of what they cost keepers.</summary>
+    /// <summary>
+    /// Records that keepers acquired collateral. The tokens <paramref name="taken"/> leave the protocol, and keepers
+    /// sell <paramref name="sold"/> of them. Keepers spend <paramref name="cost"/>, of which the protocol receives
+    /// <paramref name="paid"/>.
+    /// </summary>
     public void Resell(Vec taken, Vec sold, Vec paid, Vec cost, int i)
     {
         LoanPool.TakeBack(paid, i);
@@ -345,7 +390,7 @@ public sealed class Loans(Loans.Parameters p, LoanRules rules) : Part
         Liquidators.Spent[i] += cost;
     }
 
-    /// <summary>What attackers and borrowers owe above the value of their collateral at a price.</summary>
+    /// <summary>Returns the debt of attackers and borrowers in excess of their collateral value at a price.</summary>
     public Vec Missing(Vec price, int i) =>
         Borrowers.AddMissing(Vec.Max(AttackerDebt[i] - AttackerCollateral[i] * price, 0), price, i);
 
@@ -356,14 +401,17 @@ public sealed class Loans(Loans.Parameters p, LoanRules rules) : Part
         LoanPool.Bear(loss, Worth(i), MarketPrice(i) / PriceStart[i], i);
     }
 
-    /// <summary>A tick ends: the market publishes how it stands. Held is the loss on what the protocol holds besides
-    /// positions, which counts at the end.</summary>
-    public void End(in Tick tick, Vec held, int i)
+    /// <summary>Ends a tick and publishes the market's measures.</summary>
+    /// <remarks>
+    /// <paramref name="inventoryLoss"/> is the unrealised loss on seized collateral that the protocol holds. It counts
+    /// as bad debt in the last tick.
+    /// </remarks>
+    public void End(in Tick tick, Vec inventoryLoss, int i)
     {
         Liquidators.Close(tick, i);
         CascadeDepth[i] = Vec.Where(Liquidated[i] > 0, CascadeDepth[i] + 1);
-        Vec debt = AllDebt(i), worth = Worth(i);
-        Debt[i] = debt * worth;
+        Vec debt = AllDebt(i), debtUnitPrice = Worth(i);
+        Debt[i] = debt * debtUnitPrice;
         BorrowLimit[i] = CapitalEfficiency[i] = Vec.Where(IsOpen(i), rules.LoanToValue / (1 + LoanFee[i]));
         var marketPrice = MarketPrice(i);
         var purchasePrice = Vec.Min(Liquidators.Sales.Spot[i], marketPrice);
@@ -378,22 +426,22 @@ public sealed class Loans(Loans.Parameters p, LoanRules rules) : Part
         Caps.Publish(AllCollateral(i), PriceStart[i], Lendable(i) * Worth(i), i);
         if (tick.IsLast)
         {
-            MarkToMarket(held, i);
+            MarkToMarket(inventoryLoss, i);
         }
 
-        LoanPool.PublishCover(worth, marketPrice / PriceStart[i], i);
+        LoanPool.PublishCover(debtUnitPrice, marketPrice / PriceStart[i], i);
     }
 
-    /// <summary>What is still open at the end counts as sold: positions, and what keepers have under way.</summary>
-    private void MarkToMarket(Vec held, int i)
+    /// <summary>Values open positions and keepers' unsettled sales at the sale price at the end of the run.</summary>
+    private void MarkToMarket(Vec inventoryLoss, int i)
     {
-        Vec worth = Worth(i), value = SaleValue(i), at = value / worth;
-        BadDebtOfAttacks[i] += Vec.Max(AttackerDebt[i] - AttackerCollateral[i] * at, 0) * worth;
-        var marked = Missing(at, i) + held;
-        BadDebtMarked[i] = marked * worth;
+        Vec debtUnitPrice = Worth(i), value = SaleValue(i), salePrice = value / debtUnitPrice;
+        BadDebtOfAttacks[i] += Vec.Max(AttackerDebt[i] - AttackerCollateral[i] * salePrice, 0) * debtUnitPrice;
+        var marked = Missing(salePrice, i) + inventoryLoss;
+        BadDebtMarked[i] = marked * debtUnitPrice;
         LoanPool.Waterfall.BadDebt[i] += BadDebtMarked[i];
         ShortfallShare[i] = LoanPool.Waterfall.BadDebt[i] / p.Borrowers.Debt;
-        LoanPool.Bear(marked, worth, MarketPrice(i) / PriceStart[i], i);
+        LoanPool.Bear(marked, debtUnitPrice, MarketPrice(i) / PriceStart[i], i);
         Liquidators.MarkToMarket(value, i);
     }
 }

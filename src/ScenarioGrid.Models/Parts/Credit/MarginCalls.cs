@@ -1,6 +1,6 @@
 namespace ScenarioGrid.Models.Parts.Credit;
 
-/// <summary>Owners of leveraged positions who answer margin calls with their own cash.</summary>
+/// <summary>Traders that meet margin calls with their own cash.</summary>
 /// <remarks>
 /// <para>The exchange calls for margin at the oracle price P. An owner pays only for a position that has equity at the
 /// market price, and only if the cash is enough to make it solvent at P:</para>
@@ -9,18 +9,18 @@ namespace ScenarioGrid.Models.Parts.Credit;
 /// paid    min(initialMargin |size| P - equity, cash)
 /// </code>
 /// </remarks>
-/// <param name="rows">Cohorts of both sides together.</param>
+/// <param name="rows">Total number of long and short cohorts.</param>
 /// <param name="callMargin">Share of a position's value below which its owner is called.</param>
 /// <param name="initialMargin">Share of its value to which the owner restores the margin.</param>
 public sealed class MarginCalls(int rows, double callMargin, double initialMargin) : Part
 {
-    /// <summary>First draw number; each cohort uses one.</summary>
+    /// <summary>First random draw number. Each cohort uses one draw.</summary>
     private const int FirstDraw = 1;
 
-    /// <summary>Cash that each cohort can still add after a call; 0 for those who do not answer.</summary>
+    /// <summary>Cash that each cohort can still add after a margin call. It is 0 for unresponsive cohorts.</summary>
     public Lane<Usd> CohortCash { get; } = Lane.State<Usd>(0, rows);
 
-    /// <summary>Margin that owners added after a call.</summary>
+    /// <summary>Margin that traders added in response to margin calls.</summary>
     [Enters("usd")] [Bounds(0)] public Lane<Usd> MarginAdded { get; } = Lane.Output<Usd>(0, Over.Total);
 
     /// <summary>Adds the margin that called owners pay in this tick.</summary>
@@ -28,7 +28,7 @@ public sealed class MarginCalls(int rows, double callMargin, double initialMargi
     /// <param name="accounts">Accounts of the exchange.</param>
     /// <param name="isOpen">Paths on which the exchange takes deposits.</param>
     /// <param name="reactionProbability">Probability that a called owner answers within the tick.</param>
-    /// <param name="i">Vector of paths.</param>
+    /// <param name="i">Index of the vector of paths.</param>
     public void Answer(in Tick tick, Accounts accounts, Mask isOpen, double reactionProbability, int i)
     {
         MarginAdded[i] = 0;

@@ -1,6 +1,9 @@
 namespace ScenarioGrid.Models.Parts.Credit;
 
-/// <summary>A rate per year of 365 days that rises with utilisation, first slowly, and from a kink on fast.</summary>
+/// <summary>
+/// Kinked interest rate curve: an annual rate (365 days) that rises slowly with utilisation up to the kink and steeply
+/// above it.
+/// </summary>
 /// <remarks>
 /// <para>Source: aave-v3-core, DefaultReserveInterestRateStrategy.sol and MathUtils.sol; comet, Comet.sol.</para>
 /// </remarks>
@@ -12,18 +15,23 @@ public readonly record struct RateCurve(double Base, double Kink, double Slope, 
 {
     private readonly double _low = Slope / Kink, _high = SlopeHigh / (1 - Kink);
 
-    /// <summary>A rate that does not depend on utilisation: a stability fee.</summary>
+    /// <summary>Creates a rate that does not depend on utilisation, such as a stability fee.</summary>
     public static RateCurve Flat(double rate) => new(rate, 0.5, 0, 0);
 
-    /// <summary>Comet's base + low min(U, K) + high max(U - K, 0), whose slopes are per unit of utilisation.</summary>
+    /// <summary>
+    /// Creates Comet's curve, base + low min(U, K) + high max(U - K, 0), with slopes per unit of utilisation.
+    /// </summary>
     public static RateCurve Comet(double rateBase, double kink, double low, double high) =>
         new(rateBase, kink, low * kink, high * (1 - kink));
 
-    /// <summary>The rate at a utilisation from 0 to 1.</summary>
+    /// <summary>Returns the rate at a utilisation between 0 and 1.</summary>
     public Vec At(Vec utilisation) =>
         Base + Vec.Min(utilisation, Kink) * _low + Vec.Max(utilisation - Kink, 0) * _high;
 
-    /// <summary>Growth of a debt over n seconds at r a second: n r + n(n-1)/2 r^2 + n(n-1)(n-2)/6 r^3.</summary>
+    /// <summary>
+    /// Returns the relative growth of a debt over n seconds at the rate r per second: n r + n(n-1)/2 r^2 +
+    /// n(n-1)(n-2)/6 r^3.
+    /// </summary>
     public static Vec Growth(Vec rate, double seconds)
     {
         var second = seconds * Math.Max(seconds - 1, 0) / 2;

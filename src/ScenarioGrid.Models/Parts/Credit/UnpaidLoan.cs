@@ -1,10 +1,10 @@
 namespace ScenarioGrid.Models.Parts.Credit;
 
-/// <summary>A loan on collateral by somebody who never comes back for it.</summary>
+/// <summary>Strategic default: a collateralised loan that an attacker takes out and never repays.</summary>
 /// <remarks>
 /// <code>
-/// posted  = tokens, as far as the lender has room under its cap
-/// asked   = min(borrowLimit oracle posted - owed, what it can lend);  granted one tick later, read after two
+/// posted    = tokens, limited by the lender's supply cap
+/// requested = min(borrowLimit oracle posted - owed, lendable)      granted after one tick, received after two
 /// </code>
 /// </remarks>
 public sealed class UnpaidLoan : Part
@@ -12,7 +12,7 @@ public sealed class UnpaidLoan : Part
     /// <summary>Ticks from posting collateral until the loan is received.</summary>
     public const int DelayTicks = 2;
 
-    /// <summary>Whom he borrows from.</summary>
+    /// <summary>The lender that the attacker borrows from.</summary>
     public Lender Lender { get; } = new();
 
     /// <summary>Price of the lender's oracle.</summary>
@@ -21,13 +21,13 @@ public sealed class UnpaidLoan : Part
     /// <summary>Loans granted so far.</summary>
     public Lane<Usd> Owed { get; } = Lane.State<Usd>();
 
-    /// <summary>Loan asked for in the tick before the last, which the lender has answered by now.</summary>
+    /// <summary>Loan requested two ticks ago, which the lender has processed by now.</summary>
     public Lane<Usd> AskedEarlier { get; } = Lane.State<Usd>();
 
-    /// <summary>What the lender lends on a token.</summary>
+    /// <summary>Returns the amount that the lender lends per token of collateral.</summary>
     public Vec Worth(int i) => Lender.BorrowLimit[i] * OraclePrice[i];
 
-    /// <summary>Takes what the lender has granted.</summary>
+    /// <summary>Receives the loan that the lender has granted.</summary>
     public Vec Receive(int i)
     {
         var received = Vec.Min(Lender.Grants(i, AskedEarlier[i]), AskedEarlier[i]);
@@ -35,22 +35,29 @@ public sealed class UnpaidLoan : Part
         return received;
     }
 
-    /// <summary>Tokens that the lender still takes: it has not told yet of what was posted in the last tick.</summary>
+    /// <summary>
+    /// Returns the tokens that the lender still accepts, less the previous tick's deposit, which its published capacity
+    /// does not include yet.
+    /// </summary>
     public Vec Room(int i) => Vec.Max(Lender.SupplyRoom[i] - Lender.AttackCollateral[i], 0);
 
-    /// <summary>What it can still lend: nor has it told of what was asked for then.</summary>
+    /// <summary>
+    /// Returns the amount that the lender can still lend, less the previous tick's request, which its published
+    /// capacity does not include yet.
+    /// </summary>
     public Vec Lendable(int i) => Lender.Lendable[i] - Lender.AttackDebt[i];
 
-    /// <summary>Posts tokens that the lender takes, and asks for all that they support, as long as he goes
-    /// on.</summary>
+    /// <summary>
+    /// Posts collateral and requests the largest loan that it supports, if the attack is still active.
+    /// </summary>
     /// <returns>Tokens posted.</returns>
-    public Vec Post(int i, Vec tokens, bool lasts)
+    public Vec Post(int i, Vec tokens, bool isActive)
     {
-        Lender.AttackCollateral[i] = lasts ? tokens : 0;
+        Lender.AttackCollateral[i] = isActive ? tokens : 0;
         Lender.Posted[i] += Lender.AttackCollateral[i];
         AskedEarlier[i] = Lender.AttackDebt[i];
         var room = Worth(i) * Lender.Posted[i] - Owed[i] - AskedEarlier[i];
-        Lender.AttackDebt[i] = lasts ? Vec.Max(Vec.Min(room, Lendable(i)), 0) : 0;
+        Lender.AttackDebt[i] = isActive ? Vec.Max(Vec.Min(room, Lendable(i)), 0) : 0;
         return Lender.AttackCollateral[i];
     }
 }

@@ -8,7 +8,7 @@ namespace ScenarioGrid.Models.Parts.Credit;
 /// that they stay correct when the oracle is wrong.</para>
 /// <code>
 /// market      price of the named market, else oracle price exp(-error)
-/// sale value  spot of the venue, or the market price while the venue is down or empty
+/// sale value  spot price of the venue, or the market price while the venue is down or empty
 /// </code>
 /// </remarks>
 /// <param name="marketRoute">Route to the price of the token's market. It takes precedence over the oracle's own
@@ -16,11 +16,11 @@ namespace ScenarioGrid.Models.Parts.Credit;
 /// <param name="acceptsMarket">True if the oracle slot may also name a market, which acts as a perfect oracle.</param>
 public sealed class Valuation(string marketRoute = "router/market.price", bool acceptsMarket = false) : Part
 {
-    /// <summary>ln of the oracle's price over that of the market.</summary>
+    /// <summary>Natural logarithm of the oracle price divided by the market price.</summary>
     public Lane<Number> OracleError { get; } =
         Lane.Input<Number>(acceptsMarket ? "oracle.error?" : "oracle.error", absent: 0);
 
-    /// <summary>Price of the token's market; 0 where no market is named.</summary>
+    /// <summary>Price on the token's market, or 0 if no market is connected.</summary>
     public Lane<UsdPerToken> NamedMarketPrice { get; } = Lane.Input<UsdPerToken>(marketRoute, absent: 0);
 
     /// <summary>Returns the market price in dollars per token.</summary>

@@ -1,34 +1,40 @@
 namespace ScenarioGrid.Models.Parts.Credit;
 
-/// <summary>Who bears what a position owes beyond its margin or collateral: first the reserve that a market has earned,
-/// then a fund that others put up. The rest falls on who is left.</summary>
+/// <summary>
+/// Loss waterfall for bad debt. The market's earned reserve pays first and the insurance fund second. The caller
+/// allocates any remainder.
+/// </summary>
 public sealed class Waterfall : Part
 {
-    /// <summary>Money of the fund behind the reserve.</summary>
+    /// <summary>Balance of the insurance fund, which pays after the reserve.</summary>
     [Holds("usd")] public Lane<Usd> Fund { get; } = Lane.State<Usd>();
 
-    /// <summary>Losses beyond the margin or collateral of who owed them so far, whoever bore them; at the end also
-    /// those of open positions, at the price of the venue.</summary>
+    /// <summary>
+    /// Cumulative losses in excess of the debtors' margin or collateral, regardless of who bears them. At the end of
+    /// the run it includes open positions, valued at the venue price.
+    /// </summary>
     [Harm] [Bounds(0)] public Lane<Usd> BadDebt { get; } = Lane.Output<Usd>(0, Over.Final);
 
-    /// <summary>The part of them that reserve and funds paid.</summary>
+    /// <summary>Bad debt paid by the reserve and the insurance funds.</summary>
     [Bounds(0)] public Lane<Usd> InsuranceDraw { get; } = Lane.Output<Usd>(0, Over.Final);
 
-    /// <summary>Passes a loss on, of which a unit is worth so many dollars, and leaves its rest. The reserve pays
-    /// first; nothing where it is below 0.</summary>
-    /// <returns>What the fund has paid.</returns>
-    public Vec Bear(ref Vec loss, ref Vec reserve, Vec worth, int i)
+    /// <summary>
+    /// Pays a loss from the reserve and then from the fund, and leaves the unpaid remainder in <paramref name="loss"/>.
+    /// A negative reserve pays nothing.
+    /// </summary>
+    /// <returns>The amount paid by the fund.</returns>
+    public Vec Bear(ref Vec loss, ref Vec reserve, Vec dollarsPerUnit, int i)
     {
         var byReserve = Pay(ref loss, Vec.Max(reserve, 0));
         var byFund = Pay(ref loss, Fund[i]);
         reserve -= byReserve;
         Fund[i] -= byFund;
-        InsuranceDraw[i] += (byReserve + byFund) * worth;
+        InsuranceDraw[i] += (byReserve + byFund) * dollarsPerUnit;
         return byFund;
     }
 
-    /// <summary>Lets the next in line bear a loss with what he has, both at least 0; the loss shrinks by it.</summary>
-    /// <returns>What he pays.</returns>
+    /// <summary>Reduces a loss by up to the available amount. Both values must be non-negative.</summary>
+    /// <returns>The amount paid.</returns>
     public static Vec Pay(ref Vec loss, Vec available)
     {
         var paid = Vec.Min(loss, available);
