@@ -4,21 +4,27 @@ using ScenarioGrid.Models.Venues;
 
 namespace ScenarioGrid.Models.Bonds;
 
-/// <summary>A pool of principal tokens and the yield-bearing asset that they come from, on the curve of Notional and
-/// Pendle.</summary>
+/// <summary>
+/// Liquidity pool that trades principal tokens against their yield-bearing asset on the curve used by Notional and
+/// Pendle.
+/// </summary>
 /// <remarks>
-/// <para>The curve is that of <see cref="NotionalCurve"/>, T years before maturity; it ends where tokens are 96 % of
-/// the pool, or cost what they pay. Users, providers, arbitrageurs and breaker are those of
-/// <c>constant-product-venue</c>:</para>
+/// <para>
+/// The curve is <see cref="NotionalCurve"/> with T years to maturity. It ends where principal tokens make up 96 % of
+/// the pool or trade at face value. Noise traders, liquidity providers, arbitrageurs and the circuit breaker work as in
+/// <c>constant-product-venue</c>:
+/// </para>
 /// <code>
-/// 1 - fee(t) = (1 - fee)^T                          fee is that of a year: a part of the rate, and not of the price
-/// left       = reserveShare fee                     goes to the protocol, the rest stays in the pool
-/// quote     *= asset value(t) / asset value(t-1)    its yield, its price and slashings
-/// depth      = tokens sold in one trade that brings sqrt(1 - u) of the spot for each, as a constant product does that
-///              is as deep down to a fall by u
+/// 1 - fee(t)   = (1 - fee)^T                          the fee is annual: it applies to the rate, not the price
+/// protocol fee = reserveShare fee                     the remainder of the fee stays in the pool
+/// quote       *= asset value(t) / asset value(t-1)    reflects the asset's yield, price and slashings
+/// depth        = size of a single sale with an average price of sqrt(1 - u) times the spot. A constant-product
+///                pool gives this average price for a sale that lowers its spot by u.
 /// </code>
-/// <para>At the start half of the pool by face value are tokens. From a day before maturity on the curve is that of a
-/// day (own choice).</para>
+/// <para>
+/// Initially, principal tokens make up half of the pool by face value. During the last day before maturity and
+/// afterwards, the curve uses a time to maturity of one day (assumed).
+/// </para>
 /// <para>Source: Pendle V2, AMM white paper and MarketMathCore.sol @e8c2cca4.</para>
 /// </remarks>
 [Component("principal-token-venue", Family = "Venues")]
@@ -26,8 +32,10 @@ public sealed class PrincipalTokenVenue : Venue
 {
     private const double DayYears = 86_400 / Tick.YearSeconds;
 
-    /// <summary>Share of its tokens below which what a pool still takes is no depth: it is full.</summary>
-    private const double RoomLeast = 1e-3;
+    /// <summary>
+    /// Remaining capacity, as a share of the pool's tokens, below which the pool counts as full and reports no depth.
+    /// </summary>
+    private const double MinCapacityShare = 1e-3;
 
     private readonly Parameters _p;
 
@@ -38,58 +46,62 @@ public sealed class PrincipalTokenVenue : Venue
     /// <inheritdoc cref="PoolParameters"/>
     public sealed record Parameters : PoolParameters
     {
-        /// <summary>A fee of 0.1 % for a year to maturity; providers earn the yield of the asset besides, and ask for
-        /// no more.</summary>
+        /// <summary>
+        /// Sets a fee of 0.1 % per year to maturity. Liquidity providers also earn the asset's yield and require no
+        /// additional return.
+        /// </summary>
         public Parameters() => (Fee, Providers) = (new(0.001), new() { Hurdle = new(0) });
 
-        /// <summary>Yield at which tokens make up 90 % of the pool: beyond it there is little left to sell them
-        /// for.</summary>
+        /// <summary>
+        /// Yield at which principal tokens make up 90 % of the pool. Above it, little of the asset remains to sell them
+        /// for.
+        /// </summary>
         [Bounds(0.001, 10)] public Quantity<PerYear> YieldMax { get; init; } = new(0.3);
 
-        /// <summary>Share of the fee that leaves the pool (Pendle).</summary>
+        /// <summary>Share of the fee that goes to the protocol instead of the pool (Pendle).</summary>
         [Bounds(0, 1)] public Quantity<Fraction> ReserveShare { get; init; } = new(0.8);
     }
 
-    /// <summary>What trades with the curve.</summary>
+    /// <summary>Trading and liquidity provision on the curve.</summary>
     public LiquidityPool LiquidityPool { get; }
 
-    /// <summary>What its providers earn, and what it leaves unfilled.</summary>
+    /// <summary>Measures of liquidity providers' returns and of unfilled orders.</summary>
     public PoolReport PoolReport { get; } = new();
 
-    /// <summary>Time until the tokens pay.</summary>
+    /// <summary>Time to maturity of the principal tokens.</summary>
     public Lane<Second> TimeLeft { get; } = Lane.Input<Second>("market.timeLeft");
 
-    /// <summary>What they would be paid now: the unit of the curve.</summary>
+    /// <summary>Redemption value of a principal token if it matured now. It is the curve's unit of account.</summary>
     public Lane<UsdPerToken> FaceValue { get; } = Lane.Input<UsdPerToken>("market.faceValue");
 
-    /// <summary>Value of the asset in the pool, with its yield.</summary>
+    /// <summary>Value of the asset in the pool, including accrued yield.</summary>
     public Lane<UsdPerToken> AssetValue { get; } = Lane.Input<UsdPerToken>("market.assetValue");
 
-    /// <summary>That value at the last tick.</summary>
+    /// <summary>Value of the asset in the previous tick.</summary>
     public Lane<UsdPerToken> AssetSeen { get; } = Lane.State<UsdPerToken>(1);
 
-    /// <summary>How flat the curve is.</summary>
+    /// <summary>Pendle's scalar root. Higher values make the curve flatter.</summary>
     public Lane<Number> ScalarRoot { get; } = Lane.State<Number>(1);
 
-    /// <summary>Tokens that providers would have if nobody had traded.</summary>
+    /// <summary>Principal tokens that liquidity providers would hold if there had been no trades.</summary>
     public Lane<Token> HeldBase { get; } = Lane.State<Token>();
 
-    /// <summary>What they would have of the asset.</summary>
+    /// <summary>Value of the asset that liquidity providers would hold if there had been no trades.</summary>
     public Lane<Usd> HeldQuote { get; } = Lane.State<Usd>();
 
-    /// <summary>Yield to maturity at which the pool stands, continuous.</summary>
+    /// <summary>Continuously compounded yield to maturity implied by the pool's price.</summary>
     [Bounds(0)] public Lane<PerYear> ImpliedYield { get; } = Lane.Output<PerYear>(0, Over.Max);
 
-    /// <summary>What the asset held has gained in value in the tick.</summary>
+    /// <summary>Change in the value of the pool's asset holdings in this tick.</summary>
     public Lane<Usd> Grown { get; } = Lane.State<Usd>();
 
     protected override void Start(in Tick tick, int i)
     {
-        var (years, worth) = (Years(i), Vec.Min(Exchange.MarketPrice[i] / FaceValue[i], 1));
+        var (years, discountFactor) = (Years(i), Vec.Min(Exchange.MarketPrice[i] / FaceValue[i], 1));
         (AssetSeen[i], Grown[i]) = (AssetValue[i], 0);
-        ImpliedYield[i] = -LaneMath.Log(worth) / years;
-        ScalarRoot[i] = NotionalCurve.RootFor(1 / worth, LaneMath.Exp(_p.YieldMax * years), years);
-        Exchange.ReserveQuote[i] = HeldQuote[i] = _p.Liquidity / (1 + worth);
+        ImpliedYield[i] = -LaneMath.Log(discountFactor) / years;
+        ScalarRoot[i] = NotionalCurve.RootFor(1 / discountFactor, LaneMath.Exp(_p.YieldMax * years), years);
+        Exchange.ReserveQuote[i] = HeldQuote[i] = _p.Liquidity / (1 + discountFactor);
         Exchange.ReserveBase[i] = HeldBase[i] = Exchange.ReserveQuote[i] / FaceValue[i];
         LiquidityPool.Start(i, new Curve(this, i) { Gamma = 1 - _p.Fee });
     }
@@ -107,17 +119,23 @@ public sealed class PrincipalTokenVenue : Venue
 
     private Vec Years(int i) => Vec.Max(TimeLeft[i] / Tick.YearSeconds, DayYears);
 
-    private struct Curve(PrincipalTokenVenue own, int i) : IPoolCurve
+    private struct Curve(PrincipalTokenVenue venue, int i) : IPoolCurve
     {
-        private readonly Vec _years = own.Years(i), _face = own.FaceValue[i];
-        private NotionalCurve _curve = new(own.Exchange.ReserveBase[i], own.Exchange.ReserveQuote[i] / own.FaceValue[i],
-            own.ImpliedYield[i], own.Years(i), own.ScalarRoot[i]);
+        private readonly Vec _years = venue.Years(i), _face = venue.FaceValue[i];
+        private NotionalCurve _curve = new(
+            venue.Exchange.ReserveBase[i],
+            venue.Exchange.ReserveQuote[i] / venue.FaceValue[i],
+            venue.ImpliedYield[i],
+            venue.Years(i),
+            venue.ScalarRoot[i]);
 
-        private Vec _gamma = 1, _left = 0;
+        private Vec _gamma = 1, _protocolFees = 0;
 
         public static bool IsBounded => true;
 
-        /// <summary>Set as that of a year.</summary>
+        /// <summary>
+        /// One minus the fee. The setter takes the annual value and scales it to the time to maturity.
+        /// </summary>
         public Vec Gamma
         {
             readonly get => _gamma;
@@ -130,25 +148,25 @@ public sealed class PrincipalTokenVenue : Venue
 
         public readonly Vec Spot => _face / _curve.Exchange;
 
-        /// <summary>Tokens at which the next one would cost what it pays.</summary>
+        /// <summary>Number of tokens that can be bought before the marginal price reaches face value.</summary>
         private readonly Vec Buyable => Vec.Max(-_curve.SoldAt(1 / _gamma), 0);
 
         public readonly Vec Coins(Vec value) => value / Spot;
 
-        public readonly Vec Depth() => (Base * Spot + Quote) / own._p.Liquidity;
+        public readonly Vec Depth() => (Base * Spot + Quote) / venue._p.Liquidity;
 
         public readonly Vec LossRate(Vec sigma)
         {
             var (tokens, asset) = (_curve.Tokens, _curve.Asset);
-            return 0.5 * sigma * sigma * own.ScalarRoot[i] / _years * tokens * asset
+            return 0.5 * sigma * sigma * venue.ScalarRoot[i] / _years * tokens * asset
                 / ((tokens + asset) * (tokens / _curve.Exchange + asset));
         }
 
         public void Scale(Vec factor)
         {
             _curve.Add(_curve.Tokens * (factor - 1), _curve.Asset * (factor - 1));
-            own.HeldBase[i] *= factor;
-            own.HeldQuote[i] *= factor;
+            venue.HeldBase[i] *= factor;
+            venue.HeldQuote[i] *= factor;
         }
 
         public readonly Vec SellLimit(double share) =>
@@ -156,14 +174,14 @@ public sealed class PrincipalTokenVenue : Venue
 
         public readonly Vec BuyLimit(double share)
         {
-            var most = Vec.Min(Buyable, share * Base);
-            return most / _curve.ExchangeFor(-most) * _face / _gamma;
+            var maxTokens = Vec.Min(Buyable, share * Base);
+            return maxTokens / _curve.ExchangeFor(-maxTokens) * _face / _gamma;
         }
 
         public (Vec Out, Vec Fee) Sell(Vec sold)
         {
-            var worth = sold / _curve.ExchangeFor(sold) * _face;
-            return (_gamma * worth, Trade(sold, _gamma * worth, (1 - _gamma) * worth));
+            var value = sold / _curve.ExchangeFor(sold) * _face;
+            return (_gamma * value, Trade(sold, _gamma * value, (1 - _gamma) * value));
         }
 
         public (Vec Out, Vec Fee) Buy(Vec spent)
@@ -177,14 +195,19 @@ public sealed class PrincipalTokenVenue : Venue
 
         public readonly Mask IsOutside(Vec fair) => Arbitrage.Pays(Spot, _gamma, Vec.Min(fair, _face));
 
-        /// <summary>Arbitrageurs trade little by little, in many blocks.</summary>
+        /// <summary>
+        /// Returns the arbitrage that moves the pool to a fair price, executed in small trades over many blocks.
+        /// </summary>
         public readonly Arbitrage ArbitrageTo(Vec fair)
         {
             var isSale = fair < Spot;
             var edge = Vec.Select(isSale, _gamma * _face / fair, Vec.Max(_face / fair, 1) / _gamma);
             var (sold, price) = _curve.MoveTo(edge);
-            Vec came = Vec.Where(isSale, Vec.Max(sold, 0)), went = Vec.Where(!isSale, Vec.Max(-sold, 0));
-            return Arbitrage.At(fair, went * price * _face / _gamma, went, came, came * price * _face * _gamma);
+            var tokensIn = Vec.Where(isSale, Vec.Max(sold, 0));
+            var tokensOut = Vec.Where(!isSale, Vec.Max(-sold, 0));
+            var quoteIn = tokensOut * price * _face / _gamma;
+            var quoteOut = tokensIn * price * _face * _gamma;
+            return Arbitrage.At(fair, quoteIn, tokensOut, tokensIn, quoteOut);
         }
 
         public Vec Apply(in Arbitrage trade, Mask acts, Vec fair)
@@ -195,34 +218,34 @@ public sealed class PrincipalTokenVenue : Venue
 
         public readonly void Publish(int i, Vec market)
         {
-            own.ImpliedYield[i] = _curve.Rate;
-            own.LiquidityPool.Fee[i] = 1 - _gamma;
-            own.LiquidityPool.Tvl[i] = Base * Spot + Quote;
-            var held = own.HeldBase[i] * market + own.HeldQuote[i];
-            own.LiquidityPool.ImpermanentLoss[i] = Vec.Clamp((Base * market + Quote) / held - 1, -1.0, 0);
+            venue.ImpliedYield[i] = _curve.Rate;
+            venue.LiquidityPool.Fee[i] = 1 - _gamma;
+            venue.LiquidityPool.Tvl[i] = Base * Spot + Quote;
+            var held = venue.HeldBase[i] * market + venue.HeldQuote[i];
+            venue.LiquidityPool.ImpermanentLoss[i] = Vec.Clamp((Base * market + Quote) / held - 1, -1.0, 0);
 
-            // What passed without a trade: the asset gained or lost value, and a part of the fees left.
-            own.Exchange.QuoteIn[i] += Vec.Max(own.Grown[i], 0);
-            own.Exchange.QuoteOut[i] += Vec.Max(-own.Grown[i], 0) + _left;
-            var isFull = _curve.SoldAt(double.MaxValue) < RoomLeast * Base;
+            // Record the flows that are not trades: the change in the asset's value and the protocol's fees.
+            venue.Exchange.QuoteIn[i] += Vec.Max(venue.Grown[i], 0);
+            venue.Exchange.QuoteOut[i] += Vec.Max(-venue.Grown[i], 0) + _protocolFees;
+            var isFull = _curve.SoldAt(double.MaxValue) < MinCapacityShare * Base;
             for (var move = 0; move < LiquidityLadder.Points; move++)
             {
                 var sold = Vec.Max(_curve.SoldAt(_curve.Exchange * LiquidityLadder.SellRoots[move]), 0);
-                own.Exchange.SellDepths[move, i] = Vec.Where(!isFull, sold);
+                venue.Exchange.SellDepths[move, i] = Vec.Where(!isFull, sold);
                 var bought = Vec.Min(
                     Vec.Max(-_curve.SoldAt(_curve.Exchange / LiquidityLadder.BuyRoots[move]), 0), Buyable);
-                own.Exchange.BuyDepths[move, i] = bought / _curve.ExchangeFor(-bought) * _face;
+                venue.Exchange.BuyDepths[move, i] = bought / _curve.ExchangeFor(-bought) * _face;
             }
 
-            own.PoolReport.Depth100[i] = own.Exchange.SellDepths[LiquidityLadder.Percent, i]
+            venue.PoolReport.Depth100[i] = venue.Exchange.SellDepths[LiquidityLadder.Percent, i]
                 * Spot / LiquidityLadder.SellRoots[LiquidityLadder.Percent];
         }
 
         private Vec Trade(Vec sold, Vec paid, Vec fee)
         {
-            var left = own._p.ReserveShare * fee;
-            _left += left;
-            _curve.Trade(sold, (paid + left) / _face);
+            var protocolFee = venue._p.ReserveShare * fee;
+            _protocolFees += protocolFee;
+            _curve.Trade(sold, (paid + protocolFee) / _face);
             return fee;
         }
     }

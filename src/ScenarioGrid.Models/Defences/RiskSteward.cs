@@ -2,77 +2,84 @@ using ScenarioGrid.Models.Formulas.Pricing;
 
 namespace ScenarioGrid.Models.Defences;
 
-/// <summary>Stewards who lower the caps of lenders when less collateral could be sold, and raise them again.</summary>
+/// <summary>
+/// Risk stewards that lower lenders' caps when the market depth for the collateral falls, and raise them when it
+/// recovers.
+/// </summary>
 /// <remarks>
 /// <code>
-/// depth   = value of the tokens whose sale lowers the spot by 10 %, over that at the start
-/// wanted  = clip(depth, leastShare, 1)       share of the caps that the depth supports
-/// share'  = share (1 - largestStep)          once wanted is as low
-///         = min(share (1 + largestStep), 1)  once wanted is as high          at most one step in a minimumDelay
-/// in force  after the time that a vote takes, where the caps are left to one
+/// depth   = value of the tokens whose sale lowers the spot by 10 %, divided by its initial value
+/// target  = clip(depth, leastShare, 1)       share of the caps that the depth supports
+/// share'  = share (1 - largestStep)          if target is at or below this value
+///         = min(share (1 + largestStep), 1)  if target is at or above this value
+/// timing  : at most one step per minimumDelay. With governance, a step takes effect after the vote.
 /// </code>
-/// <para>Shapes: every lane is [paths]. What was borrowed before the cut stays: stewards limit what an attack can still
-/// take, not what a fall has done already.</para>
-/// <para>Source: Aave's automated risk stewards (steps of 30 %, 3 days apart; February 2025), which follow simulations;
-/// that they follow depth alone is an assumption.</para>
+/// <para>
+/// Existing loans are not affected by a cut. Stewards therefore limit the loss from a later attack, but not the loss
+/// from a fall that has already happened.
+/// </para>
+/// <para>
+/// Source: Aave's automated risk stewards (steps of 30 %, 3 days apart; February 2025), which are driven by
+/// simulations. This model assumes that they respond to market depth alone.
+/// </para>
 /// </remarks>
 [Component("risk-steward")]
 [Needs("lenders")]
 public sealed class RiskSteward(RiskSteward.Parameters p) : Component
 {
-    /// <summary>Point of the liquidity ladder that depth is taken from: a spot 10 % lower.</summary>
+    /// <summary>Point on the liquidity ladder at which depth is measured: 10 % below the spot price.</summary>
     private const int DepthPoint = 4;
 
     public sealed record Parameters
     {
-        /// <summary>Largest change of a cap at a time (Aave 30 %).</summary>
+        /// <summary>Maximum relative change of a cap in one step (Aave 30 %).</summary>
         [Bounds(0.01, 0.99)] public Quantity<Fraction> LargestStep { get; init; } = new(0.3);
 
-        /// <summary>Least time between two changes (Aave 3 days).</summary>
+        /// <summary>Minimum time between two changes (Aave 3 days).</summary>
         [Bounds(0, 31_536_000)] public Quantity<Second> MinimumDelay { get; init; } = new(259_200);
 
-        /// <summary>Share below which no cap is lowered (Aave 30 %).</summary>
+        /// <summary>Minimum share of its initial value to which a cap can be lowered (Aave 30 %).</summary>
         [Bounds(0, 1)] public Quantity<Fraction> LeastShare { get; init; } = new(0.3);
     }
 
-    /// <summary>Tokens in the pool whose depth is watched.</summary>
+    /// <summary>Token reserve of the monitored venue.</summary>
     public Lane<Token> Reserve { get; } = Lane.Input<Token>("venue.reserveBase");
 
-    /// <summary>1 where the venue tells its depth by a ladder and not by its reserves.</summary>
+    /// <summary>1 if the venue reports its depth as a liquidity ladder instead of as reserves.</summary>
     public Lane<Number> Curve { get; } = Lane.Input<Number>("venue.curve");
 
-    /// <summary>Tokens that lower the spot to the points of the ladder.</summary>
+    /// <summary>Tokens that must be sold to lower the spot price to each point on the ladder.</summary>
     public Lane<Token> Depths { get; } = Lane.Input<Token>("venue.sellDepths", rows: LiquidityLadder.Points);
 
-    /// <summary>Spot of the venue.</summary>
+    /// <summary>Spot price of the venue.</summary>
     public Lane<UsdPerToken> Spot { get; } = Lane.Input<UsdPerToken>("venue.spot");
 
-    /// <summary>Time that a decision takes where it is left to a vote.</summary>
+    /// <summary>Time that governance needs to approve a change, or 0 if no vote is required.</summary>
     public Lane<Second> DecisionTime { get; } = Lane.Input<Second>("governance.decisionTime", absent: 0);
 
-    /// <summary>Share that was decided on.</summary>
+    /// <summary>Share of the caps set by the latest decision.</summary>
     public Lane<Fraction> Decided { get; } = Lane.State<Fraction>(1);
 
-    /// <summary>Time until it is in force.</summary>
+    /// <summary>Time until the latest decision takes effect.</summary>
     public Lane<Second> Pending { get; } = Lane.State<Second>();
 
-    /// <summary>Value of those that lowered the spot as far at the start.</summary>
+    /// <summary>Initial market depth in dollars.</summary>
     public Lane<Usd> DepthStart { get; } = Lane.State<Usd>();
 
     /// <summary>Time until the caps may be changed again.</summary>
     public Lane<Second> Wait { get; } = Lane.State<Second>();
 
-    /// <summary>Multiple of each supply cap.</summary>
+    /// <summary>Multiplier applied to each supply cap.</summary>
     public LaneList<Number> SupplyCaps { get; } = Lane.Pushes<Number>("lenders.supplyCapMultiple", neutral: 1);
 
-    /// <summary>Multiple of each borrow cap.</summary>
+    /// <summary>Multiplier applied to each borrow cap.</summary>
     public LaneList<Number> BorrowCaps { get; } = Lane.Pushes<Number>("lenders.borrowCapMultiple", neutral: 1);
 
-    /// <summary>Share of the caps that is left; the smallest as a measure.</summary>
+    /// <summary>Current caps as a share of their initial values. The measure is the minimum over time.</summary>
     [Called("share of the caps left")] [Bounds(0, 1)]
     public Lane<Fraction> Share { get; } = Lane.Output<Fraction>(1, Over.Min);
 
-    /// <summary>Changes of the caps.</summary>
+    /// <summary>Number of changes to the caps.</summary>
     [Bounds(0)] public Lane<Count> Changes { get; } = Lane.Output<Count>(0, Over.Total);
 
     protected override void Start(in Tick tick, int i) => DepthStart[i] = Depth(i);
@@ -82,10 +89,11 @@ public sealed class RiskSteward(RiskSteward.Parameters p) : Component
         Wait[i] = Vec.Max(Wait[i] - tick.Seconds, 0);
         Pending[i] = Vec.Max(Pending[i] - tick.Seconds, 0);
         Enforce(i);
-        var wanted = Vec.Clamp(Depth(i) / Vec.Max(DepthStart[i], 1e-12), p.LeastShare, 1);
+        var target = Vec.Clamp(Depth(i) / Vec.Max(DepthStart[i], 1e-12), p.LeastShare, 1);
         Vec lower = Share[i] * (1 - p.LargestStep), higher = Vec.Min(Share[i] * (1 + p.LargestStep), 1);
-        Mask may = (Wait[i] <= 0) & (Pending[i] <= 0), cuts = may & (wanted <= lower), raises = may
-            & (wanted >= higher) & (Share[i] < 1);
+        var canChange = (Wait[i] <= 0) & (Pending[i] <= 0);
+        var cuts = canChange & (target <= lower);
+        var raises = canChange & (target >= higher) & (Share[i] < 1);
         Decided[i] = Vec.Select(cuts, lower, Vec.Select(raises, higher, Decided[i]));
         Pending[i] = Vec.Select(cuts | raises, DecisionTime[i], Pending[i]);
         Enforce(i);

@@ -1,23 +1,31 @@
 namespace ScenarioGrid.Models.Defences;
 
-/// <summary>How much service a system still gives while it is struck, how long it takes to be back, and how far a
-/// failure spreads.</summary>
+/// <summary>
+/// Resilience measures of a system: its service level during a shock, its recovery time, and how far a failure spreads.
+/// </summary>
 /// <remarks>
-/// <para>Per path and tick of h seconds, for each part of the system; 0 marks its value after the first tick:</para>
+/// <para>
+/// The tick lasts h seconds. Each monitored part of the system has a service level, and the suffix 0 marks a value
+/// after the first tick:
+/// </para>
 /// <code>
-/// part    = min(is up, price is fresh and accurate, share answered, backing, 1 - haircut,
-///               depth / (depthNeeded depth0),  (wait0 + patience) / wait)     of what it tells, and at most 1
-/// q       = least part                                                        the service level
+/// part    = min(1, is up, price is fresh and accurate, share answered, backing, 1 - haircut,
+///               depth / (depthNeeded depth0),  (wait0 + patience) / wait)     using the outputs that the part has
+/// q       = minimum over all parts                                            the system's service level
 /// lost    = sum (1 - q) h                                                     the area above the curve of q
-/// a loss begins where q &lt; fullService, and has ended when q &gt;= fullService has lasted for hold
-/// spread  = (parts that fell below failure - 1) / (parts - 1)                 once one has
+/// an outage starts when q &lt; fullService, and ends once q &gt;= fullService has lasted for hold
+/// spread  = (parts that fell below failure - 1) / (parts - 1)                 once at least one has failed
 /// </code>
-/// <para>Shapes: every lane is [paths]. Shocks that overlap make one loss: what comes back between them for less than
-/// hold is not back. A loss that has not ended with the scenario is endless, so that no limit is kept by a system that
-/// is still down.</para>
-/// <para>Source: Bruneau et al., "A framework to quantitatively assess and enhance the seismic resilience of
-/// communities", Earthquake Spectra 19 (2003): depth, area and time of a loss; what counts as service of each part is
-/// an own choice.</para>
+/// <para>
+/// Overlapping shocks count as one outage, because a recovery shorter than hold is ignored. An outage that has not
+/// ended by the end of the scenario has an infinite recovery time, so a system that is still down cannot pass a limit
+/// on recovery time.
+/// </para>
+/// <para>
+/// Source: Bruneau et al., "A framework to quantitatively assess and enhance the seismic resilience of communities",
+/// Earthquake Spectra 19 (2003), for the depth, area and duration of an outage. The definition of service for each part
+/// is specific to this model.
+/// </para>
 /// </remarks>
 [Component("service-level")]
 [Needs("parts")]
@@ -25,24 +33,26 @@ public sealed class ServiceLevel(ServiceLevel.Parameters p) : Component
 {
     public sealed record Parameters
     {
-        /// <summary>Service level from which on the system counts as back.</summary>
+        /// <summary>Service level at or above which the system counts as recovered.</summary>
         [Bounds(0.01, 1)] public Quantity<Fraction> FullService { get; init; } = new(0.95);
 
-        /// <summary>How long it must stay there.</summary>
+        /// <summary>Time for which the service level must stay at or above fullService to end an outage.</summary>
         [Bounds(0, 31_536_000)] public Quantity<Second> Hold { get; init; } = new(3600);
 
-        /// <summary>Share of its depth at the start that a venue needs to serve in full (own assumption).</summary>
+        /// <summary>Share of its initial depth that a venue needs for full service (assumed, not calibrated).</summary>
         [Bounds(0.01, 1)] public Quantity<Fraction> DepthNeeded { get; init; } = new(0.5);
 
-        /// <summary>How much longer than at the start a transfer may take and still be in time (own
-        /// assumption).</summary>
+        /// <summary>
+        /// Additional delay, beyond the initial one, that a transfer may have and still count as on time (assumed, not
+        /// calibrated).
+        /// </summary>
         [Bounds(1, 31_536_000)] public Quantity<Second> Patience { get; init; } = new(3600);
 
         /// <summary>Service level below which a part has failed.</summary>
         [Bounds(0, 1)] public Quantity<Fraction> Failure { get; init; } = new(0.5);
     }
 
-    /// <summary>1 while a chain makes blocks, a venue takes orders, or a host answers.</summary>
+    /// <summary>1 while a chain produces blocks, a venue accepts orders, or a host responds.</summary>
     public LaneList<Fraction> IsUp { get; } = Lane.Inputs<Fraction>("parts.isUp?", absent: 1);
 
     /// <summary>1 while the price of an oracle is up to date.</summary>
@@ -54,43 +64,48 @@ public sealed class ServiceLevel(ServiceLevel.Parameters p) : Component
     /// <summary>Share of requests that are answered.</summary>
     public LaneList<Fraction> Availability { get; } = Lane.Inputs<Fraction>("parts.availability?", absent: 1);
 
-    /// <summary>What is held for each dollar of claims.</summary>
+    /// <summary>Assets held per dollar of claims.</summary>
     public LaneList<Fraction> Backing { get; } = Lane.Inputs<Fraction>("parts.backing?", absent: 1);
 
-    /// <summary>Share that those whose money it is have lost.</summary>
+    /// <summary>Share of their funds that users have lost.</summary>
     public LaneList<Fraction> Haircut { get; } = Lane.Inputs<Fraction>("parts.haircut?", absent: 0);
 
-    /// <summary>Time until what is asked for now is done.</summary>
+    /// <summary>Time to complete a request made now.</summary>
     public LaneList<Second> Delay { get; } = Lane.Inputs<Second>("parts.delay?", absent: 0);
 
-    /// <summary>Time until that is final.</summary>
+    /// <summary>Additional time until a completed request is final.</summary>
     public LaneList<Second> FinalityDelay { get; } = Lane.Inputs<Second>("parts.finalityDelay?", absent: 0);
 
-    /// <summary>Value that can be sold within 1 %, as most venues tell it.</summary>
+    /// <summary>Value that can be sold within 1 % of the price, for venues that publish it as depth100.</summary>
     public LaneList<Usd> Depth100 { get; } = Lane.Inputs<Usd>("parts.depth100?", absent: 0);
 
-    /// <summary>The same, as others do.</summary>
+    /// <summary>Value that can be sold within 1 % of the price, for venues that publish it as depth.</summary>
     public LaneList<Usd> Depth { get; } = Lane.Inputs<Usd>("parts.depth?", absent: 0);
 
     /// <summary>Depth of each part after the first tick.</summary>
     public LaneList<Usd> DepthStart { get; } = Lane.Outputs<Usd>("parts", Over.None);
 
-    /// <summary>Time that each part took then.</summary>
+    /// <summary>Delay of each part after the first tick.</summary>
     public LaneList<Second> WaitStart { get; } = Lane.Outputs<Second>("parts", Over.None);
 
-    /// <summary>Service level of each part; its mean over time as a measure.</summary>
+    /// <summary>Service level of each part. The measure is its mean over time.</summary>
     [Called("service")] [Bounds(0, 1)]
     public LaneList<Fraction> PartLevel { get; } = Lane.Outputs<Fraction>("parts", Over.Mean);
 
-    /// <summary>1 from the tick on in which a part fails: its mean is the chance of that.</summary>
+    /// <summary>1 once a part has failed. Its mean is the probability of failure.</summary>
     [Called("a failure", IsEvent = true)] [Bounds(0, 1)]
     public LaneList<Fraction> HasFailed { get; } = Lane.Outputs<Fraction>("parts", Over.Final);
 
-    /// <summary>Service level of the system, that of its weakest part; the lowest as a measure.</summary>
+    /// <summary>
+    /// Service level of the system, which is that of its weakest part. The measure is its minimum over time.
+    /// </summary>
     [Called("lowest service level")] [Bounds(0, 1)]
     public Lane<Fraction> Level { get; } = Lane.Output<Fraction>(1, Over.Min);
 
-    /// <summary>Service lost, in time without any: an hour at half the service is half an hour.</summary>
+    /// <summary>
+    /// Lost service, expressed as the equivalent time of a full outage. One hour at half service counts as half an
+    /// hour.
+    /// </summary>
     [Called("service lost")] [Bounds(0)]
     public Lane<Second> Lost { get; } = Lane.Output<Second>(0, Over.Total);
 
@@ -98,54 +113,58 @@ public sealed class ServiceLevel(ServiceLevel.Parameters p) : Component
     [Called("time below full service")] [Bounds(0)]
     public Lane<Second> LowTime { get; } = Lane.Output<Second>(0, Over.Total);
 
-    /// <summary>Time from the beginning of the longest loss until service was back to stay; 0 where nothing was lost,
-    /// infinite where it is not back at the end.</summary>
+    /// <summary>
+    /// Time from the start of the longest outage to a lasting recovery. It is 0 if there was no outage, and infinite if
+    /// service has not recovered by the end of the run.
+    /// </summary>
     [Called("time until service is back")] [EndlessWith(nameof(IsLow))] [Bounds(0)]
     public Lane<Second> RecoveryTime { get; } = Lane.Output<Second>(0, Over.Final);
 
-    /// <summary>1 while a loss lasts: at the end its mean is the chance that service is not back.</summary>
+    /// <summary>
+    /// 1 during an outage. Its mean at the end of the run is the probability that service has not recovered.
+    /// </summary>
     [Called("service that is not back", IsEvent = true)] [Bounds(0, 1)]
     public Lane<Fraction> IsLow { get; } = Lane.Output<Fraction>(0, Over.Final);
 
-    /// <summary>Parts that have failed.</summary>
+    /// <summary>Number of parts that have failed.</summary>
     [Bounds(0)] public Lane<Count> Failures { get; } = Lane.Output<Count>(0, Over.Final);
 
-    /// <summary>Share of the other parts that failed with the first or after it.</summary>
+    /// <summary>Share of the other parts that failed together with or after the first one.</summary>
     [Called("spread of a failure")] [OnlyWith(nameof(Failures))] [Bounds(0, 1)]
     public Lane<Fraction> Spread { get; } = Lane.Output<Fraction>(0, Over.Final);
 
-    /// <summary>Time since the loss began that lasts.</summary>
+    /// <summary>Time since the current outage started.</summary>
     public Lane<Second> LossTime { get; } = Lane.State<Second>();
 
     /// <summary>Time since service was last below full.</summary>
     public Lane<Second> FullTime { get; } = Lane.State<Second>();
 
-    /// <summary>Longest loss that has ended.</summary>
+    /// <summary>Duration of the longest outage that has ended.</summary>
     public Lane<Second> LongestLoss { get; } = Lane.State<Second>();
 
     protected override void Step(in Tick tick, int i)
     {
-        Vec least = 1, failures = 0;
+        Vec minLevel = 1, failures = 0;
         for (var part = 0; part < PartLevel.Count; part++)
         {
             var level = PartLevel[part][i] = LevelOf(tick, part, i);
-            least = Vec.Min(least, level);
+            minLevel = Vec.Min(minLevel, level);
             HasFailed[part][i] = Vec.Select(level < p.Failure, 1, HasFailed[part][i]);
             failures += HasFailed[part][i];
         }
 
-        Level[i] = least;
+        Level[i] = minLevel;
         Failures[i] = failures;
         Spread[i] = Vec.Max(failures - 1, 0) / Math.Max(PartLevel.Count - 1, 1);
 
-        var isFull = least >= p.FullService;
-        Lost[i] = (1 - least) * tick.Seconds;
+        var isFull = minLevel >= p.FullService;
+        Lost[i] = (1 - minLevel) * tick.Seconds;
         LowTime[i] = Vec.Where(!isFull, tick.Seconds);
         LossTime[i] = Vec.Where(!isFull | (LossTime[i] > 0), LossTime[i] + tick.Seconds);
         FullTime[i] = Vec.Where(isFull, FullTime[i] + tick.Seconds);
-        var isBack = isFull & (FullTime[i] >= p.Hold);
-        LongestLoss[i] = Vec.Select(isBack, Vec.Max(LongestLoss[i], LossTime[i] - FullTime[i]), LongestLoss[i]);
-        LossTime[i] = Vec.Where(!isBack, LossTime[i]);
+        var hasRecovered = isFull & (FullTime[i] >= p.Hold);
+        LongestLoss[i] = Vec.Select(hasRecovered, Vec.Max(LongestLoss[i], LossTime[i] - FullTime[i]), LongestLoss[i]);
+        LossTime[i] = Vec.Where(!hasRecovered, LossTime[i]);
         IsLow[i] = (LossTime[i] > 0).AsOne();
         RecoveryTime[i] = Vec.Max(LongestLoss[i], LossTime[i]);
     }

@@ -207,7 +207,8 @@ public sealed class CdpLending(CdpLending.Parameters p) : Component
         var sellable = FixedSpread.SellableAtProfit(context.Price, bonus * keeperShare / costPerDollar, depth.Base,
             depth.Quote, 1 - Loans.Liquidators.Sales.Fee[i]);
         var byProfit = (sellable - context.Sold) / (maxSeizure * keeperShare);
-        var maxShare = Vec.Min(byProfit, Vec.Min(capital / maxRepayment, context.Slots * position.Size / position.Debt));
+        var byBlockSpace = context.Slots * position.Size / position.Debt;
+        var maxShare = Vec.Min(byProfit, Vec.Min(capital / maxRepayment, byBlockSpace));
         var liquidatedShare = Vec.Where(allowed, Vec.Clamp(maxShare, 0, 1));
 
         // Setting the balances to exactly zero excludes the cohort from all later ticks.

@@ -3,23 +3,30 @@ using ScenarioGrid.Models.Parts.Prices;
 
 namespace ScenarioGrid.Models.Margin;
 
-/// <summary>Perpetual positions that open and close at an oracle's price against a pool of liquidity, which pays
-/// winners and earns what losers leave.</summary>
+/// <summary>
+/// GMX-style perpetual futures that open and close at the oracle price against a liquidity pool. The pool pays traders'
+/// profits and receives their losses.
+/// </summary>
 /// <remarks>
-/// <para>On each side, long and short, q tokens were opened for C dollars; P is the price of the oracle:</para>
+/// <para>
+/// Each side, long and short, holds q tokens that were opened for C dollars. P is the oracle price, M the market price,
+/// which P follows with a lag, and h the tick length:
+/// </para>
 /// <code>
-/// asked     = volume exp(-fee / feeTolerance) h exp(burst Z - burst^2 / 2) / 2 a side, more of it long after a rise
-/// opened    = min(asked, cap - C, reserveFactor pool - q P) where the price is accepted
-/// closed    = share 1 - exp(-h / holdingTime) of each side, at P; all of it once its loss is its margin
-/// profit    = q P - C of longs, C - q P of shorts; a loss is at most the margin C / leverage
-/// sniped    = min(informedVolume h, cap) (|M / P - 1| - 2 fee)+           M: price of the market, which P follows late
-/// pool'     = pool + fee (opened + closed) + borrowFee q P h - profits paid - sniped - what manipulators take
+/// demand    = volume exp(-fee / feeTolerance) h exp(burst Z - burst^2 / 2) / 2 per side, more long after a rise
+/// opened    = min(demand, cap - C, reserveFactor pool - q P) while the price is accepted
+/// closed    = the share 1 - exp(-h / holdingTime) of each side at P, or all of it once the loss reaches its margin
+/// profit    = q P - C for longs and C - q P for shorts, with losses capped at the margin C / leverage
+/// arbitrage = min(informedVolume h, cap) (|M / P - 1| - 2 fee)+           profit from latency arbitrage
+/// pool'     = pool + fee (opened + closed) + borrowFee q P h - profits paid - arbitrage - manipulators' profit
 /// </code>
-/// <para>A pool that cannot pay all claims of a tick pays the same share of each. The rest counts as unpaid.</para>
+/// <para>If the pool cannot pay all claims in a tick, it pays them pro rata. The remainder counts as unpaid.</para>
 /// <para>Traders follow the trend of M, and the measures value open positions at M.</para>
-/// <para>Nobody trades with anybody, and the price does not answer: who moves it elsewhere is paid here. Sources: GMX
-/// v2 (open interest against a pool, borrowing fee 0.2 a year at full use, fee of 5 to 7 bps); Synthetix. Volume and
-/// holding time: own assumptions.</para>
+/// <para>
+/// Traders trade only with the pool and have no price impact, so the pool pays an attacker that moves the price
+/// elsewhere. Sources: GMX v2 (open interest against a pool, borrowing fee of 0.2 per year at full utilisation, trading
+/// fee of 5 to 7 bps); Synthetix. Volume and holding time are assumed, not calibrated.
+/// </para>
 /// </remarks>
 [Component("pool-perpetuals")]
 [SameInstance("market", "oracle/market")]
@@ -29,53 +36,59 @@ public sealed class PoolPerpetuals(PoolPerpetuals.Parameters p) : Component
 
     private readonly double _volume = p.Volume * LaneMath.Exp(-p.TradeFee / p.FeeTolerance);
 
-    private double _closing, _kept;
+    private double _closedShare, _trendDecay;
 
     public sealed record Parameters
     {
-        /// <summary>The check of the oracle price.</summary>
+        /// <summary>Validity check of the oracle price.</summary>
         public PriceCheckParameters PriceCheck { get; init; } = new();
 
-        /// <summary>Money of the providers at the start.</summary>
+        /// <summary>Initial capital of the liquidity pool.</summary>
         [Bounds(1e3, 1e12)] public Quantity<Usd> Pool { get; init; } = new(100e6);
 
-        /// <summary>Maximum size of each side. Positions count at the value for which they were opened, as in GMX v2,
-        /// so a change of the oracle price does not fill the cap.</summary>
+        /// <summary>
+        /// Maximum open interest on each side. Positions count at their entry value, as in GMX v2, so a change in the
+        /// oracle price does not use up the cap.
+        /// </summary>
         [Bounds(0, 1e12)] public Quantity<Usd> OpenInterestCap { get; init; } = new(30e6);
 
-        /// <summary>Share of the pool that each side may be worth.</summary>
+        /// <summary>Maximum value of each side as a share of the pool.</summary>
         [Bounds(0, 5)] public Quantity<Fraction> ReserveFactor { get; init; } = new(0.95);
 
-        /// <summary>Mean value that traders want to open where that is free.</summary>
+        /// <summary>Mean value of the positions that traders would open if there were no fee.</summary>
         [Bounds(0, 1e7)] public Quantity<UsdPerSecond> Volume { get; init; } = new(50e6 / 86_400);
 
-        /// <summary>Fee at which a third of them is left (own assumption).</summary>
+        /// <summary>
+        /// Trading fee at which demand falls to 1/e, about a third, of its fee-free level (assumed, not calibrated).
+        /// </summary>
         [Bounds(1e-5, 1)] public Quantity<Fraction> FeeTolerance { get; init; } = new(0.002);
 
-        /// <summary>Standard deviation of the log of what they want in a tick.</summary>
+        /// <summary>Standard deviation of the logarithm of demand in a tick.</summary>
         [Bounds(0, 3)] public Quantity<Number> Burst { get; init; } = new(0.5);
 
-        /// <summary>How much more of it is long after a rise of the price in a day, and short after a fall.</summary>
+        /// <summary>Sensitivity of the long share of demand to the price trend over about one day.</summary>
         [Bounds(0, 20)] public Quantity<Number> Momentum { get; init; } = new(3);
 
         /// <summary>Mean time until a position is closed.</summary>
         [Bounds(60, 31_536_000)] public Quantity<Second> HoldingTime { get; init; } = new(43_200);
 
-        /// <summary>Value of a position over its margin.</summary>
+        /// <summary>Value of a position divided by its margin.</summary>
         [Bounds(1, 100)] public Quantity<Number> Leverage { get; init; } = new(10);
 
-        /// <summary>What those open who see the market before the oracle does, where that pays (own
-        /// assumption).</summary>
+        /// <summary>
+        /// Volume traded by latency arbitrageurs, who see the market price before the oracle does, whenever it is
+        /// profitable (assumed, not calibrated).
+        /// </summary>
         [Bounds(0, 1e7)] public Quantity<UsdPerSecond> InformedVolume { get; init; } = new(200e6 / 86_400);
 
-        /// <summary>Fee on opening and on closing.</summary>
+        /// <summary>Fee for opening or closing a position.</summary>
         [Bounds(0, 0.05)] public Quantity<Fraction> TradeFee { get; init; } = new(0.0006);
 
-        /// <summary>What open positions pay the pool.</summary>
+        /// <summary>Borrowing fee that open positions pay to the pool.</summary>
         [Bounds(0, 10)] public Quantity<PerYear> BorrowFee { get; init; } = new(0.15);
     }
 
-    /// <summary>Price of the oracle.</summary>
+    /// <summary>Oracle price at which positions open and close.</summary>
     public Lane<UsdPerToken> OraclePrice { get; } = Lane.Input<UsdPerToken>("oracle.price");
 
     public PriceCheck PriceCheck { get; } = new(p.PriceCheck);
@@ -84,72 +97,78 @@ public sealed class PoolPerpetuals(PoolPerpetuals.Parameters p) : Component
 
     public ForcedClosures ForcedClosures { get; } = new();
 
-    /// <summary>1 while the chain makes blocks.</summary>
+    /// <summary>1 while the chain produces blocks.</summary>
     public Lane<Fraction> ChainIsUp { get; } = Lane.Input<Fraction>("chain.isUp", absent: 1);
 
-    /// <summary>From 0.5 on nobody opens or closes anything.</summary>
+    /// <summary>Pause flag. At 0.5 or above, no position can be opened or closed.</summary>
     public Lane<Fraction> Halted { get; } = Lane.Dial<Fraction>(0);
 
-    /// <summary>Multiple of the cap.</summary>
+    /// <summary>Multiplier applied to the open interest cap.</summary>
     [Scales("openInterestCap")] public Lane<Number> CapMultiple { get; } = Lane.Dial<Number>(1);
 
-    /// <summary>What those take whose position settles at a price that they have moved.</summary>
+    /// <summary>Profit that attackers claim on positions that settle at a manipulated price.</summary>
     public Lane<Usd> AttackGain { get; } = Lane.Inbox<Usd>();
 
-    /// <summary>Tokens of each side.</summary>
+    /// <summary>Size of each side in tokens.</summary>
     public Lane<Token> Size { get; } = Lane.State<Token>(0, 2);
 
-    /// <summary>Dollars that they were opened for.</summary>
+    /// <summary>Entry value of each side.</summary>
     public Lane<Usd> Entry { get; } = Lane.State<Usd>(0, 2);
 
-    /// <summary>Log of the price that a day forgets.</summary>
+    /// <summary>Price trend: the sum of log returns, exponentially weighted with a time constant of one day.</summary>
     public Lane<Number> Trend { get; } = Lane.State<Number>();
 
-    /// <summary>Market price of the last tick.</summary>
+    /// <summary>Market price in the previous tick.</summary>
     public Lane<UsdPerToken> PriceLast { get; } = Lane.State<UsdPerToken>(1);
 
-    /// <summary>Money of the providers.</summary>
+    /// <summary>Capital of the liquidity pool.</summary>
     [Reserve] [Holds("usd")] [Bounds(0)] public Lane<Usd> Pool { get; } = Lane.Output<Usd>(0, Over.Min);
 
-    /// <summary>What traders, on balance, paid the pool in the tick.</summary>
+    /// <summary>Net amount that traders paid to the pool in this tick.</summary>
     [Enters("usd")] public Lane<Usd> Earned { get; } = Lane.State<Usd>();
 
-    /// <summary>Most that may be open on a side: what somebody who waits for others to close can hold.</summary>
+    /// <summary>
+    /// Maximum open interest per side. A single trader can hold this much after the others have closed.
+    /// </summary>
     [Bounds(0)] public Lane<Usd> Room { get; } = Lane.Output<Usd>();
 
-    /// <summary>Fee on opening and on closing.</summary>
+    /// <summary>Fee for opening or closing a position.</summary>
     [Bounds(0, 0.05)] public Lane<Fraction> Fee { get; } = Lane.Output<Fraction>(p.TradeFee);
 
     /// <summary>Market value of the larger side.</summary>
     [Bounds(0)] public Lane<Usd> OpenInterest { get; } = Lane.Output<Usd>(0, Over.Mean);
 
-    /// <summary>Share of the starting pool that is lost if all positions close at the market price. It is at most 1;
-    /// a negative value is a gain.</summary>
-    [Called("loss of providers")]
+    /// <summary>
+    /// Share of the initial pool that is lost if all positions close at the market price. It is at most 1, and a
+    /// negative value is a gain.
+    /// </summary>
+    [Called("liquidity providers' loss")]
     public Lane<Fraction> ProviderLoss { get; } = Lane.Output<Fraction>(0, Over.Final);
 
-    /// <summary>Value that traders wanted to open.</summary>
+    /// <summary>Value of the positions that traders requested to open.</summary>
     [Bounds(0)] public Lane<Usd> Asked { get; } = Lane.Output<Usd>(0, Over.Total);
 
-    /// <summary>Share of it that the caps refused.</summary>
-    [Called("share of trades refused")] [MeanOver(nameof(Asked))]
+    /// <summary>Share of the requested volume that was rejected because of the caps.</summary>
+    [Called("share of trades rejected")] [MeanOver(nameof(Asked))]
     [Bounds(0, 1)] public Lane<Fraction> RefusedShare { get; } = Lane.Output<Fraction>(0, Over.Mean);
 
     /// <summary>Fees that the pool earned.</summary>
     [Bounds(0)] public Lane<Usd> Fees { get; } = Lane.Output<Usd>(0, Over.Total);
 
-    /// <summary>Value that the pool paid to traders who moved the price.</summary>
+    /// <summary>Value that the pool paid to traders who manipulated the price.</summary>
     [Harm] [Called("value taken by manipulation")]
     [Bounds(0)] public Lane<Usd> Manipulated { get; } = Lane.Output<Usd>(0, Over.Final);
 
-    /// <summary>Value that the pool paid to traders who knew the price before the oracle did.</summary>
-    [Harm] [Called("value taken off a late price")]
+    /// <summary>
+    /// Value that the pool paid to latency arbitrageurs, who saw the market price before the oracle did.
+    /// </summary>
+    [Harm] [Called("loss to latency arbitrage")]
     [Bounds(0)] public Lane<Usd> Sniped { get; } = Lane.Output<Usd>(0, Over.Total);
 
     /// <summary>Profits that the pool could not pay.</summary>
     [Harm] [Bounds(0)] public Lane<Usd> Unpaid { get; } = Lane.Output<Usd>(0, Over.Final);
 
-    /// <summary>Those profits over what the pool had and lacked.</summary>
+    /// <summary>Unpaid profits divided by the sum of the initial pool and the unpaid profits.</summary>
     [Bounds(0, 1)] public Lane<Fraction> Haircut { get; } = Lane.Output<Fraction>();
 
     protected override void Start(in Tick tick, int i)
@@ -161,15 +180,15 @@ public sealed class PoolPerpetuals(PoolPerpetuals.Parameters p) : Component
 
     protected override void Begin(in Tick tick)
     {
-        _closing = -LaneMath.Expm1(-tick.Seconds / p.HoldingTime);
-        _kept = LaneMath.Exp(-tick.Seconds / 86_400);
+        _closedShare = -LaneMath.Expm1(-tick.Seconds / p.HoldingTime);
+        _trendDecay = LaneMath.Exp(-tick.Seconds / 86_400);
     }
 
     protected override void Step(in Tick tick, int i)
     {
         var price = OraclePrice[i];
         var marketPrice = Valuation.MarketPrice(price, i);
-        Trend[i] = Trend[i] * _kept + LaneMath.Log(marketPrice / PriceLast[i]);
+        Trend[i] = Trend[i] * _trendDecay + LaneMath.Log(marketPrice / PriceLast[i]);
         PriceLast[i] = marketPrice;
         PriceCheck.Update(tick, i);
         ForcedClosures.Reset(i);
@@ -179,29 +198,30 @@ public sealed class PoolPerpetuals(PoolPerpetuals.Parameters p) : Component
         var longs = Vec.Clamp(0.5 + p.Momentum * Trend[i], 0, 1);
 
         (Asked[i], Fees[i]) = (Vec.Where(isOpen, wanted), 0);
-        Vec paid = 0, refused = 0;
+        Vec paid = 0, rejected = 0;
         for (var side = Long; side <= Short; side++)
         {
             var isWiped = isOpen & (GainOf(i, side, price) <= Entry[side, i] / -p.Leverage);
             var marketEquity = GainOf(i, side, marketPrice) + Entry[side, i] / p.Leverage;
             ForcedClosures.Record(Vec.Where(isWiped, Size[side, i] * marketPrice), marketEquity, marketEquity > 0, i);
-            paid += Close(i, side, price, Vec.Select(isWiped, 1, Vec.Where(isOpen, _closing)));
-            var asked = Asked[i] * (side == Long ? longs : 1 - longs);
-            var opened = Vec.Min(asked, RoomOf(i, side));
-            refused += asked - opened;
+            paid += Close(i, side, price, Vec.Select(isWiped, 1, Vec.Where(isOpen, _closedShare)));
+            var requested = Asked[i] * (side == Long ? longs : 1 - longs);
+            var opened = Vec.Min(requested, RoomOf(i, side));
+            rejected += requested - opened;
             Size[side, i] += opened / price;
             Entry[side, i] += opened;
             Fees[i] += opened * p.TradeFee + Size[side, i] * price * (p.BorrowFee * tick.Years);
         }
 
-        var late = Vec.Abs(marketPrice / price - 1) - 2 * p.TradeFee;
-        var sniperProfit = Vec.Where(isOpen, Vec.Min(p.InformedVolume * tick.Seconds, Most(i)) * Vec.Max(late, 0));
-        RefusedShare[i] = Vec.Where(Asked[i] > 0, Vec.Min(refused / Asked[i], 1));
-        Settle(i, paid, sniperProfit);
+        var arbitrageMargin = Vec.Abs(marketPrice / price - 1) - 2 * p.TradeFee;
+        var arbitrageVolume = Vec.Min(p.InformedVolume * tick.Seconds, Most(i));
+        var arbitrageProfit = Vec.Where(isOpen, arbitrageVolume * Vec.Max(arbitrageMargin, 0));
+        RefusedShare[i] = Vec.Where(Asked[i] > 0, Vec.Min(rejected / Asked[i], 1));
+        Settle(i, paid, arbitrageProfit);
         Publish(i, marketPrice);
     }
 
-    /// <summary>Closes a share of a side; what the pool pays for it.</summary>
+    /// <summary>Closes a share of one side and returns the traders' profit, which the pool must pay.</summary>
     private Vec Close(int i, int side, Vec price, Vec share)
     {
         var profit = share * ProfitOf(i, side, price);
@@ -221,15 +241,15 @@ public sealed class PoolPerpetuals(PoolPerpetuals.Parameters p) : Component
         Vec.Max(GainOf(i, side, price), Entry[side, i] / -p.Leverage);
 
     /// <summary>Pays the profits of a tick as far as the pool can, and records what was paid.</summary>
-    private void Settle(int i, Vec traderProfit, Vec sniperProfit)
+    private void Settle(int i, Vec traderProfit, Vec arbitrageProfit)
     {
-        var due = traderProfit + sniperProfit + AttackGain[i] - Fees[i];
+        var due = traderProfit + arbitrageProfit + AttackGain[i] - Fees[i];
         var payout = Vec.Min(due, Pool[i]);
         var unpaid = due - payout;
-        var claims = Vec.Max(traderProfit, 0) + sniperProfit + AttackGain[i];
+        var claims = Vec.Max(traderProfit, 0) + arbitrageProfit + AttackGain[i];
         var paidShare = Vec.Max(1 - Vec.Where(unpaid > 0, unpaid / claims), 0);
         Unpaid[i] += unpaid;
-        Sniped[i] = sniperProfit * paidShare;
+        Sniped[i] = arbitrageProfit * paidShare;
         Manipulated[i] += AttackGain[i] * paidShare;
         Pool[i] -= payout;
         Earned[i] = -payout;

@@ -6,38 +6,47 @@ using ScenarioGrid.Models.Parts.Trading;
 
 namespace ScenarioGrid.Models.Margin;
 
-/// <summary>Exchange of options and perpetuals that takes margin by leg, by account, or by the worst of many scenarios
-/// of the whole portfolio.</summary>
+/// <summary>
+/// Exchange for options and perpetuals that computes margin per leg, per account, or from the worst of a set of stress
+/// scenarios for the whole portfolio.
+/// </summary>
 /// <remarks>
-/// <para>E is the equity of an account at the oracle price and V that at the market price (see
-/// <see cref="OptionAccounts"/>), M its maintenance margin by <see cref="OptionMargin"/>:</para>
+/// <para>
+/// E is the equity of an account at the oracle price and V its equity at the market price (see
+/// <see cref="OptionAccounts"/>). M is its maintenance margin, computed by <see cref="OptionMargin"/>:
+/// </para>
 /// <code>
-/// isolated    options and perpetuals of one owner are two accounts
-/// E below M   a slice f of account and positions goes to liquidators, who pay
-///             f V - discount f M - what hedging the slice costs them in the venues, and at most the opening price of
-///             the auction, f max(E - discount M, 0);   the fund pays what is below 0
-/// at the end  accounts with V below 0 are taken over whole, whether anybody could liquidate them or not
-/// makers      trade their delta away in perpetuals at every interval, against arbitrageurs who go to the venues
+/// isolated    a trader's options and perpetuals are held in two separate accounts
+/// E below M   liquidators take over a share f of the account and its positions. They pay
+///             f V - discount f M - the cost of hedging on the venues, capped at the auction's opening price
+///             f max(E - discount M, 0). If the bid is negative, the insurance fund pays it.
+/// at the end  accounts with V below 0 are taken over in full, even if liquidation is not possible
+/// makers      hedge their delta with perpetuals at fixed intervals, and arbitrageurs pass the flow to the venues
 /// </code>
-/// <para>Source: Derive (auctions, socialising), Hyperliquid (deleveraging). Own choice: who trades. Left out: margin
-/// calls, interest.</para>
+/// <para>
+/// Source: Derive (auctions, socialised losses), Hyperliquid (deleveraging). The mix of traders is assumed. Margin
+/// calls and interest are not modelled.
+/// </para>
 /// </remarks>
 [Component("portfolio-margin")]
 [SameInstance("surface/market", "oracle/market"), SameInstance("surface/market", "router/market")]
 public sealed class PortfolioMargin : Component
 {
-    /// <summary>Point of the ladder, 2 % from the price, by which the depth of a venue is judged.</summary>
+    /// <summary>Point on the liquidity ladder at which a venue's depth is measured: 2 % from the price.</summary>
     private const int DepthPoint = 3;
 
-    /// <summary>Iterations for the opening collateral; each divides its error by 4 at the default range.</summary>
+    /// <summary>
+    /// Number of fixed-point iterations for the initial collateral. Each divides the error by 4 at the default price
+    /// range.
+    /// </summary>
     private const int CollateralRounds = 12;
 
     private readonly Parameters _p;
     private readonly OptionTraders _traders;
     private readonly int _levels;
 
-    private bool _isScan, _isHedge;
-    private double _least;
+    private bool _isMarginUpdateDue, _isHedgeDue;
+    private double _writeOffEquity;
 
     public PortfolioMargin(Parameters p)
     {
@@ -52,49 +61,53 @@ public sealed class PortfolioMargin : Component
 
     public sealed record Parameters
     {
-        /// <summary>What is listed.</summary>
+        /// <summary>Listed options.</summary>
         public OptionBookParameters Book { get; init; } = new();
 
-        /// <summary>Who trades.</summary>
+        /// <summary>Traders and their positions.</summary>
         public OptionTraderParameters Traders { get; init; } = new();
 
-        /// <summary>How margin is taken.</summary>
+        /// <summary>Margin model.</summary>
         public OptionMarginParameters Margin { get; init; } = new();
 
-        /// <summary>Who bears losses.</summary>
+        /// <summary>Insurance fund and loss allocation.</summary>
         public OptionAccountParameters Accounts { get; init; } = new();
 
-        /// <summary>The check of the oracle price.</summary>
+        /// <summary>Validity check of the oracle price.</summary>
         public PriceCheckParameters PriceCheck { get; init; } = new();
 
-        /// <summary>Time between two looks at what each portfolio needs.</summary>
+        /// <summary>Time between recalculations of the margin requirements.</summary>
         [Bounds(1, 604_800)] public Quantity<Second> RiskInterval { get; init; } = new(600);
 
-        /// <summary>Time between two hedges of the makers.</summary>
+        /// <summary>Time between market makers' delta hedges.</summary>
         [Bounds(1, 31_536_000)] public Quantity<Second> MakerInterval { get; init; } = new(600);
 
-        /// <summary>What liquidators ask for, as a share of the maintenance margin (own assumption).</summary>
+        /// <summary>
+        /// Discount that liquidators require, as a share of the maintenance margin (assumed, not calibrated).
+        /// </summary>
         [Bounds(0, 1)] public Quantity<Fraction> Discount { get; init; } = new(0.1);
 
-        /// <summary>Mean time until liquidators have taken a whole account (Derive: the price of an auction falls by a
-        /// quarter in 15 minutes).</summary>
+        /// <summary>
+        /// Mean time that liquidators need to take over a whole account (Derive: the auction price falls by a quarter
+        /// in 15 minutes).
+        /// </summary>
         [Bounds(1, 604_800)] public Quantity<Second> AuctionTime { get; init; } = new(300);
     }
 
-    /// <summary>What is listed, and the smile that it is priced by.</summary>
+    /// <summary>Listed options and the volatility smile used to price them.</summary>
     public OptionBook Book { get; }
 
-    /// <summary>What portfolios need.</summary>
+    /// <summary>Margin requirements of the portfolios.</summary>
     public OptionMargin Margin { get; }
 
-    /// <summary>What traders have.</summary>
+    /// <summary>Traders' accounts.</summary>
     public OptionAccounts OptionAccounts { get; }
 
-    /// <summary>What makers and liquidators sell to be hedged.</summary>
+    /// <summary>Sell orders with which market makers and liquidators hedge.</summary>
     [Loop(nameof(Liquidated), nameof(Waterfall.BadDebt))]
     public Orders<Token> Sales { get; } = new("router");
 
-    /// <summary>What they buy.</summary>
+    /// <summary>Buy orders with which market makers and liquidators hedge.</summary>
     [Loop(nameof(Liquidated), nameof(Waterfall.BadDebt))]
     public Orders<Usd> Purchases { get; } = new("router");
 
@@ -102,36 +115,36 @@ public sealed class PortfolioMargin : Component
 
     public ForcedClosures ForcedClosures { get; } = new();
 
-    /// <summary>1 while the chain makes blocks.</summary>
+    /// <summary>1 while the chain produces blocks.</summary>
     public Lane<Fraction> ChainIsUp { get; } = Lane.Input<Fraction>("chain.isUp", absent: 1);
 
-    /// <summary>From 0.5 on nobody is liquidated, and makers cannot trade.</summary>
+    /// <summary>Pause flag. At 0.5 or above, liquidations stop and market makers cannot trade.</summary>
     public Lane<Fraction> Halted { get; } = Lane.Dial<Fraction>(0);
 
-    /// <summary>Maintenance margin of each account, before liquidators have taken any of it.</summary>
+    /// <summary>Maintenance margin of each account at its full size, before any liquidation.</summary>
     public Lane<Usd> Maintenance { get; }
 
-    /// <summary>Equity of the makers at the start.</summary>
+    /// <summary>Initial equity of the market makers.</summary>
     public Lane<Usd> MakersStart { get; } = Lane.State<Usd>(1);
 
-    /// <summary>Collateral and fund at the start, per dollar of open interest.</summary>
+    /// <summary>Initial collateral plus insurance fund, per dollar of open interest.</summary>
     [Bounds(0)] public Lane<Fraction> CapitalPerNotional { get; } = Lane.Output<Fraction>(0, Over.Final);
 
-    /// <summary>Value of the underlying of what liquidators took.</summary>
+    /// <summary>Notional value of the positions taken over by liquidators.</summary>
     [Harm(IsLost = false)] [Bounds(0)] public Lane<Usd> Liquidated { get; } = Lane.Output<Usd>(0, Over.Total);
 
-    /// <summary>Share of the makers' positions that liquidators took.</summary>
+    /// <summary>Share of the market makers' positions taken over by liquidators.</summary>
     [Called("share of makers closed")]
     [Bounds(0, 1)] public Lane<Fraction> MakersClosed { get; } = Lane.Output<Fraction>(0, Over.Final);
 
-    /// <summary>Share of their equity that makers have lost; below 0 a profit.</summary>
+    /// <summary>Share of their initial equity that market makers have lost. A negative value is a profit.</summary>
     [Called("loss of makers")]
     public Lane<Fraction> MakersLoss { get; } = Lane.Output<Fraction>(0, Over.Final);
 
-    /// <summary>Share of all that was put up which some lost to what others could not pay.</summary>
+    /// <summary>Uninsured bad debt as a share of the initial collateral plus insurance fund.</summary>
     [Bounds(0, 1)] public Lane<Fraction> Haircut { get; } = Lane.Output<Fraction>();
 
-    /// <summary>Value of what was sold or bought as a hedge.</summary>
+    /// <summary>Net value bought or sold as a hedge.</summary>
     [Bounds(0)] public Lane<Usd> HedgeFlow { get; } = Lane.Output<Usd>(0, Over.Total);
 
     protected override void Start(in Tick tick, int i)
@@ -157,9 +170,9 @@ public sealed class PortfolioMargin : Component
     protected override void Begin(in Tick tick)
     {
         Book.Begin(tick);
-        _isScan = tick.Ends(_p.RiskInterval);
-        _isHedge = tick.Ends(_p.MakerInterval);
-        _least = tick.IsLast ? 0 : double.NegativeInfinity;
+        _isMarginUpdateDue = tick.Ends(_p.RiskInterval);
+        _isHedgeDue = tick.Ends(_p.MakerInterval);
+        _writeOffEquity = tick.IsLast ? 0 : double.NegativeInfinity;
         Margin.Begin(Book);
     }
 
@@ -170,13 +183,13 @@ public sealed class PortfolioMargin : Component
         PriceCheck.Update(tick, i);
         ForcedClosures.Reset(i);
         OptionAccounts.Mark(i, Book);
-        if (_isScan)
+        if (_isMarginUpdateDue)
         {
             Ask(i, stackalloc Vec[Maintenance.Rows]);
         }
 
         var isOpen = PriceCheck.IsAccepted(i) & (ChainIsUp[i] > 0.5) & (Halted[i] < 0.5) & (Sales.IsUp[i] > 0.5);
-        var flow = _isHedge ? HedgeMakers(i, isOpen) : Vec.Zero;
+        var flow = _isHedgeDue ? HedgeMakers(i, isOpen) : Vec.Zero;
         flow += Liquidate(i, isOpen, -LaneMath.Expm1(-tick.Seconds / _p.AuctionTime));
         Sales.Send(i, -flow);
         Purchases.Send(i, flow * Purchases.Spot[i]);
@@ -193,7 +206,10 @@ public sealed class PortfolioMargin : Component
         MakersLoss[i] = 1 - makers / MakersStart[i];
     }
 
-    /// <summary>Gives every account its initial margin and a buffer, and returns that collateral.</summary>
+    /// <summary>
+    /// Funds every account with its initial margin plus a buffer, and stores the amounts in
+    /// <paramref name="collateral"/>.
+    /// </summary>
     private void OpenAccounts(int i, Span<Vec> collateral)
     {
         for (var a = 0; a < collateral.Length; a++)
@@ -206,7 +222,7 @@ public sealed class PortfolioMargin : Component
         Ask(i, cashMargin);
         cashMargin.CopyTo(initial);
 
-        // Token collateral changes the margin that it has to cover: a fixed point, found by iteration.
+        // Token collateral changes the margin that it must cover, so the amount is found by fixed-point iteration.
         var dependsOnCollateral = Margin.HasCollateralHaircut && _p.Accounts.TokenCollateral > 0;
         for (var round = 0; round < (dependsOnCollateral ? CollateralRounds : 1); round++)
         {
@@ -236,8 +252,10 @@ public sealed class PortfolioMargin : Component
         }
     }
 
-    /// <summary>Computes both margins of every account, in dollars. The book must be marked at the
-    /// price.</summary>
+    /// <summary>
+    /// Computes the initial and maintenance margin of every account, in dollars. The book must already be marked at the
+    /// price.
+    /// </summary>
     private void ComputeMargins(int i, Vec price, Span<Vec> initial, Span<Vec> maintenance)
     {
         Span<Vec> perpetuals = stackalloc Vec[_traders.Kinds];
@@ -270,19 +288,19 @@ public sealed class PortfolioMargin : Component
         Book.ValueAll(i, OptionAccounts.OraclePrice[i]);
     }
 
-    /// <summary>Makers trade their delta away.</summary>
-    /// <returns>Tokens bought.</returns>
+    /// <summary>Hedges the market makers' delta with perpetuals.</summary>
+    /// <returns>The number of tokens bought.</returns>
     private Vec HedgeMakers(int i, Mask isOpen)
     {
-        var (first, left) = (_traders.Hedger * _levels, Vec.Zero);
+        var (first, remainingShare) = (_traders.Hedger * _levels, Vec.Zero);
         for (var a = first; a < first + _levels; a++)
         {
-            left += OptionAccounts.Share[a, i];
+            remainingShare += OptionAccounts.Share[a, i];
         }
 
         ref var hedge = ref OptionAccounts.Perpetuals[_traders.Hedger, i];
         var change = Vec.Where(isOpen, -OptionAccounts.OptionDelta[0, i] - hedge);
-        var bought = change * OptionAccounts.Unit[i] * left;
+        var bought = change * OptionAccounts.Unit[i] * remainingShare;
         var cost = CostOf(i, bought);
         hedge += change;
         for (var a = first; a < first + _levels; a++)
@@ -296,16 +314,17 @@ public sealed class PortfolioMargin : Component
         return bought;
     }
 
-    /// <summary>Share of the price that a trade costs in the venues: their fee, and what it moves the price by in the
-    /// mean.</summary>
+    /// <summary>
+    /// Returns the cost of a trade on the venues as a share of the price: the fee plus the average price impact.
+    /// </summary>
     private Vec CostOf(int i, Vec tokens)
     {
         var size = Vec.Abs(tokens);
         return Sales.Fee[i] + Vec.Where(size > 0, size / (Sales.Pool(i, DepthPoint) + size));
     }
 
-    /// <summary>Liquidators take a slice of every account below its maintenance margin.</summary>
-    /// <returns>Tokens that they buy to be hedged.</returns>
+    /// <summary>Transfers a share of every account below its maintenance margin to liquidators.</summary>
+    /// <returns>The number of tokens that the liquidators buy as a hedge.</returns>
     private Vec Liquidate(int i, Mask isOpen, double pace)
     {
         Span<Vec> slices = stackalloc Vec[OptionAccounts.Balance.Rows];
@@ -316,7 +335,7 @@ public sealed class PortfolioMargin : Component
             var (equity, kind, share) = (OptionAccounts.Equity(i, a), a / _levels, OptionAccounts.Share[a, i]);
             var needed = share * Maintenance[a, i];
             var taken = Margin.Takes(i, equity, needed, _p.Discount * needed, share * _traders.Size(kind));
-            var isWrittenOff = OptionAccounts.MarketEquity(i, a) < _least;
+            var isWrittenOff = OptionAccounts.MarketEquity(i, a) < _writeOffEquity;
             slices[a] = Vec.Select(isWrittenOff, 1, Vec.Where(isOpen & (share > 1e-6), pace * taken));
             isLiquidating |= (slices[a] > 0).Any;
             flow -= slices[a] * OptionAccounts.Delta(i, a);
@@ -343,8 +362,10 @@ public sealed class PortfolioMargin : Component
         return (loss > 0).Any ? flow + OptionAccounts.Bear(i, loss, Liquidated[i]) : flow;
     }
 
-    /// <summary>Positions and balance of a slice go together; what the account gets for them stays with it.</summary>
-    /// <returns>What liquidators must be paid to take it.</returns>
+    /// <summary>
+    /// Transfers a share of an account's positions and balance to liquidators, and credits their bid to the account.
+    /// </summary>
+    /// <returns>The amount that liquidators must be paid to take the share, if their bid is negative.</returns>
     private Vec TakeOver(int i, int account, Vec slice, Vec cost, Vec marketMaintenance)
     {
         var (kind, share) = (account / _levels, OptionAccounts.Share[account, i]);
@@ -358,9 +379,9 @@ public sealed class PortfolioMargin : Component
         var isHealthyAtMarket = marketEquity >= share * marketMaintenance;
         ForcedClosures.Record(marketValue, slice * marketEquity - Vec.Max(bid, 0), isHealthyAtMarket, i);
 
-        var given = slice * OptionAccounts.Balance[account, i];
-        OptionAccounts.Balance[account, i] += Vec.Max(bid, 0) - given;
-        OptionAccounts.Outside[i] += given - bid;
+        var transferred = slice * OptionAccounts.Balance[account, i];
+        OptionAccounts.Balance[account, i] += Vec.Max(bid, 0) - transferred;
+        OptionAccounts.Outside[i] += transferred - bid;
         Liquidated[i] += slice * share * _traders.Size(kind);
         MakersClosed[i] = Vec.Min(MakersClosed[i] + (kind == 0 ? slice * share / _levels : 0), 1);
         OptionAccounts.Share[account, i] -= slice * share;

@@ -3,15 +3,17 @@ using ScenarioGrid.Models.Parts.Options;
 
 namespace ScenarioGrid.Models.Options;
 
-/// <summary>Makers who quote a list of options, at a spread, and for so much at a time.</summary>
+/// <summary>Market makers that quote a list of options with a spread and a limited size.</summary>
 /// <remarks>
 /// <code>
-/// cost     = fee P + spread volatility vega          of a token's worth, bought or sold, beside its mark
+/// cost     = fee P + spread volatility vega          per token bought or sold, in addition to the mark price
 /// offered' = offered + (size / (P stress) - offered) (1 - exp(-h / refillTime)) - |orders|
 /// </code>
-/// <para>Volatility and stress are those of the market: in a crisis options cost more to trade, and fewer are offered.
-/// What ends is paid out, and listed anew around the price. Every lane of the list has one row for each contract.
-/// Makers are always good for what they sold. Source: fee of Derive; the rest own assumption.</para>
+/// <para>
+/// Volatility and stress come from the market, so in a crisis options cost more to trade and smaller sizes are offered.
+/// Expired options are settled and relisted around the current price. Outputs for the listed options have one row per
+/// contract. The market makers never default. Source: Derive for the fee. The other values are assumed, not calibrated.
+/// </para>
 /// </remarks>
 [Component("option-desk")]
 [SameInstance("surface/market", "market")]
@@ -21,68 +23,70 @@ public sealed class OptionDesk(OptionDesk.Parameters p) : Component
 
     public sealed record Parameters
     {
-        /// <summary>What is listed.</summary>
+        /// <summary>Listed options.</summary>
         public OptionBookParameters Book { get; init; } = new()
         {
             Expiries = new(2), Strikes = new(4), Tenor = new(14 * 86_400), StrikeSpacing = new(0.1),
         };
 
-        /// <summary>What makers ask beside the mark, in volatility over the volatility (own assumption).</summary>
+        /// <summary>
+        /// Market makers' spread around the mark, as a share of the implied volatility (assumed, not calibrated).
+        /// </summary>
         [Bounds(0, 1)] public Quantity<Fraction> Spread { get; init; } = new(0.015);
 
-        /// <summary>Fee of a trade, of the value of the underlying (Derive: 3 basis points).</summary>
+        /// <summary>Trading fee as a share of the notional value (Derive: 3 basis points).</summary>
         [Bounds(0, 0.1)] public Quantity<Fraction> Fee { get; init; } = new(0.0003);
 
-        /// <summary>Value of the underlying for which each contract is quoted (own assumption).</summary>
+        /// <summary>Notional value quoted for each contract (assumed, not calibrated).</summary>
         [Bounds(1, 1e12)] public Quantity<Usd> QuoteSize { get; init; } = new(2e6);
 
-        /// <summary>Mean time until makers offer anew what was taken (own assumption).</summary>
+        /// <summary>Mean time that market makers need to replenish a quote (assumed, not calibrated).</summary>
         [Bounds(1, 31_536_000)] public Quantity<Second> RefillTime { get; init; } = new(3600);
     }
 
-    /// <summary>What is listed, and the smile that it is priced by.</summary>
+    /// <summary>Listed options and the volatility smile used to price them.</summary>
     public OptionBook Book { get; } = new(p.Book);
 
     /// <summary>Price of the underlying.</summary>
     public Lane<UsdPerToken> MarketPrice { get; } = Lane.Input<UsdPerToken>("market.price");
 
-    /// <summary>Multiple of the volatility by shocks.</summary>
+    /// <summary>Volatility multiplier applied by shocks.</summary>
     public Lane<Number> MarketStress { get; } = Lane.Input<Number>("market.volatilityStress");
 
-    /// <summary>From 0.5 on nobody trades.</summary>
+    /// <summary>Pause flag. At 0.5 or above, trading stops.</summary>
     public Lane<Fraction> Halted { get; } = Lane.Dial<Fraction>(0);
 
-    /// <summary>What was bought of each contract, or sold where it is below 0.</summary>
+    /// <summary>Amount of each contract bought by customers. A negative value is a sale.</summary>
     public Lane<Token> Orders { get; } = Lane.Inbox<Token>(p.Book.Contracts);
 
-    /// <summary>1 while it trades.</summary>
+    /// <summary>1 while the market makers trade.</summary>
     [Bounds(0, 1)] public Lane<Fraction> IsUp { get; } = Lane.Output<Fraction>(1);
 
     /// <summary>Value of each contract.</summary>
     [Bounds(0)] public Lane<UsdPerToken> Mark { get; } = Lane.Output<UsdPerToken>(rows: p.Book.Contracts);
 
-    /// <summary>Tokens that hedge each contract.</summary>
+    /// <summary>Delta of each contract.</summary>
     [Bounds(-1, 1)] public Lane<Number> Delta { get; } = Lane.Output<Number>(rows: p.Book.Contracts);
 
-    /// <summary>Change of that by a move of 100 %.</summary>
+    /// <summary>Gamma of each contract multiplied by the price: the change in delta per 100 % price move.</summary>
     [Bounds(0)] public Lane<Number> Bend { get; } = Lane.Output<Number>(rows: p.Book.Contracts);
 
-    /// <summary>Change of the value of each contract by a volatility that is higher by 1.</summary>
+    /// <summary>Vega of each contract: the change in value per unit of volatility.</summary>
     [Bounds(0)] public Lane<UsdPerToken> Vega { get; } = Lane.Output<UsdPerToken>(rows: p.Book.Contracts);
 
-    /// <summary>What a trade costs beside the mark.</summary>
+    /// <summary>Cost of trading each contract, in addition to its mark price.</summary>
     [Bounds(0)] public Lane<UsdPerToken> Cost { get; } = Lane.Output<UsdPerToken>(rows: p.Book.Contracts);
 
-    /// <summary>What makers trade of each contract at once.</summary>
+    /// <summary>Size currently quoted for each contract.</summary>
     [Bounds(0)] public Lane<Token> Offered { get; } = Lane.Output<Token>(rows: p.Book.Contracts);
 
-    /// <summary>1 for a contract that has just ended, and is listed anew.</summary>
+    /// <summary>1 for a contract that expired and was relisted in this tick.</summary>
     [Bounds(0, 1)] public Lane<Fraction> HasEnded { get; } = Lane.Output<Fraction>(rows: p.Book.Contracts);
 
-    /// <summary>What it paid then.</summary>
+    /// <summary>Settlement value of each contract at its latest expiry.</summary>
     [Bounds(0)] public Lane<UsdPerToken> Paid { get; } = Lane.Output<UsdPerToken>(rows: p.Book.Contracts);
 
-    /// <summary>Value of the underlying of what was traded.</summary>
+    /// <summary>Notional value of the options traded.</summary>
     [Called("options traded")]
     [Bounds(0)] public Lane<Usd> Traded { get; } = Lane.Output<Usd>(0, Over.Total);
 
@@ -140,12 +144,12 @@ public sealed class OptionDesk(OptionDesk.Parameters p) : Component
 
     private void Quote(int i, int c)
     {
-        var deviation = Book.Deviation[c, i];
-        var density = Gaussian.Density(Book.Moneyness[c, i] / deviation + 0.5 * deviation);
+        var stdDev = Book.Deviation[c, i];
+        var density = Gaussian.Density(Book.Moneyness[c, i] / stdDev + 0.5 * stdDev);
         var price = MarketPrice[i];
         (Mark[c, i], Delta[c, i]) = (Vec.Max(Book.Mark[c, i], 0), Book.Delta[c, i]);
-        Bend[c, i] = density / deviation;
+        Bend[c, i] = density / stdDev;
         Vega[c, i] = price * density * Math.Sqrt(Book.Years(Book.ExpiryOf(c)));
-        Cost[c, i] = price * (p.Fee + p.Spread * deviation * density);
+        Cost[c, i] = price * (p.Fee + p.Spread * stdDev * density);
     }
 }

@@ -6,35 +6,37 @@ using ScenarioGrid.Models.Parts.Trading;
 
 namespace ScenarioGrid.Models.Options;
 
-/// <summary>Vault that sells options at every roll, a put and a call, and lives on their decay.</summary>
+/// <summary>Vault that sells a put and a call at every roll to earn their time decay.</summary>
 /// <remarks>
 /// <code>
-/// equity   = cash + profit of whoever hedges - size (put + call)
-/// roll     : what it sold is paid out, or bought back at the market's price and spread, rollTime before it ends
-///            size = leverage equity / P, auctioned at (1 - spread) of the market's price;
-///            with probability faultShare bidders fail, and who is left bids lowBid of it; below reservePrice nothing
-///            is sold
-/// gamma    = size (gamma of put + call) P^2 / equity: change of the delta, in equities, by a move of 100 %;
-///            above gammaLimit the rest is bought back
-/// ruined   : equity below the maintenance margin; everything is bought back, and nothing sold any more
+/// equity   = cash + hedging profit - size (put + call)
+/// roll     : the options settle at expiry, or are bought back rollTime earlier at the market price plus spread.
+///            New options with size = leverage equity / P are auctioned at (1 - spread) of the market price.
+///            With probability faultShare the auction fails and the best bid is lowBid of the market price.
+///            Nothing is sold below reservePrice.
+/// gamma    = size (gamma of put + call) P^2 / equity. Any excess over gammaLimit is bought back.
+/// ruined   : equity is below the maintenance margin. All options are bought back and no more are sold.
 /// </code>
 /// <para>The exchange settles expired options and checks the margin at the oracle price. The vault trades, hedges and
 /// is valued at the market price P. At the end it also counts as ruined if it is below the margin at P.</para>
-/// <para>Sources: auctions of weekly options by Ribbon Finance (gov.ribbon.finance, RGP-10: bidders failed, and puts
-/// brought 35 % of their price); margin by Derive. Shares and spread: own assumptions.</para>
+/// <para>
+/// Sources: Ribbon Finance's weekly option auctions (gov.ribbon.finance, RGP-10: bidders failed to take part, and puts
+/// sold at 35 % of their price); Derive for the margin. The failure probability and the spread are assumed, not
+/// calibrated.
+/// </para>
 /// </remarks>
 [Component("option-vault")]
 [SameInstance("surface/market", "oracle/market")]
 public sealed class OptionVault(OptionVault.Parameters p) : Component
 {
-    private const int FaultDraw = 0;
+    private const int AuctionFailureDraw = 0;
 
     private readonly double[] _sold = [p.Sells == Side.Calls ? 0 : 1, p.Sells == Side.Puts ? 0 : 1];
 
-    /// <summary>What it is short of.</summary>
+    /// <summary>Types of option that the vault sells.</summary>
     public enum Side
     {
-        /// <summary>As many puts as calls.</summary>
+        /// <summary>Equal numbers of puts and calls.</summary>
         Both,
 
         /// <summary>Puts only.</summary>
@@ -46,45 +48,52 @@ public sealed class OptionVault(OptionVault.Parameters p) : Component
 
     public sealed record Parameters : IChecked
     {
-        /// <summary>What it sells.</summary>
+        /// <summary>Types of option that the vault sells.</summary>
         public Side Sells { get; init; }
 
-        /// <summary>The check of the oracle price.</summary>
+        /// <summary>Validity check of the oracle price.</summary>
         public PriceCheckParameters PriceCheck { get; init; } = new();
 
-        /// <summary>Life of what it sells.</summary>
+        /// <summary>Time to expiry of the options when they are sold.</summary>
         [Bounds(3600, 31_536_000)] public Quantity<Second> Tenor { get; init; } = new(14 * 86_400);
 
-        /// <summary>Time to expiry at which it buys back and sells anew; 0 holds to the end.</summary>
+        /// <summary>
+        /// Time before expiry at which the vault buys back its options and sells new ones. With 0 it holds them to
+        /// expiry.
+        /// </summary>
         [Bounds(0, 31_536_000)] public Quantity<Second> RollTime { get; init; } = new(2 * 86_400);
 
-        /// <summary>Distance in ln between put and call, 30 days from expiry; it grows with the root of time.</summary>
+        /// <summary>
+        /// Log distance between the put and call strikes for a 30-day expiry. It scales with the square root of time.
+        /// </summary>
         [Bounds(0, 1)] public Quantity<Number> StrikeDistance { get; init; } = new(0.2);
 
-        /// <summary>Equity that the exchange asks for, over the value of the underlying of puts and calls (Derive, 9 %
-        /// each).</summary>
+        /// <summary>
+        /// Equity that the exchange requires, as a share of the notional value of the puts and calls (Derive: 9 %
+        /// each).
+        /// </summary>
         [Bounds(0, 1)] public Quantity<Fraction> MaintenanceMargin { get; init; } = new(0.09);
 
-        /// <summary>Money of its owners at the start.</summary>
+        /// <summary>Initial capital of the vault.</summary>
         [Bounds(1e3, 1e12)] public Quantity<Usd> Capital { get; init; } = new(40e6);
 
-        /// <summary>Value of the underlying of its puts, and of its calls, over its equity.</summary>
+        /// <summary>Notional value sold of each option type, divided by the vault's equity.</summary>
         [Bounds(0, 10)] public Quantity<Number> Leverage { get; init; } = new(2);
 
-        /// <summary>What a trade in options costs, over their value.</summary>
+        /// <summary>Cost of trading options as a share of their value.</summary>
         [Bounds(0, 0.5)] public Quantity<Fraction> Spread { get; init; } = new(0.03);
 
-        /// <summary>Share of auctions in which bidders fail.</summary>
+        /// <summary>Probability that an auction fails to attract competitive bids.</summary>
         [Bounds(0, 1), Chance("auctions that fail more often", Worse.Higher)]
         public Quantity<Fraction> FaultShare { get; init; } = new(0.02);
 
-        /// <summary>What is bid then, over the market's price.</summary>
+        /// <summary>Best bid in a failed auction, as a share of the market price.</summary>
         [Bounds(0, 1)] public Quantity<Fraction> LowBid { get; init; } = new(0.35);
 
-        /// <summary>Least price that it sells at, over the market's.</summary>
+        /// <summary>Minimum price at which the vault sells, as a share of the market price.</summary>
         [Bounds(0, 1)] public Quantity<Fraction> ReservePrice { get; init; } = new(0);
 
-        /// <summary>Gamma above which it buys back.</summary>
+        /// <summary>Limit on the vault's gamma measure. The vault buys back options to stay below it.</summary>
         [Bounds(0.01, 1000)] public Quantity<Number> GammaLimit { get; init; } = new(1000);
 
         /// <inheritdoc/>
@@ -92,12 +101,13 @@ public sealed class OptionVault(OptionVault.Parameters p) : Component
         {
             if (RollTime >= Tenor)
             {
-                yield return ("rollTime", "rollTime is not below tenor: it would buy back what it has just sold");
+                yield return (
+                    "rollTime", "rollTime must be below tenor, or the vault would buy back its options immediately");
             }
         }
     }
 
-    /// <summary>What it sells: one expiry, a put and a call.</summary>
+    /// <summary>Options that the vault sells: one put and one call with the same expiry.</summary>
     public OptionBook Book { get; } = new(new()
     {
         Expiries = new(1), Strikes = new(2), Tenor = p.Tenor, RollTime = p.RollTime, StrikeSpacing = p.StrikeDistance,
@@ -110,49 +120,51 @@ public sealed class OptionVault(OptionVault.Parameters p) : Component
 
     public Valuation Valuation { get; } = new("surface/market.price");
 
-    /// <summary>1 while the chain makes blocks.</summary>
+    /// <summary>1 while the chain produces blocks.</summary>
     public Lane<Fraction> ChainIsUp { get; } = Lane.Input<Fraction>("chain.isUp", absent: 1);
 
-    /// <summary>What hedging brought in the last tick.</summary>
+    /// <summary>Hedging profit in the previous tick.</summary>
     public Lane<Usd> HedgeProfit { get; } = Lane.Inbox<Usd>();
 
-    /// <summary>Money of the vault, with what hedging brought.</summary>
+    /// <summary>Cash of the vault, including hedging profit.</summary>
     public Lane<Usd> Cash { get; } = Lane.State<Usd>();
 
-    /// <summary>Puts, calls, or pairs of them that it is short of.</summary>
+    /// <summary>Number of puts, calls or put-call pairs that the vault is short.</summary>
     [Bounds(0)] public Lane<Token> Size { get; } = Lane.Output<Token>();
 
-    /// <summary>Tokens that offset what it is short of.</summary>
+    /// <summary>Number of tokens needed to delta-hedge the vault's short options.</summary>
     public Lane<Token> Delta { get; } = Lane.Output<Token>();
 
-    /// <summary>Change of the delta of one of them by a move of 100 %.</summary>
+    /// <summary>
+    /// Gamma per option or put-call pair, multiplied by the price: the change in delta per 100 % price move.
+    /// </summary>
     [Bounds(0)] public Lane<Number> Bend { get; } = Lane.Output<Number>();
 
-    /// <summary>What it loses by a volatility that is higher by 1.</summary>
+    /// <summary>Loss on the vault's options per unit increase in volatility.</summary>
     [Bounds(0)] public Lane<Usd> Vega { get; } = Lane.Output<Usd>();
 
-    /// <summary>Change of the delta by a move of 100 %, over the equity.</summary>
+    /// <summary>Change in the vault's dollar delta per 100 % price move, divided by its equity.</summary>
     [Bounds(0)] public Lane<Number> Gamma { get; } = Lane.Output<Number>(0, Over.Max);
 
-    /// <summary>What its options lose by the time that passes: what it lives on.</summary>
+    /// <summary>Time decay (theta) earned on the options sold.</summary>
     [Called("decay of the options sold")]
     [Bounds(0)] public Lane<Usd> Decay { get; } = Lane.Output<Usd>(0, Over.Total);
 
-    /// <summary>How it did.</summary>
+    /// <summary>Performance measures of the vault.</summary>
     public Performance Performance { get; } = new(p.Capital);
 
-    /// <summary>What buyers paid.</summary>
+    /// <summary>Premium received from option buyers.</summary>
     [Bounds(0)] public Lane<Usd> Premium { get; } = Lane.Output<Usd>(0, Over.Total);
 
-    /// <summary>What auctions brought less than the market would have paid.</summary>
-    [Harm] [Called("premium given away")]
+    /// <summary>Market value of the options sold, less the auction proceeds.</summary>
+    [Harm] [Called("loss from auction discounts")]
     [Bounds(0)] public Lane<Usd> GivenAway { get; } = Lane.Output<Usd>(0, Over.Total);
 
-    /// <summary>Auctions in which nothing was sold.</summary>
+    /// <summary>Number of auctions in which nothing was sold.</summary>
     [Called("auctions without a sale")]
     [Bounds(0)] public Lane<Count> Unsold { get; } = Lane.Output<Count>(0, Over.Total);
 
-    /// <summary>1 once its equity was below the margin.</summary>
+    /// <summary>1 once the vault's equity has fallen below the maintenance margin.</summary>
     [Called("ruin of the vault", IsEvent = true)]
     [Bounds(0, 1)] public Lane<Fraction> IsRuined { get; } = Lane.Output<Fraction>(0, Over.Final);
 
@@ -171,7 +183,7 @@ public sealed class OptionVault(OptionVault.Parameters p) : Component
 
     protected override void Step(in Tick tick, int i)
     {
-        // What was sold at the start counts in the first tick.
+        // The initial sale is reported in the first tick.
         if (tick.Index > 0)
         {
             Premium[i] = GivenAway[i] = Unsold[i] = 0;
@@ -188,17 +200,17 @@ public sealed class OptionVault(OptionVault.Parameters p) : Component
             BuyBack(i, Size[i], isBoughtBack ? p.Spread : 0);
             Book.List(i, 0, marketPrice);
             Book.Value(i, 0, marketPrice);
-            Auction(i, isOpen, tick.Uniform(FaultDraw, i) >= p.FaultShare);
+            Auction(i, isOpen, tick.Uniform(AuctionFailureDraw, i) >= p.FaultShare);
         }
 
         Book.Value(i, 0, OraclePrice[i]);
-        var isShort = PriceCheck.IsAccepted(i) & IsBelowMargin(i, OraclePrice[i]);
+        var isMarginBreached = PriceCheck.IsAccepted(i) & IsBelowMargin(i, OraclePrice[i]);
         Book.Value(i, 0, marketPrice);
         Publish(tick, i);
-        var isRuined = tick.IsLast ? isShort | IsBelowMargin(i, marketPrice) : isShort;
+        var isRuined = tick.IsLast ? isMarginBreached | IsBelowMargin(i, marketPrice) : isMarginBreached;
         IsRuined[i] = Vec.Max(IsRuined[i], isRuined.AsOne());
-        var tooMuch = Vec.Where(Gamma[i] > p.GammaLimit, 1 - p.GammaLimit / Gamma[i]);
-        var bought = Vec.Where(isOpen, Size[i] * Vec.Select(isShort, 1, tooMuch));
+        var excessShare = Vec.Where(Gamma[i] > p.GammaLimit, 1 - p.GammaLimit / Gamma[i]);
+        var bought = Vec.Where(isOpen, Size[i] * Vec.Select(isMarginBreached, 1, excessShare));
         if ((bought > 0).Any)
         {
             BuyBack(i, bought, p.Spread);
@@ -208,8 +220,9 @@ public sealed class OptionVault(OptionVault.Parameters p) : Component
 
     private Vec MarketPrice(int i) => Valuation.MarketPrice(OraclePrice[i], i);
 
-    /// <summary>Returns the paths on which the equity is below the margin. The book must be marked at the
-    /// price.</summary>
+    /// <summary>
+    /// Returns the paths on which the equity is below the margin. The book must already be marked at the price.
+    /// </summary>
     private Mask IsBelowMargin(int i, Vec price)
     {
         var equity = Cash[i] - Size[i] * Pair(i, Book.Mark);
@@ -217,8 +230,8 @@ public sealed class OptionVault(OptionVault.Parameters p) : Component
         return (Size[i] > 0) & (equity < margin);
     }
 
-    /// <summary>What put and call have together, of those that it sells.</summary>
-    private Vec Pair(int i, Lane each) => _sold[0] * each[0, i] + _sold[1] * each[1, i];
+    /// <summary>Sums a per-contract quantity over the option types that the vault sells.</summary>
+    private Vec Pair(int i, Lane perContract) => _sold[0] * perContract[0, i] + _sold[1] * perContract[1, i];
 
     private void BuyBack(int i, Vec size, double spread)
     {
@@ -226,19 +239,21 @@ public sealed class OptionVault(OptionVault.Parameters p) : Component
         Size[i] = Vec.Max(Size[i] - size, 0);
     }
 
-    /// <summary>Sells as much as the leverage allows, unless bids are below the reserve price. What ends while nobody
-    /// can trade is paid out, and nothing is sold until the next roll.</summary>
-    private void Auction(int i, Mask isOpen, Mask works)
+    /// <summary>
+    /// Sells as many options as the leverage allows, unless the bid is below the reserve price. If trading is closed at
+    /// the roll, the old options still settle, but nothing is sold until the next roll.
+    /// </summary>
+    private void Auction(int i, Mask isOpen, Mask isCompetitive)
     {
-        var bid = Vec.Select(works, 1 - p.Spread, Math.Min(p.LowBid, 1 - p.Spread));
+        var bid = Vec.Select(isCompetitive, 1 - p.Spread, Math.Min(p.LowBid, 1 - p.Spread));
         var offered = Vec.Where((IsRuined[i] < 0.5) & (Cash[i] > 0), p.Leverage * Cash[i] / MarketPrice(i));
         var isSold = isOpen & (bid >= p.ReservePrice);
         Size[i] = Vec.Where(isSold, offered);
-        var worth = Size[i] * Pair(i, Book.Mark);
-        Premium[i] += worth * bid;
-        GivenAway[i] += worth * (1 - bid);
+        var marketValue = Size[i] * Pair(i, Book.Mark);
+        Premium[i] += marketValue * bid;
+        GivenAway[i] += marketValue * (1 - bid);
         Unsold[i] += Vec.Where(offered > 0, (!isSold).AsOne());
-        Cash[i] += worth * bid;
+        Cash[i] += marketValue * bid;
     }
 
     private void Publish(in Tick tick, int i)

@@ -6,31 +6,38 @@ using ScenarioGrid.Models.Parts.Trading;
 
 namespace ScenarioGrid.Models.Options;
 
-/// <summary>Trades against a venue of options wherever its quote is further from what the option is worth than a trade
-/// costs: the price of a formula that is wrong, or of a surface that is old.</summary>
+/// <summary>
+/// Arbitrageur that trades against an options venue whenever a quote differs from fair value by more than the trading
+/// cost. It measures the cost of a wrong pricing model or a stale volatility surface.
+/// </summary>
 /// <remarks>
 /// <code>
-/// quote  = Black-76 at the price of the oracle, on the venue's surface
-/// worth  = mean payoff under the law of the market, by <see cref="HestonOption"/>
-/// takes  = depth h from each quote with (|quote - worth| / P - fee) depth h &gt; gas       h: time since the last look
-/// profit = what is left of it;   the makers lose that and the gas
+/// quote  = Black-76 at the oracle price, on the venue's volatility surface
+/// value  = expected payoff under the market's price process, computed by <see cref="HestonOption"/>
+/// trade  = depth h on each quote with (|quote - value| / P - fee) depth h &gt; gas     h: time since the last check
+/// profit = (|quote - value| / P - fee) depth h - gas.   The market makers lose the profit plus the gas.
 /// </code>
-/// <para>Quoted are puts below and calls above the price, out to twice the deviation of a calm market, for two expiries
-/// that are always as far away. The profit is counted when he trades: it is what he earns in the mean, whether he
-/// hedges or not. Where the parameters are those of the market he is right; what a shock adds to its variance fades for
-/// him as for the makers. Left out: his hedge, and makers who learn from him.</para>
-/// <para>Sources: D. Bates, "Jumps and stochastic volatility" (1996); own derivation.</para>
+/// <para>
+/// The venue quotes puts below the price and calls above it, out to two standard deviations of a calm market, for two
+/// constant times to expiry. Profit is recorded at the time of the trade as an expected value, which does not depend on
+/// hedging. The arbitrageur's valuation is correct if its parameters match the market's. It expects variance added by a
+/// shock to fade at the same rate as the market makers do. Hedging and market makers that learn from the order flow are
+/// not modelled.
+/// </para>
+/// <para>
+/// Sources: D. Bates, "Jumps and stochastic volatility" (1996). The trading rule is derived for this model.
+/// </para>
 /// </remarks>
 [Component("quote-taker")]
 public sealed class QuoteTaker(QuoteTaker.Parameters p) : Component
 {
     private const int Expiries = 2, Strikes = 5;
 
-    /// <summary>Least variance per year of the diffusion that he reckons with.</summary>
-    private const double Least = 0.01;
+    /// <summary>Lower bound of the annual diffusion variance used for valuation.</summary>
+    private const double MinVariance = 0.01;
 
-    /// <summary>Most that an error of the volatility is told.</summary>
-    private const double ErrorMax = 100;
+    /// <summary>Upper bound of the reported volatility error.</summary>
+    private const double MaxVolatilityError = 100;
 
     private readonly Expiry[] _expiries = [new(p, p.Tenor), new(p, 4 * p.Tenor)];
 
@@ -38,37 +45,39 @@ public sealed class QuoteTaker(QuoteTaker.Parameters p) : Component
 
     public sealed record Parameters
     {
-        /// <summary>The check of the oracle price.</summary>
+        /// <summary>Validity check of the oracle price.</summary>
         public PriceCheckParameters PriceCheck { get; init; } = new();
 
-        /// <summary>Time to the nearer expiry; the other is four times as far.</summary>
+        /// <summary>Time to the nearer expiry. The second expiry is four times as long.</summary>
         [Bounds(3600, 7_884_000)] public Quantity<Second> Tenor { get; init; } = new(7 * 86_400);
 
-        /// <summary>Time between two looks at the quotes.</summary>
+        /// <summary>Time between checks of the quotes.</summary>
         [Bounds(1, 31_536_000)] public Quantity<Second> Interval { get; init; } = new(3600);
 
-        /// <summary>Value of the underlying that makers offer in each quote per second (own assumption).</summary>
+        /// <summary>
+        /// Notional value that market makers offer per quote and per second (assumed, not calibrated).
+        /// </summary>
         [Bounds(0, 1e9)] public Quantity<UsdPerSecond> Depth { get; init; } = new(2e6 / 86_400);
 
-        /// <summary>Fee of the venue, of the value of the underlying (Derive: 3 basis points).</summary>
+        /// <summary>Trading fee as a share of the notional value (Derive: 3 basis points).</summary>
         [Bounds(0, 0.1)] public Quantity<Fraction> Fee { get; init; } = new(0.0003);
 
-        /// <summary>Gas of a trade (own assumption).</summary>
+        /// <summary>Gas used per trade (assumed, not calibrated).</summary>
         [Bounds(0, 10e6)] public Quantity<Gas> TradeGas { get; init; } = new(300_000);
 
-        /// <summary>Variance per year that the variance of the market returns to, without jumps.</summary>
+        /// <summary>Long-run annual variance of the market, excluding jumps.</summary>
         [Bounds(1e-4, 100)] public Quantity<PerYear> VarianceMean { get; init; } = new(0.7);
 
-        /// <summary>Speed of that return.</summary>
+        /// <summary>Speed at which the variance reverts to its long-run level.</summary>
         [Bounds(0.01, 1000)] public Quantity<PerYear> MeanReversion { get; init; } = new(3);
 
-        /// <summary>How wildly the variance moves.</summary>
+        /// <summary>Volatility of the variance process.</summary>
         [Bounds(1e-3, 10)] public Quantity<PerYear> VolatilityOfVariance { get; init; } = new(1.5);
 
         /// <summary>Correlation of variance and price.</summary>
         [Bounds(-0.99, 0.99)] public Quantity<Number> Leverage { get; init; } = new(-0.3);
 
-        /// <summary>Expected jumps per year; 0 for a market without any.</summary>
+        /// <summary>Expected number of jumps per year, or 0 for a market without jumps.</summary>
         [Bounds(0, 10_000)] public Quantity<PerYear> JumpIntensity { get; init; } = new(6);
 
         /// <summary>Mean of the log of a jump.</summary>
@@ -80,47 +89,51 @@ public sealed class QuoteTaker(QuoteTaker.Parameters p) : Component
         internal NormalJumps Jumps => new(JumpMean, JumpVolatility);
     }
 
-    /// <summary>What the venue takes for the implied volatility.</summary>
+    /// <summary>Implied volatility smile that the venue quotes.</summary>
     public Smile Smile { get; } = new();
 
-    /// <summary>What trades cost on the chain.</summary>
+    /// <summary>Gas cost of trades.</summary>
     public GasBill GasBill { get; } = new();
 
     public PriceCheck PriceCheck { get; } = new(p.PriceCheck, acceptsMarket: true);
 
-    /// <summary>Price that the venue goes by.</summary>
+    /// <summary>Price of the underlying that the venue uses for its quotes.</summary>
     public Lane<UsdPerToken> OraclePrice { get; } = Lane.Input<UsdPerToken>("oracle.price");
 
-    /// <summary>Price at which everybody else trades.</summary>
+    /// <summary>Market price of the underlying.</summary>
     public Lane<UsdPerToken> MarketPrice { get; } = Lane.Input<UsdPerToken>("market.price");
 
     /// <summary>Variance per year of the market, jumps included.</summary>
     public Lane<PerYear> MarketVariance { get; } = Lane.Input<PerYear>("market.varianceNow");
 
-    /// <summary>Multiple of the volatility by shocks.</summary>
+    /// <summary>Volatility multiplier applied by shocks.</summary>
     public Lane<Number> MarketStress { get; } = Lane.Input<Number>("market.volatilityStress");
 
-    /// <summary>1 while the chain makes blocks.</summary>
+    /// <summary>1 while the chain produces blocks.</summary>
     public Lane<Fraction> ChainIsUp { get; } = Lane.Input<Fraction>("chain.isUp", absent: 1);
 
-    /// <summary>From 0.5 on the venue does not trade.</summary>
+    /// <summary>Pause flag. At 0.5 or above, the venue does not trade.</summary>
     public Lane<Fraction> Halted { get; } = Lane.Dial<Fraction>(0);
 
-    /// <summary>What he earns in the mean by the trades of the tick, gas paid.</summary>
+    /// <summary>Expected profit of the arbitrageur's trades in this tick, net of gas.</summary>
     [Bounds(0)] public Lane<Usd> Profit { get; } = Lane.Output<Usd>(0, Over.Total);
 
-    /// <summary>What makers lose to him in the mean, fees received.</summary>
+    /// <summary>Expected loss of the market makers to the arbitrageur, net of fees received.</summary>
     [Harm] [Called("loss of makers to takers")]
     [Bounds(0)] public Lane<Usd> MakersLoss { get; } = Lane.Output<Usd>(0, Over.Total);
 
-    /// <summary>Largest distance of a quote from what the option is worth, as a share of the price of the
-    /// underlying.</summary>
+    /// <summary>
+    /// Largest difference between a quote and the option's fair value, as a share of the price of the underlying.
+    /// </summary>
     [Bounds(0)] public Lane<Fraction> Mispricing { get; } = Lane.Output<Fraction>(0, Over.Max);
 
-    /// <summary>Largest distance of a quoted volatility from the one that the option's worth implies.</summary>
-    [Bounds(0, ErrorMax)] public Lane<Volatility> VolatilityError { get; } = Lane.Output<Volatility>(0, Over.Max);
+    /// <summary>
+    /// Largest difference between a quoted volatility and the volatility implied by the option's fair value.
+    /// </summary>
+    [Bounds(0, MaxVolatilityError)]
+    public Lane<Volatility> VolatilityError { get; } = Lane.Output<Volatility>(0, Over.Max);
 
-    /// <summary>Quotes taken.</summary>
+    /// <summary>Number of quotes traded.</summary>
     [Bounds(0)] public Lane<Count> Trades { get; } = Lane.Output<Count>(0, Over.Total);
 
     protected override void Begin(in Tick tick) => _isDue = tick.Ends(p.Interval);
@@ -143,41 +156,44 @@ public sealed class QuoteTaker(QuoteTaker.Parameters p) : Component
             for (var k = 0; k < Strikes; k++)
             {
                 var gap = Gap(i, _expiries[e], k, slice, variance);
-                var won = (gap - p.Fee) * size;
-                var takes = isOpen & (won > gas);
+                var edge = (gap - p.Fee) * size;
+                var takes = isOpen & (edge > gas);
                 Mispricing[i] = Vec.Max(Mispricing[i], gap);
-                MakersLoss[i] += Vec.Where(takes, won);
-                Profit[i] += Vec.Where(takes, won - gas);
+                MakersLoss[i] += Vec.Where(takes, edge);
+                Profit[i] += Vec.Where(takes, edge - gas);
                 Trades[i] += takes.AsOne();
             }
         }
     }
 
-    /// <summary>Distance of a quote from what the option is worth, over the price.</summary>
+    /// <summary>Returns the difference between a quote and the option's fair value, as a share of the price.</summary>
     private Vec Gap(int i, Expiry expiry, int k, SmileSlice slice, Vec variance)
     {
         Vec price = MarketPrice[i], strike = price * expiry.Strike[k], sign = k * 2 < Strikes ? -1 : 1;
-        Vec log = LaneMath.Log(OraclePrice[i] / strike), deviation = Vec.Sqrt(slice.Variance(-log));
-        var quote = Black76.Price(OraclePrice[i], strike, log, deviation, sign, out _);
-        var worth = expiry.Option.Price(price, strike, variance, sign);
+        var logMoneyness = LaneMath.Log(OraclePrice[i] / strike);
+        var stdDev = Vec.Sqrt(slice.Variance(-logMoneyness));
+        var quote = Black76.Price(OraclePrice[i], strike, logMoneyness, stdDev, sign, out _);
+        var fairValue = expiry.Option.Price(price, strike, variance, sign);
 
-        // What is worth nothing to rounding implies no volatility, and counts as no error.
-        var error = Vec.Abs(ImpliedVolatility.Deviation(worth, price, strike, sign) - deviation) / expiry.Root;
+        // An option whose value is zero within rounding has no implied volatility, so it counts as no error.
+        var error = Vec.Abs(ImpliedVolatility.Deviation(fairValue, price, strike, sign) - stdDev) / expiry.Root;
         VolatilityError[i] = Vec.Max(
-            Vec.Where(worth > 1e-9 * price, Vec.Min(error, ErrorMax)), VolatilityError[i]);
-        return Vec.Abs(quote - worth) / price;
+            Vec.Where(fairValue > 1e-9 * price, Vec.Min(error, MaxVolatilityError)), VolatilityError[i]);
+        return Vec.Abs(quote - fairValue) / price;
     }
 
-    /// <summary>Variance per year of the diffusion; with the one that would add as much until the expiry as a shock
-    /// that fades.</summary>
+    /// <summary>
+    /// Returns the annual diffusion variance, including the increment that adds as much total variance by expiry as the
+    /// fading shock does.
+    /// </summary>
     private Vec Variance(int i, Expiry expiry)
     {
-        Vec all = MarketVariance[i], stress = MarketStress[i];
-        var added = Smile.AtTheMoney(0, 0, 1, all * (stress * stress - 1), Smile.Fading[i], expiry.Years);
-        return Vec.Max(all - p.JumpIntensity * p.Jumps.Variance + added / expiry.Held, Least);
+        Vec totalVariance = MarketVariance[i], stress = MarketStress[i];
+        var added = Smile.AtTheMoney(0, 0, 1, totalVariance * (stress * stress - 1), Smile.Fading[i], expiry.Years);
+        return Vec.Max(totalVariance - p.JumpIntensity * p.Jumps.Variance + added / expiry.Held, MinVariance);
     }
 
-    /// <summary>What is quoted for one time to expiry: the same at all times.</summary>
+    /// <summary>Time-independent data for the quotes of one time to expiry.</summary>
     private sealed class Expiry
     {
         public Expiry(Parameters p, double seconds)
@@ -185,22 +201,22 @@ public sealed class QuoteTaker(QuoteTaker.Parameters p) : Component
             Years = seconds / Tick.YearSeconds;
             Root = Math.Sqrt(Years);
             Held = -LaneMath.Expm1(-p.MeanReversion * Years) / p.MeanReversion;
-            var deviation = Math.Sqrt((p.VarianceMean + p.JumpIntensity * p.Jumps.Variance) * Years);
-            Strike = [.. Enumerable.Range(0, Strikes).Select(k => LaneMath.Exp((k - Strikes / 2) * deviation))];
+            var stdDev = Math.Sqrt((p.VarianceMean + p.JumpIntensity * p.Jumps.Variance) * Years);
+            Strike = [.. Enumerable.Range(0, Strikes).Select(k => LaneMath.Exp((k - Strikes / 2) * stdDev))];
             Option = new HestonOption(
                 Years, new(p.MeanReversion, p.VarianceMean, p.VolatilityOfVariance, p.Leverage), p.JumpIntensity,
-                p.Jumps, Least);
+                p.Jumps, MinVariance);
         }
 
         public double Years { get; }
 
-        /// <summary>Square root of the years.</summary>
+        /// <summary>Square root of the time to expiry in years.</summary>
         public double Root { get; }
 
-        /// <summary>Years for which a variance lasts that returns to its mean.</summary>
+        /// <summary>Effective duration in years of a mean-reverting change in variance: (1 - exp(-k T)) / k.</summary>
         public double Held { get; }
 
-        /// <summary>Strikes over the price.</summary>
+        /// <summary>Strikes as multiples of the price.</summary>
         public double[] Strike { get; }
 
         public HestonOption Option { get; }

@@ -2,15 +2,18 @@ using ScenarioGrid.Models.Parts.Trading;
 
 namespace ScenarioGrid.Models.Portfolios;
 
-/// <summary>Holds the tokens that offset the delta of a book of options, and trades when its rule says so.</summary>
+/// <summary>
+/// Hedger that holds tokens to offset the delta of an option book and rebalances according to a configurable rule.
+/// </summary>
 /// <remarks>
 /// <code>
-/// gap      = delta of the book - held - orders under way
-/// width    : share of the size of the book;   optimal: by the gamma of the book, per token of it
+/// gap      = delta of the book - tokens held - pending orders
+/// width    : a share of the book's size, or for the optimal rule a function of the book's gamma per token
 /// </code>
-/// <para>It may be short: it borrows, or sells a perpetual. Source: A. E. Whalley and P. Wilmott, "An asymptotic
-/// analysis of an optimal hedging model for option pricing with transaction costs", Mathematical Finance 7
-/// (1997).</para>
+/// <para>
+/// The hedge can be short, through borrowing or a perpetual. Source: A. E. Whalley and P. Wilmott, "An asymptotic
+/// analysis of an optimal hedging model for option pricing with transaction costs", Mathematical Finance 7 (1997).
+/// </para>
 /// </remarks>
 [Component("delta-hedger")]
 [SameInstance("book/surface/market", "router/market")]
@@ -18,35 +21,37 @@ public sealed class DeltaHedger(DeltaHedger.Parameters p) : Component
 {
     public sealed record Parameters
     {
-        /// <summary>When it trades.</summary>
+        /// <summary>Rebalancing rule.</summary>
         public RebalancerParameters Rebalancing { get; init; } = new()
         {
             Rule = RebalancingRule.Interval, Interval = new(3600), Aversion = new(100),
         };
     }
 
-    /// <summary>What it has and trades.</summary>
+    /// <summary>Holdings and rebalancing trades.</summary>
     public Rebalancer Rebalancer { get; } = new(p.Rebalancing);
 
-    /// <summary>Tokens that offset the book.</summary>
+    /// <summary>Number of tokens needed to delta-hedge the book.</summary>
     public Lane<Token> BookDelta { get; } = Lane.Input<Token>("book.delta");
 
-    /// <summary>Options of the book.</summary>
+    /// <summary>Number of options in the book.</summary>
     public Lane<Token> BookSize { get; } = Lane.Input<Token>("book.size");
 
-    /// <summary>Change of the delta of one of them by a move of 100 %.</summary>
+    /// <summary>
+    /// Gamma per option in the book, multiplied by the price: the change in delta per 100 % price move.
+    /// </summary>
     public Lane<Number> BookBend { get; } = Lane.Input<Number>("book.bend");
 
-    /// <summary>What hedging brought in the tick.</summary>
+    /// <summary>Hedging profit in this tick.</summary>
     public Lane<Usd> Profit { get; } = Lane.Push<Usd>("book.hedgeProfit", Over.Total);
 
-    /// <summary>Money and tokens at the last tick.</summary>
+    /// <summary>Value of the hedger's cash and tokens in the previous tick.</summary>
     public Lane<Usd> Worth { get; } = Lane.State<Usd>();
 
     /// <summary>1 while the book has positions.</summary>
     public Lane<Fraction> HasPositions { get; } = Lane.State<Fraction>();
 
-    /// <summary>Share of the book that is not hedged, while it has positions.</summary>
+    /// <summary>Unhedged delta as a share of the book's size, while the book has positions.</summary>
     [MeanOver(nameof(HasPositions))]
     [Bounds(0)] public Lane<Fraction> OpenShare { get; } = Lane.Output<Fraction>(0, Over.Mean);
 
@@ -61,8 +66,8 @@ public sealed class DeltaHedger(DeltaHedger.Parameters p) : Component
         OpenShare[i] = Vec.Where(BookSize[i] > 0, Vec.Min(Vec.Abs(gap) / BookSize[i], 10));
         Rebalancer.Trade(i, Rebalancer.Due(i, gap, BookSize[i], BookBend[i]), price);
 
-        var worth = Rebalancer.Cash[i] + Rebalancer.Tokens[i] * price;
-        Profit[i] = worth - Worth[i];
-        Worth[i] = worth;
+        var value = Rebalancer.Cash[i] + Rebalancer.Tokens[i] * price;
+        Profit[i] = value - Worth[i];
+        Worth[i] = value;
     }
 }

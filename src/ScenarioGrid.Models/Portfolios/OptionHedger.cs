@@ -2,24 +2,30 @@ using ScenarioGrid.Models.Parts.Trading;
 
 namespace ScenarioGrid.Models.Portfolios;
 
-/// <summary>Buys options against the gamma and vega of a book that is short of them, and tokens against the delta of
-/// both.</summary>
+/// <summary>
+/// Hedger that buys options to offset the gamma and vega of a short option book, and trades tokens to offset the
+/// combined delta.
+/// </summary>
 /// <remarks>
 /// <code>
-/// g, v = cover (gamma, vega of the book) - those of what it holds
-/// x, y : options a and b with   gamma_a x + gamma_b y = g,   vega_a x + vega_b y = v;   or one alone, for g
-/// taken: the pair, or the one, of least   cost_a |x| + cost_b |y| + vegaFear volatility |vega left|
+/// g, v  = cover (gamma, vega of the book) - gamma, vega of the options held
+/// x, y  : amounts of options a and b with gamma_a x + gamma_b y = g and vega_a x + vega_b y = v,
+///         or a single option that matches g only
+/// choice: the pair or single option that minimises cost_a |x| + cost_b |y| + vegaFear volatility |residual vega|
 /// </code>
-/// <para>No mix of three is cheaper: two equations leave two options in the cheapest solution of a linear
-/// programme. Orders larger than what is offered are cut, both alike, and the rest waits for the next look.</para>
+/// <para>
+/// Three options are never cheaper, because a linear programme with two equality constraints has an optimal solution
+/// with at most two non-zero variables. If an order exceeds the quoted size, both orders are scaled down equally and
+/// the remainder waits for the next trading time.
+/// </para>
 /// <para>Source: J. C. Hull, "Options, Futures, and Other Derivatives", chapter on the Greek letters.</para>
 /// </remarks>
 [Component("option-hedger")]
 [SameInstance("book/surface/market", "desk/market"), SameInstance("book/surface/market", "router/market")]
 public sealed class OptionHedger : Component
 {
-    /// <summary>Below this share of its parts a determinant says that two options offset the same.</summary>
-    private const double Least = 1e-3;
+    /// <summary>Relative size of the determinant below which two options count as linearly dependent.</summary>
+    private const double SingularityTolerance = 1e-3;
 
     private readonly Parameters _p;
     private bool _isDue;
@@ -33,95 +39,101 @@ public sealed class OptionHedger : Component
 
     public sealed record Parameters
     {
-        /// <summary>Share of the gamma and vega of the book that it offsets.</summary>
+        /// <summary>Share of the book's gamma and vega to hedge.</summary>
         [Bounds(0, 1)] public Quantity<Fraction> Cover { get; init; } = new(0.5);
 
-        /// <summary>Move of the implied volatility, over itself, that is as bad as its loss; 0 offsets gamma alone (own
-        /// assumption).</summary>
+        /// <summary>
+        /// Relative move in implied volatility used to weigh unhedged vega against trading costs. With 0 only gamma is
+        /// hedged (assumed, not calibrated).
+        /// </summary>
         [Bounds(0, 10)] public Quantity<Number> VegaFear { get; init; } = new(0.5);
 
-        /// <summary>Most that it has of a contract, over the options of the book: of what hardly bends it would take
-        /// any number (own assumption).</summary>
+        /// <summary>
+        /// Maximum position per contract, as a multiple of the book's size. It prevents unlimited positions in options
+        /// with very low gamma (assumed, not calibrated).
+        /// </summary>
         [Bounds(0.01, 1000)] public Quantity<Number> PositionLimit { get; init; } = new(3);
 
-        /// <summary>Time between two trades in options.</summary>
+        /// <summary>Time between option trades.</summary>
         [Bounds(1, 31_536_000)] public Quantity<Second> OptionInterval { get; init; } = new(86_400);
 
-        /// <summary>Gas of a trade in one option (own assumption).</summary>
+        /// <summary>Gas used per option trade (assumed, not calibrated).</summary>
         [Bounds(0, 10e6)] public Quantity<Gas> OptionGas { get; init; } = new(300_000);
 
-        /// <summary>When it trades tokens.</summary>
+        /// <summary>Rebalancing rule for the token hedge.</summary>
         public RebalancerParameters Rebalancing { get; init; } = new()
         {
             Rule = RebalancingRule.Interval, Interval = new(3600), Aversion = new(100),
         };
     }
 
-    /// <summary>What it has and trades of the token.</summary>
+    /// <summary>Token holdings and rebalancing trades.</summary>
     public Rebalancer Rebalancer { get; }
 
-    /// <summary>Tokens that offset the book.</summary>
+    /// <summary>Number of tokens needed to delta-hedge the book.</summary>
     public Lane<Token> BookDelta { get; } = Lane.Input<Token>("book.delta");
 
-    /// <summary>Options that the book is short of.</summary>
+    /// <summary>Number of options that the book is short.</summary>
     public Lane<Token> BookSize { get; } = Lane.Input<Token>("book.size");
 
-    /// <summary>Change of the delta of one of them by a move of 100 %.</summary>
+    /// <summary>
+    /// Gamma per option in the book, multiplied by the price: the change in delta per 100 % price move.
+    /// </summary>
     public Lane<Number> BookBend { get; } = Lane.Input<Number>("book.bend");
 
-    /// <summary>What the book loses by a volatility that is higher by 1.</summary>
+    /// <summary>Loss on the book per unit increase in volatility.</summary>
     public Lane<Usd> BookVega { get; } = Lane.Input<Usd>("book.vega");
 
-    /// <summary>1 while the desk trades.</summary>
+    /// <summary>1 while the option market maker trades.</summary>
     public Lane<Fraction> DeskIsUp { get; } = Lane.Input<Fraction>("desk.isUp");
 
     /// <summary>Value of each contract.</summary>
     public Lane<UsdPerToken> Mark { get; } = Lane.InputTable<UsdPerToken>("desk.mark");
 
-    /// <summary>Tokens that hedge each contract.</summary>
+    /// <summary>Delta of each contract.</summary>
     public Lane<Number> ContractDelta { get; } = Lane.InputTable<Number>("desk.delta");
 
-    /// <summary>Change of that by a move of 100 %.</summary>
+    /// <summary>Gamma of each contract multiplied by the price: the change in delta per 100 % price move.</summary>
     public Lane<Number> ContractBend { get; } = Lane.InputTable<Number>("desk.bend");
 
-    /// <summary>Change of the value of each contract by a volatility that is higher by 1.</summary>
+    /// <summary>Vega of each contract: the change in value per unit of volatility.</summary>
     public Lane<UsdPerToken> ContractVega { get; } = Lane.InputTable<UsdPerToken>("desk.vega");
 
-    /// <summary>What a trade costs beside the mark.</summary>
+    /// <summary>Cost of trading each contract, in addition to its mark price.</summary>
     public Lane<UsdPerToken> Cost { get; } = Lane.InputTable<UsdPerToken>("desk.cost");
 
-    /// <summary>What is traded of each contract at once.</summary>
+    /// <summary>Size currently quoted for each contract.</summary>
     public Lane<Token> Offered { get; } = Lane.InputTable<Token>("desk.offered");
 
-    /// <summary>1 for a contract that has just ended.</summary>
+    /// <summary>1 for a contract that has just expired.</summary>
     public Lane<Fraction> HasEnded { get; } = Lane.InputTable<Fraction>("desk.hasEnded");
 
-    /// <summary>What it paid then.</summary>
+    /// <summary>Settlement value of each contract at its latest expiry.</summary>
     public Lane<UsdPerToken> Paid { get; } = Lane.InputTable<UsdPerToken>("desk.paid");
 
     /// <summary>Implied volatility at the money, 30 days from expiry.</summary>
     public Lane<Volatility> Volatility { get; } = Lane.Input<Volatility>("desk/surface.monthVolatility");
 
-    /// <summary>What it buys of each contract, or sells where it is below 0.</summary>
+    /// <summary>Amount of each contract to buy. A negative value is a sale.</summary>
     public Lane<Token> Order { get; } = Lane.PushTable<Token>("desk.orders");
 
-    /// <summary>What that and its tokens brought in the tick.</summary>
+    /// <summary>Profit on the hedger's options and tokens in this tick.</summary>
     public Lane<Usd> Profit { get; } = Lane.Push<Usd>("book.hedgeProfit", Over.Total);
 
-    /// <summary>What it has of each contract.</summary>
+    /// <summary>Position in each contract.</summary>
     public Lane<Token> Held { get; }
 
-    /// <summary>Money, tokens and options at the last tick.</summary>
+    /// <summary>Value of the hedger's cash, tokens and options in the previous tick.</summary>
     public Lane<Usd> Worth { get; } = Lane.State<Usd>();
 
     /// <summary>1 while the book has gamma.</summary>
     public Lane<Fraction> HasGamma { get; } = Lane.State<Fraction>();
 
-    /// <summary>Share of the gamma of the book that is not offset, while it has any.</summary>
-    [Called("gamma left open")] [MeanOver(nameof(HasGamma))]
+    /// <summary>Unhedged share of the book's gamma, while the book has gamma.</summary>
+    [Called("unhedged gamma")] [MeanOver(nameof(HasGamma))]
     [Bounds(0)] public Lane<Fraction> OpenGamma { get; } = Lane.Output<Fraction>(0, Over.Mean);
 
-    /// <summary>Spreads, fees and gas of its trades.</summary>
+    /// <summary>Spreads, fees and gas paid on option trades.</summary>
     [Called("cost of trading options")]
     [Bounds(0)] public Lane<Usd> OptionCost { get; } = Lane.Output<Usd>(0, Over.Total);
 
@@ -151,37 +163,38 @@ public sealed class OptionHedger : Component
             Trade(i, isOpen, _p.Cover * gamma - offset, _p.Cover * BookVega[i] - vega);
         }
 
-        Vec price = Rebalancer.Sales.Spot[i], worth = 0, delta = BookDelta[i], left = gamma;
+        Vec price = Rebalancer.Sales.Spot[i], value = 0, delta = BookDelta[i], netGamma = gamma;
         for (var c = 0; c < Held.Rows; c++)
         {
-            worth += Held[c, i] * Mark[c, i];
+            value += Held[c, i] * Mark[c, i];
             delta -= Held[c, i] * ContractDelta[c, i];
-            left -= Held[c, i] * ContractBend[c, i];
+            netGamma -= Held[c, i] * ContractBend[c, i];
         }
 
         var gap = delta - Rebalancer.Expected(i, price);
-        Rebalancer.Trade(i, Rebalancer.Due(i, gap, BookSize[i], Vec.Abs(left) / Vec.Max(BookSize[i], 1e-9)), price);
+        var gammaPerOption = Vec.Abs(netGamma) / Vec.Max(BookSize[i], 1e-9);
+        Rebalancer.Trade(i, Rebalancer.Due(i, gap, BookSize[i], gammaPerOption), price);
         HasGamma[i] = (gamma > 0).AsOne();
-        OpenGamma[i] = Vec.Where(gamma > 0, Vec.Min(Vec.Abs(left) / gamma, 10));
-        worth += Rebalancer.Cash[i] + Rebalancer.Tokens[i] * price;
-        Profit[i] = worth - Worth[i];
-        Worth[i] = worth;
+        OpenGamma[i] = Vec.Where(gamma > 0, Vec.Min(Vec.Abs(netGamma) / gamma, 10));
+        value += Rebalancer.Cash[i] + Rebalancer.Tokens[i] * price;
+        Profit[i] = value - Worth[i];
+        Worth[i] = value;
     }
 
-    /// <summary>Buys the options that offset a gamma and a vega at the least cost.</summary>
+    /// <summary>Buys the options that offset a gamma and a vega at the lowest cost.</summary>
     private void Trade(int i, Mask isOpen, Vec gamma, Vec vega)
     {
-        var fear = _p.VegaFear * Volatility[i];
-        Vec least = double.MaxValue, first = 0, second = 0, x = 0, y = 0;
+        var vegaPenalty = _p.VegaFear * Volatility[i];
+        Vec minCost = double.MaxValue, first = 0, second = 0, x = 0, y = 0;
         for (var a = 0; a < Held.Rows; a++)
         {
             for (var b = a; b < Held.Rows; b++)
             {
                 var (one, other) = b == a ? (gamma / ContractBend[a, i], 0) : Solve(i, a, b, gamma, vega);
-                var open = vega - one * ContractVega[a, i] - other * ContractVega[b, i];
-                var cost = Vec.Abs(one) * Cost[a, i] + Vec.Abs(other) * Cost[b, i] + fear * Vec.Abs(open);
-                var isBest = IsAllowed(i, a, one) & IsAllowed(i, b, other) & (cost < least);
-                least = Vec.Select(isBest, cost, least);
+                var netVega = vega - one * ContractVega[a, i] - other * ContractVega[b, i];
+                var cost = Vec.Abs(one) * Cost[a, i] + Vec.Abs(other) * Cost[b, i] + vegaPenalty * Vec.Abs(netVega);
+                var isBest = IsAllowed(i, a, one) & IsAllowed(i, b, other) & (cost < minCost);
+                minCost = Vec.Select(isBest, cost, minCost);
                 (first, second) = (Vec.Select(isBest, a, first), Vec.Select(isBest, b, second));
                 (x, y) = (Vec.Select(isBest, one, x), Vec.Select(isBest, other, y));
             }
@@ -213,11 +226,14 @@ public sealed class OptionHedger : Component
         return Vec.Abs(held + order) <= Vec.Max(_p.PositionLimit * BookSize[i], Vec.Abs(held));
     }
 
-    /// <summary>The two options that offset both; infinite where they offset the same.</summary>
+    /// <summary>
+    /// Returns the amounts of two options that offset both gamma and vega. The amounts are not finite if the two
+    /// options are linearly dependent.
+    /// </summary>
     private (Vec One, Vec Other) Solve(int i, int a, int b, Vec gamma, Vec vega)
     {
         Vec ab = ContractBend[a, i] * ContractVega[b, i], ba = ContractBend[b, i] * ContractVega[a, i];
-        var scale = 1 / Vec.Where(Vec.Abs(ab - ba) > Least * (ab + ba), ab - ba);
+        var scale = 1 / Vec.Where(Vec.Abs(ab - ba) > SingularityTolerance * (ab + ba), ab - ba);
         return ((gamma * ContractVega[b, i] - vega * ContractBend[b, i]) * scale,
             (vega * ContractBend[a, i] - gamma * ContractVega[a, i]) * scale);
     }

@@ -4,105 +4,115 @@ using ScenarioGrid.Models.Parts.Trading;
 
 namespace ScenarioGrid.Models.Portfolios;
 
-/// <summary>Portfolio of several tokens that is brought back to weights by risk, through a venue for each.</summary>
+/// <summary>
+/// Portfolio of several tokens that rebalances to risk-based weights, trading each token on its own venue.
+/// </summary>
 /// <remarks>
-/// <para>Per path and tick of h years, returns r = ln of prices over those before:</para>
+/// <para>The tick lasts h years, and r is the vector of log returns in the tick:</para>
 /// <code>
 /// covariance S' = L S + (1 - L) r r' / h,   L = 2^(-h / lookback)
-/// weights    w  = 1/n,  or 1/sqrt(S_ii) over their sum,  or where every w_i (Sw)_i is the same (see RiskBudget)
-/// exposure   min(1, volatilityGoal / sqrt(w'Sw)),   1 where volatilityGoal is none;   the rest is dollars
-/// interval   sells what is above exposure w, and in the next tick buys what is below it for the dollars at hand
+/// weights    w  = 1/n,  or proportional to 1/sqrt(S_ii),  or such that all w_i (Sw)_i are equal (see RiskBudget)
+/// exposure   min(1, volatilityGoal / sqrt(w'Sw)), or 1 if volatilityGoal is none. The remainder is dollars.
+/// interval   sells holdings above exposure w, then in the next tick buys those below it with the available cash
 /// </code>
-/// <para>Shapes: tokens are rows. It owes nothing and earns no interest on dollars. Assumes that it knows the prices of
-/// the markets; at the start all pairs have one correlation.</para>
+/// <para>
+/// The portfolio does not borrow and earns no interest on dollars. It observes market prices directly. Initially, all
+/// pairs of tokens have the same correlation.
+/// </para>
 /// <para>Sources: S. Maillard, T. Roncalli and J. Teiletche, "The properties of equally weighted risk contribution
 /// portfolios" (2010); covariance: RiskMetrics, "Technical document" (1996).</para>
 /// </remarks>
 [Component("risk-parity-portfolio")]
-[Most("venues", TokensMax)]
+[Most("venues", MaxTokens)]
 public sealed class RiskParityPortfolio(RiskParityPortfolio.Parameters p) : Component
 {
-    private const int TokensMax = RiskBudget.TokensMax;
-    private const double VarianceMin = 1e-8;
+    private const int MaxTokens = RiskBudget.TokensMax;
+    private const double MinVariance = 1e-8;
 
-    private double _new;
+    private double _updateWeight;
     private bool _sells, _buys;
 
-    /// <summary>What the weights go by.</summary>
+    /// <summary>Weighting scheme.</summary>
     public enum Rule
     {
-        /// <summary>Every token bears the same part of the risk.</summary>
+        /// <summary>Every token contributes the same share of the portfolio's risk.</summary>
         EqualRisk,
 
-        /// <summary>By the volatility of each token alone.</summary>
+        /// <summary>Weights are inversely proportional to each token's volatility.</summary>
         InverseVolatility,
 
-        /// <summary>The same value of each token.</summary>
+        /// <summary>Every token has the same weight.</summary>
         EqualWeight,
     }
 
     public sealed record Parameters
     {
-        /// <summary>Value at the start.</summary>
+        /// <summary>Initial value of the portfolio.</summary>
         [Bounds(100, 1e12)] public Quantity<Usd> Value { get; init; } = new(10e6);
 
-        /// <summary>What the weights go by.</summary>
+        /// <summary>Weighting scheme.</summary>
         public Rule Weights { get; init; } = Rule.EqualRisk;
 
-        /// <summary>Volatility above which the portfolio holds dollars instead. With 0 it holds only dollars; with none
-        /// it is always fully invested.</summary>
+        /// <summary>
+        /// Maximum volatility of the portfolio, which holds dollars to stay below it. With 0 it holds only dollars, and
+        /// with none it is always fully invested.
+        /// </summary>
         [Bounds(0, 5, AllowsNone = true)]
         public Quantity<Volatility> VolatilityGoal { get; init; } = new(0.3);
 
-        /// <summary>Time in which an old return loses half of its weight in the covariances.</summary>
+        /// <summary>Half-life of past returns in the covariance estimate.</summary>
         [Bounds(60, 31_536_000)] public Quantity<Second> Lookback { get; init; } = new(30 * 86_400);
 
-        /// <summary>Correlation of all pairs that it goes by at the start (own assumption).</summary>
+        /// <summary>
+        /// Initial estimate of the correlation between every pair of tokens (assumed, not calibrated).
+        /// </summary>
         [Bounds(0, 1)] public Quantity<Fraction> CorrelationStart { get; init; } = new(0.7);
 
-        /// <summary>Time between two trades.</summary>
+        /// <summary>Time between rebalancings.</summary>
         [Bounds(1, 31_536_000)] public Quantity<Second> Interval { get; init; } = new(7 * 86_400);
     }
 
-    /// <summary>What it sells, at the venue of each token.</summary>
+    /// <summary>Sell orders on each token's venue.</summary>
     public VenueLegs<Token> Sales { get; } = new("venues");
 
-    /// <summary>What it buys there.</summary>
+    /// <summary>Buy orders on each token's venue.</summary>
     public VenueLegs<Usd> Purchases { get; } = new("venues");
 
-    /// <summary>How it did.</summary>
+    /// <summary>Performance measures of the portfolio.</summary>
     public Performance Performance { get; } = new(p.Value);
 
     /// <summary>Price of each token.</summary>
     public LaneList<UsdPerToken> Prices { get; } = Lane.Inputs<UsdPerToken>("venues/market.price");
 
-    /// <summary>Variance per year that each market expects: what it goes by at the start.</summary>
+    /// <summary>Long-run annual variance of each market, used as the initial estimate.</summary>
     public LaneList<PerYear> MarketVariances { get; } = Lane.Inputs<PerYear>("venues/market.varianceLater");
 
-    /// <summary>What it has of each token.</summary>
-    public Lane<Token> Tokens { get; } = Lane.State<Token>(rows: TokensMax);
+    /// <summary>Holding of each token.</summary>
+    public Lane<Token> Tokens { get; } = Lane.State<Token>(rows: MaxTokens);
 
-    /// <summary>Prices of the last tick.</summary>
-    public Lane<UsdPerToken> PricesLast { get; } = Lane.State<UsdPerToken>(1, TokensMax);
+    /// <summary>Prices in the previous tick.</summary>
+    public Lane<UsdPerToken> PricesLast { get; } = Lane.State<UsdPerToken>(1, MaxTokens);
 
-    /// <summary>Covariances per year, row after row.</summary>
-    public Lane<PerYear> Covariances { get; } = Lane.State<PerYear>(rows: TokensMax * TokensMax);
+    /// <summary>Annual covariance matrix in row-major order.</summary>
+    public Lane<PerYear> Covariances { get; } = Lane.State<PerYear>(rows: MaxTokens * MaxTokens);
 
-    /// <summary>Share of the portfolio that each token should be; the next solution is near it.</summary>
-    public Lane<Fraction> Targets { get; } = Lane.State<Fraction>(rows: TokensMax);
+    /// <summary>Target weight of each token. It is also the starting point for the next solution.</summary>
+    public Lane<Fraction> Targets { get; } = Lane.State<Fraction>(rows: MaxTokens);
 
-    /// <summary>Dollars that it has.</summary>
+    /// <summary>Dollars held.</summary>
     public Lane<Usd> Cash { get; } = Lane.State<Usd>();
 
-    /// <summary>Share of the portfolio that is tokens.</summary>
+    /// <summary>Share of the portfolio held in tokens.</summary>
     [Called("share of the portfolio in tokens")]
     [Bounds(0, 1.000001)] public Lane<Fraction> Exposure { get; } = Lane.Output<Fraction>(0, Over.Mean);
 
-    /// <summary>Part of the variance that one token bears at most, by the covariances that it knows.</summary>
-    [Called("largest part of the risk in one token")]
+    /// <summary>
+    /// Largest share of the portfolio's variance contributed by one token, based on the estimated covariances.
+    /// </summary>
+    [Called("largest risk contribution of one token")]
     [Bounds(0)] public Lane<Fraction> LargestRisk { get; } = Lane.Output<Fraction>(0, Over.Mean);
 
-    /// <summary>Value that trades lost against the market price, fee included.</summary>
+    /// <summary>Cost of trades relative to the market price, including fees.</summary>
     [Called("cost of rebalancing")]
     public Lane<Usd> TradingCost { get; } = Lane.Output<Usd>(0, Over.Total);
 
@@ -113,7 +123,7 @@ public sealed class RiskParityPortfolio(RiskParityPortfolio.Parameters p) : Comp
         for (var k = 0; k < n * n; k++)
         {
             covariance[k] = Covariances[k, i] = (k % (n + 1) == 0 ? 1 : p.CorrelationStart)
-                * Vec.Max(Vec.Sqrt(MarketVariances[k / n][i] * MarketVariances[k % n][i]), VarianceMin);
+                * Vec.Max(Vec.Sqrt(MarketVariances[k / n][i] * MarketVariances[k % n][i]), MinVariance);
             Targets[k / n, i] = 1;
         }
 
@@ -130,7 +140,7 @@ public sealed class RiskParityPortfolio(RiskParityPortfolio.Parameters p) : Comp
 
     protected override void Begin(in Tick tick)
     {
-        _new = -LaneMath.Expm1(-LaneMath.Log(2) * tick.Seconds / p.Lookback);
+        _updateWeight = -LaneMath.Expm1(-LaneMath.Log(2) * tick.Seconds / p.Lookback);
         _sells = tick.Ends(p.Interval);
         _buys = Math.Floor(tick.Start / p.Interval) > Math.Floor(tick.StartBefore / p.Interval);
     }
@@ -173,28 +183,28 @@ public sealed class RiskParityPortfolio(RiskParityPortfolio.Parameters p) : Comp
 
         for (var k = 0; k < n * n; k++)
         {
-            var now = moves[k / n] * moves[k % n] / tick.Years + (k % (n + 1) == 0 ? VarianceMin : 0);
-            covariance[k] = Covariances[k, i] += _new * (now - Covariances[k, i]);
+            var now = moves[k / n] * moves[k % n] / tick.Years + (k % (n + 1) == 0 ? MinVariance : 0);
+            covariance[k] = Covariances[k, i] += _updateWeight * (now - Covariances[k, i]);
         }
     }
 
-    /// <summary>What it is worth, and where its risk is.</summary>
+    /// <summary>Publishes the portfolio's value, its exposure and its largest risk contribution.</summary>
     private void Weigh(int i, ReadOnlySpan<Vec> covariance)
     {
         Span<Vec> held = stackalloc Vec[Prices.Count];
-        var stake = Vec.Zero;
+        var invested = Vec.Zero;
         for (var a = 0; a < held.Length; a++)
         {
             held[a] = Tokens[a, i] * Prices[a][i];
-            stake += held[a];
+            invested += held[a];
         }
 
-        Performance.Follow(i, Cash[i] + stake);
-        Exposure[i] = stake / Performance.Worth[i];
+        Performance.Follow(i, Cash[i] + invested);
+        Exposure[i] = invested / Performance.Worth[i];
         LargestRisk[i] = RiskBudget.LargestPart(covariance, held);
     }
 
-    /// <summary>Works out what share of the portfolio each token should be.</summary>
+    /// <summary>Computes the target weight of each token.</summary>
     private void Aim(int i, ReadOnlySpan<Vec> covariance)
     {
         var n = Prices.Count;
@@ -222,16 +232,16 @@ public sealed class RiskParityPortfolio(RiskParityPortfolio.Parameters p) : Comp
 
     private void Trade(int i)
     {
-        var lacking = Vec.Zero;
+        var totalPurchases = Vec.Zero;
         for (var a = 0; a < Prices.Count; a++)
         {
             var gap = Targets[a, i] * Performance.Worth[i] - Tokens[a, i] * Prices[a][i];
             Sales.Order[a][i] = _sells ? Vec.Max(-gap, 0) / Prices[a][i] : 0;
             Purchases.Order[a][i] = _buys ? Vec.Max(gap, 0) : 0;
-            lacking += Purchases.Order[a][i];
+            totalPurchases += Purchases.Order[a][i];
         }
 
-        var share = Vec.Where(lacking > 0, Vec.Min(Vec.Max(Cash[i], 0) / lacking, 1));
+        var share = Vec.Where(totalPurchases > 0, Vec.Min(Vec.Max(Cash[i], 0) / totalPurchases, 1));
         for (var a = 0; a < Prices.Count; a++)
         {
             Purchases.Order[a][i] *= share;

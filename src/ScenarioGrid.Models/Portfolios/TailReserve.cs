@@ -3,14 +3,16 @@ using ScenarioGrid.Models.Formulas.Probability;
 
 namespace ScenarioGrid.Models.Portfolios;
 
-/// <summary>Money set aside for the worst days of a position as if its price were lognormal, and what that misses when
-/// the price jumps.</summary>
+/// <summary>
+/// Reserve sized to the expected shortfall of a position under a lognormal price, and the losses that exceed it when
+/// the price jumps.
+/// </summary>
 /// <remarks>
 /// <code>
-/// reserve   = position (1 - exp(-(s N'(z) / q + s^2 / 2)))     s: deviation of a period by the variance of the market,
-///                                                              jumps included;  N(z) = q
-/// multiple  = expected shortfall of the log-return with jumps, over that of the normal one (<see cref="JumpTail"/>)
-/// uncovered = loss of a period beyond the reserve
+/// reserve   = position (1 - exp(-(s N'(z) / q + s^2 / 2)))     s: standard deviation per period from the market's
+///                                                              variance, including jumps. N(z) = q.
+/// multiple  = expected shortfall of the log return with jumps / that of a normal one (<see cref="JumpTail"/>)
+/// uncovered = loss in a period in excess of the reserve
 /// </code>
 /// <para>The position has the same value at the start of every period. Source: the expected shortfall of a lognormal
 /// price, as in A. McNeil, R. Frey and P. Embrechts, "Quantitative Risk Management" (2005), section 2.2.4.</para>
@@ -21,7 +23,7 @@ public sealed class TailReserve(TailReserve.Parameters p) : Component
     private readonly double _multiple = new JumpTail(p.Period / Tick.YearSeconds, p.Volatility, p.JumpIntensity,
         new NormalJumps(p.JumpMean, p.JumpVolatility)).Multiple(p.WorstShare);
 
-    private readonly double _worst = Gaussian.Density(Gaussian.Inverse(p.WorstShare))[0] / p.WorstShare;
+    private readonly double _normalShortfall = Gaussian.Density(Gaussian.Inverse(p.WorstShare))[0] / p.WorstShare;
 
     private bool _ends;
 
@@ -30,10 +32,12 @@ public sealed class TailReserve(TailReserve.Parameters p) : Component
         /// <summary>Value of the position at the start of a period.</summary>
         [Bounds(0, 1e12)] public Quantity<Usd> Position { get; init; } = new(100e6);
 
-        /// <summary>Time that the reserve must last.</summary>
+        /// <summary>Holding period that the reserve must cover.</summary>
         [Bounds(60, 31_536_000)] public Quantity<Second> Period { get; init; } = new(86_400);
 
-        /// <summary>Share of the periods whose mean loss is set aside.</summary>
+        /// <summary>
+        /// Tail probability of the expected shortfall. The reserve equals the mean loss in this share of worst periods.
+        /// </summary>
         [Bounds(1e-4, 0.2)] public Quantity<Fraction> WorstShare { get; init; } = new(0.01);
 
         /// <summary>Volatility of the diffusion alone.</summary>
@@ -52,7 +56,7 @@ public sealed class TailReserve(TailReserve.Parameters p) : Component
     /// <summary>Price of the position.</summary>
     public Lane<UsdPerToken> MarketPrice { get; } = Lane.Input<UsdPerToken>("market.price");
 
-    /// <summary>Its variance per year.</summary>
+    /// <summary>Annual variance of the price.</summary>
     public Lane<PerYear> MarketVariance { get; } = Lane.Input<PerYear>("market.varianceNow");
 
     /// <summary>Price at the start of the period.</summary>
@@ -61,14 +65,14 @@ public sealed class TailReserve(TailReserve.Parameters p) : Component
     /// <summary>Money set aside.</summary>
     [Bounds(0)] public Lane<Usd> Reserve { get; } = Lane.Output<Usd>(0, Over.Mean);
 
-    /// <summary>Mean loss of the worst periods with jumps, over what a lognormal price has.</summary>
-    [Called("worst periods over lognormal ones")]
+    /// <summary>Expected shortfall with jumps, divided by the expected shortfall of a lognormal price.</summary>
+    [Called("expected shortfall relative to lognormal")]
     [Bounds(0)] public Lane<Number> TailMultiple { get; } = Lane.Output<Number>(1, Over.Final);
 
-    /// <summary>Periods that lost more than the reserve.</summary>
+    /// <summary>Number of periods in which the loss exceeded the reserve.</summary>
     [Bounds(0)] public Lane<Count> Breaches { get; } = Lane.Output<Count>(0, Over.Total);
 
-    /// <summary>What they lost beyond it.</summary>
+    /// <summary>Losses in excess of the reserve.</summary>
     [Harm] [Bounds(0)] public Lane<Usd> Uncovered { get; } = Lane.Output<Usd>(0, Over.Total);
 
     protected override void Start(in Tick tick, int i) => Open(i);
@@ -80,18 +84,18 @@ public sealed class TailReserve(TailReserve.Parameters p) : Component
         Breaches[i] = Uncovered[i] = 0;
         if (_ends)
         {
-            var missing = p.Position * (1 - MarketPrice[i] / Opening[i]) - Reserve[i];
-            Breaches[i] = (missing > 0).AsOne();
-            Uncovered[i] = Vec.Max(missing, 0);
+            var excessLoss = p.Position * (1 - MarketPrice[i] / Opening[i]) - Reserve[i];
+            Breaches[i] = (excessLoss > 0).AsOne();
+            Uncovered[i] = Vec.Max(excessLoss, 0);
             Open(i);
         }
     }
 
     private void Open(int i)
     {
-        var square = MarketVariance[i] * (p.Period / Tick.YearSeconds);
+        var variance = MarketVariance[i] * (p.Period / Tick.YearSeconds);
         Opening[i] = MarketPrice[i];
-        Reserve[i] = -p.Position * LaneMath.Expm1(-(Vec.Sqrt(square) * _worst + 0.5 * square));
+        Reserve[i] = -p.Position * LaneMath.Expm1(-(Vec.Sqrt(variance) * _normalShortfall + 0.5 * variance));
         TailMultiple[i] = _multiple;
     }
 }

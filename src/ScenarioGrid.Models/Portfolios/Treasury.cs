@@ -2,18 +2,21 @@ using ScenarioGrid.Models.Parts.Trading;
 
 namespace ScenarioGrid.Models.Portfolios;
 
-/// <summary>Treasury of a protocol that pays its people in dollars, and has tokens of its own, ether and some
-/// dollars.</summary>
+/// <summary>
+/// Treasury of a protocol that pays its expenses in dollars and holds native tokens, ether and dollars.
+/// </summary>
 /// <remarks>
 /// <code>
-/// expenses   are due at the end of every month
-/// own        the share saleShare of its own tokens is sold, evenly over saleTime
-/// reserve    ether is sold for what dollars are short of the expenses of runway, once they are short of half of it
-///            proceeds arrive after the delay of the bridge
-/// broke      once a month's expenses are above dollars and ether together; then its own tokens are sold for them
+/// expenses    are due at the end of every month
+/// native      the share saleShare of the native tokens is sold evenly over saleTime
+/// reserve     when dollars cover less than half of runway, ether is sold to cover the full runway.
+///             Sale proceeds arrive after the bridge delay.
+/// insolvent   once the expenses due exceed dollars plus ether. Native tokens are then sold to pay them.
 /// </code>
-/// <para>Source: own model, after the treasuries of 2022 (Lido: 17M USD a year, 158M USD in own tokens, 39M in ether,
-/// no dollars).</para>
+/// <para>
+/// Source: derived for this model from protocol treasuries in 2022 (Lido: expenses of 17M USD per year, 158M USD in
+/// native tokens, 39M USD in ether and no dollars).
+/// </para>
 /// </remarks>
 [Component("treasury")]
 public sealed class Treasury(Treasury.Parameters p) : Component
@@ -24,75 +27,75 @@ public sealed class Treasury(Treasury.Parameters p) : Component
 
     public sealed record Parameters
     {
-        /// <summary>What it pays.</summary>
+        /// <summary>Rate of operating expenses.</summary>
         [Bounds(0, 1e6)] public Quantity<UsdPerSecond> Expenses { get; init; } = new(17e6 / Tick.YearSeconds);
 
-        /// <summary>Dollars at the start.</summary>
+        /// <summary>Initial dollar holdings.</summary>
         [Bounds(0, 1e12)] public Quantity<Usd> Dollars { get; init; } = new(0);
 
-        /// <summary>Value of its ether at the start.</summary>
+        /// <summary>Initial value of the ether holdings.</summary>
         [Bounds(0, 1e12)] public Quantity<Usd> Ether { get; init; } = new(39e6);
 
-        /// <summary>Value of its own tokens at the start.</summary>
+        /// <summary>Initial value of the treasury's native tokens.</summary>
         [Bounds(0, 1e12)] public Quantity<Usd> OwnTokens { get; init; } = new(250e6);
 
-        /// <summary>Share of its own tokens that it sells.</summary>
+        /// <summary>Share of the native tokens that the treasury plans to sell.</summary>
         [Bounds(0, 1)] public Quantity<Fraction> SaleShare { get; init; } = new(0);
 
-        /// <summary>Time over which it sells them.</summary>
+        /// <summary>Period over which the planned sale of native tokens is spread.</summary>
         [Bounds(60, 31_536_000)] public Quantity<Second> SaleTime { get; init; } = new(30 * 86_400);
 
-        /// <summary>Time for which dollars should last; ether is sold for them.</summary>
+        /// <summary>Period of expenses that the dollar holdings should cover. Ether is sold to maintain it.</summary>
         [Bounds(0, 315_360_000)] public Quantity<Second> Runway { get; init; } = new(0);
     }
 
-    /// <summary>Ether that it sells.</summary>
+    /// <summary>Sales of ether.</summary>
     public Orders<Token> EtherSales { get; } = new("router");
 
-    /// <summary>Own tokens that it sells.</summary>
+    /// <summary>Sales of native tokens.</summary>
     public Orders<Token> OwnSales { get; } = new("ownRouter");
 
-    /// <summary>Time that dollars need to arrive.</summary>
+    /// <summary>Time that sale proceeds need to cross the bridge.</summary>
     public Lane<Second> BridgeDelay { get; } = Lane.Input<Second>("bridge.delay", absent: 0);
 
-    /// <summary>From 0.5 on it sells nothing.</summary>
+    /// <summary>Pause flag. At 0.5 or above, the treasury sells nothing.</summary>
     public Lane<Fraction> Halted { get; } = Lane.Dial<Fraction>(0);
 
-    /// <summary>Dollars that it has.</summary>
+    /// <summary>Dollars held.</summary>
     [Reserve] [Bounds(0)] public Lane<Usd> Cash { get; } = Lane.Output<Usd>(0, Over.Min);
 
-    /// <summary>Dollars that are on their way.</summary>
+    /// <summary>Sale proceeds in transit.</summary>
     public Lane<Usd> Underway { get; } = Lane.State<Usd>();
 
-    /// <summary>Ether that it has.</summary>
+    /// <summary>Ether held.</summary>
     public Lane<Token> EtherHeld { get; } = Lane.State<Token>();
 
-    /// <summary>Own tokens that it has.</summary>
+    /// <summary>Native tokens held.</summary>
     public Lane<Token> OwnHeld { get; } = Lane.State<Token>();
 
-    /// <summary>Own tokens at the start.</summary>
+    /// <summary>Initial number of native tokens.</summary>
     public Lane<Token> OwnStart { get; } = Lane.State<Token>();
 
-    /// <summary>What of its expenses nobody has paid.</summary>
+    /// <summary>Expenses that are due but unpaid.</summary>
     [Harm] [Called("expenses not paid")]
     [Bounds(0)] public Lane<Usd> Unpaid { get; } = Lane.Output<Usd>(0, Over.Final);
 
-    /// <summary>1 once dollars and ether did not suffice for a month.</summary>
+    /// <summary>1 once dollars and ether were not enough to pay the expenses due.</summary>
     [Called("treasury out of dollars and ether", IsEvent = true)]
     [Bounds(0, 1)] public Lane<Fraction> IsBroke { get; } = Lane.Output<Fraction>(0, Over.Final);
 
-    /// <summary>Time until then, or until the end.</summary>
+    /// <summary>Time until dollars and ether run out, or the length of the run if they do not.</summary>
     [Called("time that dollars and ether last")]
     [Bounds(0)] public Lane<Second> Lasted { get; } = Lane.Output<Second>(0, Over.Final);
 
-    /// <summary>Fees and moves of the price that sales cost.</summary>
+    /// <summary>Fees and price impact paid on sales.</summary>
     [Called("cost of selling")]
     [Bounds(0)] public Lane<Usd> SaleCost { get; } = Lane.Output<Usd>(0, Over.Total);
 
-    /// <summary>Dollars, ether and own tokens, at the price of the venues.</summary>
+    /// <summary>Value of dollars, ether and native tokens at the venues' prices.</summary>
     [Bounds(0)] public Lane<Usd> Worth { get; } = Lane.Output<Usd>(0, Over.Final);
 
-    /// <summary>Dollars and ether alone.</summary>
+    /// <summary>Value of dollars and ether, excluding native tokens.</summary>
     [Bounds(0)] public Lane<Usd> HardWorth { get; } = Lane.Output<Usd>(0, Over.Final);
 
     protected override void Start(in Tick tick, int i)
@@ -110,11 +113,11 @@ public sealed class Treasury(Treasury.Parameters p) : Component
 
     protected override void Step(in Tick tick, int i)
     {
-        var (ether, forEther, _) = EtherSales.Settle(i);
-        var (own, forOwn, _) = OwnSales.Settle(i);
+        var (ether, etherProceeds, _) = EtherSales.Settle(i);
+        var (native, nativeProceeds, _) = OwnSales.Settle(i);
         EtherHeld[i] = Vec.Max(EtherHeld[i] - ether, 0);
-        OwnHeld[i] = Vec.Max(OwnHeld[i] - own, 0);
-        Underway[i] += forEther + forOwn;
+        OwnHeld[i] = Vec.Max(OwnHeld[i] - native, 0);
+        Underway[i] += etherProceeds + nativeProceeds;
         var arrived = Underway[i]
             * Vec.Select(BridgeDelay[i] > 0, -LaneMath.Expm1(-tick.Seconds / BridgeDelay[i]), 1);
         Underway[i] -= arrived;
@@ -127,7 +130,7 @@ public sealed class Treasury(Treasury.Parameters p) : Component
         Worth[i] = HardWorth[i] + OwnHeld[i] * OwnSales.Spot[i];
     }
 
-    /// <summary>What cannot be paid in dollars yet is paid as soon as ether is sold for it.</summary>
+    /// <summary>Pays expenses from cash. Any unpaid amount is carried forward until sale proceeds arrive.</summary>
     private void Pay(int i)
     {
         var owed = Unpaid[i] + _due;
@@ -141,13 +144,13 @@ public sealed class Treasury(Treasury.Parameters p) : Component
     private void Sell(int i)
     {
         var isOpen = Halted[i] < 0.5;
-        var coming = Cash[i] + Underway[i] + EtherSales.Open[i] * EtherSales.Spot[i];
+        var expectedCash = Cash[i] + Underway[i] + EtherSales.Open[i] * EtherSales.Spot[i];
         var buffer = p.Expenses * p.Runway;
-        var missing = Unpaid[i] + Vec.Where(coming - Unpaid[i] < 0.5 * buffer, buffer) - coming;
-        EtherSales.Send(i, Vec.Where(isOpen & (missing > 0),
-            Vec.Min(missing / Vec.Max(EtherSales.Spot[i], 1e-12), EtherHeld[i] - EtherSales.Open[i])));
+        var shortfall = Unpaid[i] + Vec.Where(expectedCash - Unpaid[i] < 0.5 * buffer, buffer) - expectedCash;
+        EtherSales.Send(i, Vec.Where(isOpen & (shortfall > 0),
+            Vec.Min(shortfall / Vec.Max(EtherSales.Spot[i], 1e-12), EtherHeld[i] - EtherSales.Open[i])));
 
-        // Beyond what it planned, own tokens go for what nothing else pays.
+        // In addition to the planned sale, native tokens are sold to pay expenses that nothing else covers.
         var left = OwnHeld[i] - OwnSales.Open[i];
         var forced = Vec.Where(IsBroke[i] > 0.5, Unpaid[i] / Vec.Max(OwnSales.Spot[i], 1e-12) - OwnSales.Open[i]);
         OwnSales.Send(i, Vec.Where(isOpen, Vec.Min(_share * OwnStart[i] + Vec.Max(forced, 0), left)));

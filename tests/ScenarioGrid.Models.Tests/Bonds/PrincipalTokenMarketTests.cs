@@ -15,19 +15,19 @@ public class PrincipalTokenMarketTests
     };
 
     [Fact]
-    public void At_an_unchanged_yield_the_price_goes_to_what_the_token_pays()
+    public void At_a_constant_yield_the_price_converges_to_face_value()
     {
         foreach (var day in new[] { 1, 40, 100, 120 })
         {
             var (market, _) = MarketRig.Run(new PrincipalTokenMarket(Calm), day, 8, Day);
-            var worth = Math.Exp(-0.12 * Math.Max(100 - day, 0) / 365);
-            Assert.Equal(worth, market.MarketPrice.Price.Span[0], 1e-12);
-            Assert.Equal(1 - worth, market.YieldTokenPrice.Span[0], 1e-12);
+            var expected = Math.Exp(-0.12 * Math.Max(100 - day, 0) / 365);
+            Assert.Equal(expected, market.MarketPrice.Price.Span[0], 1e-12);
+            Assert.Equal(1 - expected, market.YieldTokenPrice.Span[0], 1e-12);
         }
     }
 
     [Fact]
-    public void A_jump_of_the_yield_costs_its_size_times_the_time_left()
+    public void A_yield_shift_lowers_the_log_price_by_its_size_times_the_time_to_maturity()
     {
         var (market, _) = MarketRig.Run(
             new PrincipalTokenMarket(Calm), 10, 8, Day, (m, h) => h.Set(m.RateShift, 0.3));
@@ -36,7 +36,7 @@ public class PrincipalTokenMarketTests
     }
 
     [Fact]
-    public void A_token_is_worth_no_more_than_what_stands_behind_it()
+    public void A_token_is_worth_no_more_than_its_backing()
     {
         var p = Calm with { SlashIntensity = new(2), SlashShare = new(0.3) };
         var (market, _) = MarketRig.Run(new PrincipalTokenMarket(p), 30, 4000, Day);
@@ -73,7 +73,7 @@ public class PrincipalTokenMarketTests
     }
 
     [Fact]
-    public void What_others_do_to_the_price_fades_until_maturity()
+    public void Price_impact_fades_to_zero_at_maturity()
     {
         var p = Calm with { Market = Calm.Market with { Feedback = new(1), DailyVolume = new(1e6) },
             YieldVolatility = new(0.1) };

@@ -7,30 +7,31 @@ namespace ScenarioGrid.Models.Tests.Bonds;
 
 public class PrincipalTokenVenueTests
 {
-    private const double Day = 86_400, YieldStart = 0.1;
+    private const double Day = 86_400, InitialYield = 0.1;
 
     private static readonly Parameters Quiet = Still(new Parameters());
 
-    // Computed by the bytecode of Pendle V2 (MarketMathCore.sol @e8c2cca4), to its last digits: one market of 10,000
-    // tokens and 8,000 shares at an index of 1.25, one of a million and two at 1.03; fees of 0.1 and 0.05 % a year.
+    // The expected values come from Pendle V2's bytecode (MarketMathCore.sol @e8c2cca4). The first market has 10,000
+    // tokens and 8,000 shares at an index of 1.25, with a fee of 0.1 % per year. The second has one million tokens and
+    // two million shares at an index of 1.03, with a fee of 0.05 % per year.
     [Theory]
     [InlineData(true, 100, -77.076896335108304756, 0.030385736050120563, 0.076488390652801937)]
     [InlineData(true, 1000, -772.425811499401883959, 0, 0.072201900989503856)]
     [InlineData(true, -500, 384.456637184499192281, 0, 0.079319876142972682)]
     [InlineData(true, -2500, 1912.967860137044227342, 0, 0.088877356019001291)]
     [InlineData(false, 50_000, -48353.881200587389333686, 0, 0.04816614035819091)]
-    public void Trades_are_those_of_the_contract(
+    public void Trades_match_the_Pendle_contract(
         bool isFirst, double bought, double shares, double reserve, double yieldAfter)
     {
         var (tokens, held, index, root, days, fee, yield) = isFirst
             ? (10_000.0, 8000.0, 1.25, 40.0, 180, 0.001, 0.0769610411361283)
             : (1e6, 2e6, 1.03, 120.0, 30, 0.0005, 0.048790164169432);
-        var (venue, harness) = Make(
+        var (venue, harness) = Create(
             Quiet with { Arbitrage = false, Fee = new(1 - 1 / (1 + fee)), Liquidity = new(1e6) }, 1, days * Day);
-        harness.Set(venue.Exchange.ReserveBase, tokens).Set(venue.Exchange.ReserveQuote, held * index)
-            .Set(venue.ScalarRoot, root).Set(venue.ImpliedYield, yield)
-            .Set(venue.Exchange.Buy, bought > 0 ? -shares * index : 0)
-            .Set(venue.Exchange.Sell, bought > 0 ? 0 : -bought).Step();
+        harness.Set(venue.Exchange.ReserveBase, tokens).Set(venue.Exchange.ReserveQuote, held * index);
+        harness.Set(venue.ScalarRoot, root).Set(venue.ImpliedYield, yield);
+        harness.Set(venue.Exchange.Buy, bought > 0 ? -shares * index : 0);
+        harness.Set(venue.Exchange.Sell, bought > 0 ? 0 : -bought).Step();
 
         var (got, expected) = bought > 0
             ? (Value(venue.Exchange.BoughtBase), bought)
@@ -44,31 +45,31 @@ public class PrincipalTokenVenueTests
         }
     }
 
-    // The same source: a market opened at 1.04 with 500 of each, 180 days before maturity.
+    // From the same source: a market opened at 1.04 with 500 of each asset, 180 days before maturity.
     [Fact]
     public void A_pool_opens_at_the_yield_of_the_market()
     {
-        var (venue, _) = Make(Quiet, 1, 180 * Day, 1 / 1.04);
+        var (venue, _) = Create(Quiet, 1, 180 * Day, 1 / 1.04);
 
         Assert.Equal(0.079530890560820405, Value(venue.ImpliedYield), 1e-15);
         Assert.Equal(Value(venue.Exchange.ReserveQuote), Value(venue.Exchange.ReserveBase), 1e-6);
     }
 
     [Fact]
-    public void The_price_goes_to_what_the_token_pays_while_nobody_trades()
+    public void The_price_converges_to_face_value_without_trading()
     {
-        var (venue, harness) = Make(Quiet with { Arbitrage = false }, Day, 180 * Day);
+        var (venue, harness) = Create(Quiet with { Arbitrage = false }, Day, 180 * Day);
         foreach (var left in new[] { 120, 60, 1 })
         {
             harness.Set(venue.TimeLeft, left * Day).Step();
-            Assert.Equal(Math.Exp(-YieldStart * left / 365), Value(venue.Exchange.Spot), 1e-12);
+            Assert.Equal(Math.Exp(-InitialYield * left / 365), Value(venue.Exchange.Spot), 1e-12);
         }
     }
 
     [Fact]
     public void Arbitrageurs_bring_the_yield_to_the_market_less_the_fee()
     {
-        var (venue, harness) = Make(Quiet, Day, 180 * Day);
+        var (venue, harness) = Create(Quiet, Day, 180 * Day);
         harness.Set(venue.Exchange.MarketPrice, Math.Exp(-0.2 * 180 / 365)).Step();
 
         Assert.Equal(0.2 - 0.001, Value(venue.ImpliedYield), 1e-5);
@@ -76,38 +77,38 @@ public class PrincipalTokenVenueTests
     }
 
     [Fact]
-    public void Beyond_the_highest_yield_there_is_little_left_to_sell_tokens_for()
+    public void Little_liquidity_remains_above_the_maximum_yield()
     {
-        double Taken(double yield)
+        double Proceeds(double yield)
         {
-            var (venue, harness) = Make(Quiet with { YieldMax = new(0.3), Liquidity = new(10e6) }, Day, 180 * Day);
+            var (venue, harness) = Create(Quiet with { YieldMax = new(0.3), Liquidity = new(10e6) }, Day, 180 * Day);
             harness.Set(venue.Exchange.MarketPrice, Math.Exp(-yield * 180 / 365)).Step();
             harness.Set(venue.Exchange.Sell, 1e9).Step();
             return Value(venue.Exchange.Proceeds);
         }
 
-        Assert.True(Taken(0.1) > 3.5e6, $"{Taken(0.1)}");
-        Assert.True(Taken(0.35) < 0.5e6, $"{Taken(0.35)}");
+        Assert.True(Proceeds(0.1) > 3.5e6, $"{Proceeds(0.1)}");
+        Assert.True(Proceeds(0.35) < 0.5e6, $"{Proceeds(0.35)}");
     }
 
     [Fact]
-    public void A_slashing_takes_its_share_of_the_asset_in_the_pool()
+    public void A_slashing_reduces_the_asset_holdings_of_the_pool_proportionally()
     {
-        var (venue, harness) = Make(Quiet with { Arbitrage = false }, Day, 180 * Day);
+        var (venue, harness) = Create(Quiet with { Arbitrage = false }, Day, 180 * Day);
         var before = Value(venue.Exchange.ReserveQuote);
         harness.Set(venue.AssetValue, 0.9).Set(venue.FaceValue, 0.9).Step();
 
         Assert.Equal(0.9 * before, Value(venue.Exchange.ReserveQuote), 1e-6);
         Assert.Equal(0.1 * before, Value(venue.Exchange.QuoteOut), 1e-6);
-        Assert.Equal(0.9 * Math.Exp(-YieldStart * 180 / 365), Value(venue.Exchange.Spot), 1e-12);
+        Assert.Equal(0.9 * Math.Exp(-InitialYield * 180 / 365), Value(venue.Exchange.Spot), 1e-12);
     }
 
-    private static (PrincipalTokenVenue Venue, Harness Harness) Make(
+    private static (PrincipalTokenVenue Venue, Harness Harness) Create(
         Parameters parameters, double seconds, double timeLeft, double? price = null)
     {
         var venue = new PrincipalTokenVenue(parameters);
         var harness = new Harness(venue, 8, seconds);
-        harness.Set(venue.Exchange.MarketPrice, price ?? Math.Exp(-YieldStart * timeLeft / 365 / Day))
+        harness.Set(venue.Exchange.MarketPrice, price ?? Math.Exp(-InitialYield * timeLeft / 365 / Day))
             .Set(venue.Exchange.MarketVolatility, 0.1).Set(venue.Exchange.ChainIsUp, 1)
             .Set(venue.TimeLeft, timeLeft).Set(venue.FaceValue, 1).Set(venue.AssetValue, 1);
         return (venue, harness.Start());

@@ -5,7 +5,7 @@ using ScenarioGrid.Models.Tests.Kernel;
 
 namespace ScenarioGrid.Models.Tests.Defences;
 
-/// <summary>Two protocols, one of which may fall short.</summary>
+/// <summary>Tests of a fund that covers two protocols.</summary>
 public class InsuranceFundTests
 {
     private static readonly InsuranceFund.Parameters Calm = new()
@@ -14,7 +14,7 @@ public class InsuranceFundTests
     };
 
     [Fact]
-    public void It_pays_what_both_are_short_of_and_no_more_than_the_limit_each()
+    public void The_fund_pays_each_shortfall_up_to_the_limit_per_protocol()
     {
         var (fund, harness) = Run(Calm with { Limit = new(30) });
         Step(fund, harness, 20, 50);
@@ -26,7 +26,7 @@ public class InsuranceFundTests
     }
 
     [Fact]
-    public void Too_little_money_is_shared_by_what_is_due()
+    public void Insufficient_capital_is_shared_in_proportion_to_the_claims()
     {
         var (fund, harness) = Run(Calm);
         Step(fund, harness, 150, 50);
@@ -34,9 +34,11 @@ public class InsuranceFundTests
         Assert.Equal((0, 1), (fund.Funds.Span[0], fund.IsRuined.Span[0]));
     }
 
-    /// <summary>Half in a token whose price halves: a quarter of the money is gone before the claim comes.</summary>
+    /// <summary>
+    /// Half of the fund is in a token whose price halves, so a quarter of the capital is lost before the claim is paid.
+    /// </summary>
     [Fact]
-    public void A_fund_in_tokens_has_least_when_they_fall()
+    public void A_fund_held_in_tokens_can_pay_less_after_the_token_falls()
     {
         var (fund, harness) = Run(Calm with { TokenShare = new(0.5) });
         harness.Set(fund.Price, 0.5);
@@ -44,13 +46,15 @@ public class InsuranceFundTests
         Assert.Equal((75, 25, 1), (Paid(fund, 0), fund.Unpaid.Span[0], fund.IsRuined.Span[0]));
     }
 
-    /// <summary>Two claims of 1 a year with a loading of a half cost 3; money for half a claim covers 39 % of
-    /// it.</summary>
+    /// <summary>
+    /// Two claims of 1 per year with a loading of 50 % cost 3. A capital of half a claim covers 39 % of the expected
+    /// claim.
+    /// </summary>
     [Theory]
     [InlineData(1000, 3)]
     [InlineData(0.5, 3 * 0.3934693402873666)]
     [InlineData(0, 0)]
-    public void Premiums_are_those_of_the_cover_there_is_money_for(double capital, double premium)
+    public void Premiums_are_charged_only_for_cover_that_the_capital_can_pay(double capital, double premium)
     {
         var (fund, harness) = Run(Calm with
         {
@@ -63,10 +67,12 @@ public class InsuranceFundTests
         Assert.Equal(premium + 0.07 * (capital + premium), fund.CoverCost.Span[0], 1e-9);
     }
 
-    /// <summary>Cover for 13 a year that pays 26 in the first and nothing in the second costs in the end what it
-    /// pays.</summary>
+    /// <summary>
+    /// Cover costs 13 per year. It pays 26 in the first year and nothing in the second, so the claim ratio falls from 2
+    /// to 1.
+    /// </summary>
     [Fact]
-    public void Cover_that_pays_more_than_it_costs_is_told()
+    public void The_claim_ratio_compares_cumulative_claims_with_cumulative_cost()
     {
         var (fund, harness) = Run(Calm with { Capital = new(1000), ClaimRate = new(10), Loading = new(0.3) });
         Step(fund, harness, 26, 0);
@@ -75,12 +81,13 @@ public class InsuranceFundTests
         Assert.Equal(1, fund.ClaimRatio.Span[0], 1e-12);
     }
 
-    /// <summary>CL-8 and CL-9: numbers of an independent script of 40 digits, for a fund in units of the mean
-    /// claim.</summary>
+    /// <summary>
+    /// CL-8 and CL-9: values computed independently to 40 digits, for a fund measured in units of the mean claim.
+    /// </summary>
     [Fact]
-    public void What_it_reckons_is_that_of_the_tables()
+    public void The_closed_form_measures_match_the_reference_values()
     {
-        // Money for ten mean claims covers all of one but exp(-10).
+        // A capital of ten mean claims covers all but exp(-10) of the expected claim.
         var (fund, _) = Run(Calm with { Capital = new(10), Loading = new(0.2), ClaimRate = new(3) });
         Reference.AssertClose(0.157396335698, fund.RuinOdds.Span[0], 5e-4);
         Reference.AssertClose(10.7063757046, fund.YearNeeded.Span[0], 1e-11);
@@ -91,25 +98,27 @@ public class InsuranceFundTests
         Reference.AssertClose(0.378085256071, fund.YearUnpaid.Span[0], 1e-11);
     }
 
-    /// <summary>CL-8 as it runs: 15.7 % of funds with ten mean claims and a loading of 20 % are ruined for good, seen
-    /// over 800 claims in steps of a fiftieth of one.</summary>
+    /// <summary>
+    /// CL-8 by simulation: 15.7 % of funds with a capital of ten mean claims and a loading of 20 % are eventually
+    /// ruined. The run covers 800 claims, with 50 ticks per claim.
+    /// </summary>
     [Fact]
-    public void As_many_funds_are_ruined_as_Cramer_and_Lundberg_say()
+    public void The_simulated_ruin_frequency_matches_the_Cramer_Lundberg_formula()
     {
         const int Paths = 4096, Claims = 800, Steps = 50;
         var fund = new InsuranceFund(Calm with { Capital = new(10), Loading = new(0.2), ClaimRate = new(1) });
         var harness = new Harness(fund, Paths, Tick.YearSeconds / Steps, lists: 1).Start();
         var random = new Random(1);
-        var next = Enumerable.Range(0, Paths).Select(_ => Wait(random)).ToArray();
+        var next = Enumerable.Range(0, Paths).Select(_ => DrawExponential(random)).ToArray();
         for (var tick = 0; tick < Claims * Steps; tick++)
         {
             var due = fund.Shortfalls[0].Span;
             for (var path = 0; path < Paths; path++)
             {
                 due[path] = 0;
-                for (; next[path] < (tick + 1.0) / Steps; next[path] += Wait(random))
+                for (; next[path] < (tick + 1.0) / Steps; next[path] += DrawExponential(random))
                 {
-                    due[path] += Wait(random);
+                    due[path] += DrawExponential(random);
                 }
             }
 
@@ -120,7 +129,7 @@ public class InsuranceFundTests
         Assert.Equal(expected, fund.IsRuined.Mean(), 4 * Math.Sqrt(expected * (1 - expected) / Paths));
     }
 
-    private static double Wait(Random random) => -Math.Log(1 - random.NextDouble());
+    private static double DrawExponential(Random random) => -Math.Log(1 - random.NextDouble());
 
     private static double Paid(InsuranceFund fund, int protocol) => fund.Payments[protocol].Span[0];
 
@@ -131,7 +140,7 @@ public class InsuranceFundTests
         harness.Step();
     }
 
-    /// <summary>A tick is a year.</summary>
+    /// <summary>Starts a fund with ticks of one year.</summary>
     private static (InsuranceFund Fund, Harness Harness) Run(InsuranceFund.Parameters p)
     {
         var fund = new InsuranceFund(p);

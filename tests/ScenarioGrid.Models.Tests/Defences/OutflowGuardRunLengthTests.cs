@@ -16,7 +16,8 @@ public class OutflowGuardRunLengthTests
     [InlineData(0, 10, 0, 124.661564)]
     [InlineData(0, 10, 0.25, 36.711626)]
     [InlineData(0, 10, 1, 10.747255)]
-    public void The_run_length_is_that_of_the_tables(double slack, double threshold, double shift, double expected) =>
+    public void The_run_length_matches_published_tables(
+        double slack, double threshold, double shift, double expected) =>
         Reference.AssertClose(expected, OutflowGuard.RunLength(slack, threshold, shift), Near);
 
     // CL-1, CL-4: two-sided, 1/L = 1/L+ + 1/L-.
@@ -26,7 +27,8 @@ public class OutflowGuardRunLengthTests
     [InlineData(4, 1, 8.383132)]
     [InlineData(5, 0, 465.443506029)]
     [InlineData(5, 1, 10.375969922)]
-    public void Two_sides_alarm_as_often_as_both(double threshold, double shift, double expected)
+    public void The_two_sided_alarm_rate_is_the_sum_of_the_one_sided_rates(
+        double threshold, double shift, double expected)
     {
         var rate = 1 / OutflowGuard.RunLength(0.5, threshold, shift)
             + 1 / OutflowGuard.RunLength(0.5, threshold, -shift);

@@ -13,9 +13,9 @@ public class OutflowGuardTests
     };
 
     [Fact]
-    public void A_theft_at_ten_deviations_pauses_at_once_and_is_no_false_alarm()
+    public void A_theft_of_ten_standard_deviations_pauses_at_once_and_is_not_a_false_alarm()
     {
-        var (guard, harness) = Learned(Prompt);
+        var (guard, harness) = WarmUp(Prompt);
         harness.Set(guard.Outgoing, 2000).Set(guard.StolenThere, 1000).Step();
         Assert.Equal((1, 0), (guard.Responders.Pauses.Span[0], guard.FalsePauses.Span[0]));
         harness.Set(guard.Outgoing, 1000).Set(guard.IsPausedThere, 1).Step(3);
@@ -23,17 +23,17 @@ public class OutflowGuardTests
     }
 
     [Fact]
-    public void A_burst_of_honest_transfers_is_a_false_one()
+    public void A_burst_of_legitimate_transfers_causes_a_false_alarm()
     {
-        var (guard, harness) = Learned(Prompt);
+        var (guard, harness) = WarmUp(Prompt);
         harness.Set(guard.Outgoing, 2000).Step();
         Assert.Equal((1, 1), (guard.Responders.Pauses.Span[0], guard.FalsePauses.Span[0]));
     }
 
     [Fact]
-    public void What_waited_for_the_end_of_a_pause_is_no_alarm_but_a_theft_behind_it_is()
+    public void The_backlog_after_a_pause_raises_no_alarm_but_a_later_theft_does()
     {
-        var (guard, harness) = Learned(Prompt);
+        var (guard, harness) = WarmUp(Prompt);
         harness.Set(guard.Outgoing, 0).Set(guard.IsPausedThere, 1).Step(4);
         harness.Set(guard.Outgoing, 5000).Set(guard.IsPausedThere, 0).Step();
         Assert.Equal(0, guard.Responders.Pauses.Span[0]);
@@ -42,10 +42,10 @@ public class OutflowGuardTests
     }
 
     [Fact]
-    public void A_thief_who_takes_one_deviation_is_seen_after_some_ten_ticks()
+    public void A_theft_of_one_standard_deviation_per_tick_is_detected_after_about_ten_ticks()
     {
-        // CL-4: 10.4 observations in the mean at a threshold of 5; here the noise alternates and adds nothing.
-        var (guard, harness) = Learned(Prompt);
+        // CL-4: the average run length is 10.4 at a threshold of 5. Here the noise alternates in sign and cancels out.
+        var (guard, harness) = WarmUp(Prompt);
         var ticks = 0;
         for (; guard.Responders.Pauses.Span[0] == 0 && ticks < 100; ticks++)
         {
@@ -58,15 +58,15 @@ public class OutflowGuardTests
     [Theory]
     [InlineData(4, 8760 / 335.37)]
     [InlineData(5, 8760 / 930.89)]
-    public void False_alarms_a_year_are_those_of_the_tables(double threshold, double expected)
+    public void The_false_alarm_rate_matches_published_tables(double threshold, double expected)
     {
-        // CL-1 and CL-4: two-sided run lengths of 167.68 and 465.44, twice as long on one side.
-        var (guard, _) = Learned(Prompt with { Threshold = new(threshold) });
+        // CL-1 and CL-4: the two-sided run lengths are 167.68 and 465.44, and the one-sided ones are twice as long.
+        var (guard, _) = WarmUp(Prompt with { Threshold = new(threshold) });
         Assert.Equal(expected, guard.FalseAlarms.Span[0], tolerance: 0.01 * expected);
     }
 
-    /// <summary>A guard that has seen 1000 a tick, 100 more or less.</summary>
-    private static (OutflowGuard Guard, Harness Harness) Learned(OutflowGuard.Parameters p)
+    /// <summary>Returns a guard that has observed an outflow of 1000 per tick, plus or minus 100.</summary>
+    private static (OutflowGuard Guard, Harness Harness) WarmUp(OutflowGuard.Parameters p)
     {
         var guard = new OutflowGuard(p);
         var harness = new Harness(guard, seconds: Hour).Start();

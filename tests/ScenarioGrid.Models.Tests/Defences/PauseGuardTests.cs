@@ -19,7 +19,7 @@ public class PauseGuardTests
     };
 
     [Fact]
-    public void A_fast_fall_pauses_after_the_reaction_and_for_the_hold()
+    public void A_fast_fall_starts_a_pause_after_the_reaction_time_that_lasts_for_the_hold_time()
     {
         var (guard, harness) = Run(Quick, 100);
         harness.Step(10).Set(guard.Price, 79).Step(5);
@@ -33,7 +33,7 @@ public class PauseGuardTests
     }
 
     [Fact]
-    public void A_slow_fall_as_deep_is_no_alarm()
+    public void An_equally_deep_slow_fall_raises_no_alarm()
     {
         var (guard, harness) = Run(Quick, 100);
         for (var hour = 1; hour <= 24; hour++)
@@ -44,7 +44,7 @@ public class PauseGuardTests
     }
 
     [Fact]
-    public void An_oracle_that_is_off_pauses_too()
+    public void An_oracle_deviation_also_starts_a_pause()
     {
         var (guard, harness) = Run(Prompt, 100);
         harness.Set(guard.OracleError, 0.09).Step();

@@ -9,9 +9,9 @@ public class RiskStewardTests
     private const double Day = 86_400;
 
     [Fact]
-    public void Caps_follow_the_depth_by_one_step_in_three_days()
+    public void Caps_follow_the_depth_by_one_step_every_three_days()
     {
-        var (steward, harness) = Watch();
+        var (steward, harness) = StartSteward();
         harness.Set(steward.Reserve, 40).Step();
         Assert.Equal(0.7, Share(steward), 1e-12);
         harness.Step(2);
@@ -25,9 +25,9 @@ public class RiskStewardTests
     }
 
     [Fact]
-    public void A_vote_changes_them_only_after_its_timelock()
+    public void With_governance_the_caps_change_only_after_the_decision_time()
     {
-        var (steward, harness) = Watch();
+        var (steward, harness) = StartSteward();
         harness.Set(steward.DecisionTime, 5 * Day).Set(steward.Reserve, 40).Step(5);
         Assert.Equal(1, steward.SupplyCaps[0].Span[0]);
         harness.Step();
@@ -37,15 +37,15 @@ public class RiskStewardTests
     [Fact]
     public void A_dip_of_less_than_a_step_changes_nothing()
     {
-        var (steward, harness) = Watch();
+        var (steward, harness) = StartSteward();
         harness.Set(steward.Reserve, 75).Step(30);
         Assert.Equal((1, 0), (Share(steward), steward.Changes.Span[0]));
     }
 
     [Fact]
-    public void Caps_return_in_steps_and_stop_where_they_were()
+    public void Caps_recover_in_steps_up_to_their_initial_value()
     {
-        var (steward, harness) = Watch();
+        var (steward, harness) = StartSteward();
         harness.Set(steward.Reserve, 1).Step(20);
         Assert.Equal(0.343, Share(steward), 1e-12);
         harness.Set(steward.Reserve, 500);
@@ -60,15 +60,15 @@ public class RiskStewardTests
     [Fact]
     public void A_cheaper_token_supports_less_debt()
     {
-        var (steward, harness) = Watch();
+        var (steward, harness) = StartSteward();
         harness.Set(steward.Spot, 1000).Step();
         Assert.Equal(0.7, Share(steward), 1e-12);
     }
 
     [Fact]
-    public void A_ladder_is_read_at_ten_percent()
+    public void Depth_is_read_from_the_ten_percent_point_of_a_ladder()
     {
-        var (steward, harness) = Watch(curve: 1);
+        var (steward, harness) = StartSteward(curve: 1);
         harness.Set(steward.Reserve, 1).Step(5);
         Assert.Equal(1, Share(steward));
         harness.Set(steward.Depths, 4, 60).Step(5);
@@ -77,8 +77,8 @@ public class RiskStewardTests
 
     private static double Share(RiskSteward steward) => steward.Share.Span[0];
 
-    /// <summary>A venue of 100 tokens, watched once a day.</summary>
-    private static (RiskSteward Steward, Harness Harness) Watch(double curve = 0)
+    /// <summary>Starts a steward that checks a venue with 100 tokens once per day.</summary>
+    private static (RiskSteward Steward, Harness Harness) StartSteward(double curve = 0)
     {
         var steward = new RiskSteward(new());
         var harness = new Harness(steward, seconds: Day);

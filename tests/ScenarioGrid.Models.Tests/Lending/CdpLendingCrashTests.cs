@@ -4,48 +4,50 @@ using ScenarioGrid.Models.Tests.Kernel;
 
 namespace ScenarioGrid.Models.Tests.Lending;
 
-/// <summary>A fall of 57 % in 49 hours, as on 12 March 2020, on the same noise for every setting.</summary>
+/// <summary>
+/// Tests on a fall of 57 % in 49 hours, as on 12 March 2020, with the same random numbers for every configuration.
+/// </summary>
 public class CdpLendingCrashTests
 {
     private const int Paths = 16, Ticks = 588;
-    private const double PriceStart = 200;
+    private const double InitialPrice = 200;
 
-    private static readonly double[][] Markets = MakeMarkets();
+    private static readonly double[][] Markets = CreatePricePaths();
 
     [Fact]
-    public void Bad_debt_rises_with_the_threshold() => Rises(
+    public void Bad_debt_rises_with_the_threshold() => AssertBadDebtRises(
         Run(new() { LiquidationThreshold = new(0.75) }),
         Run(new() { LiquidationThreshold = new(0.83) }),
         Run(new() { LiquidationThreshold = new(0.90) }));
 
     [Fact]
-    public void Bad_debt_rises_with_oracle_lag() => Rises(
+    public void Bad_debt_rises_with_oracle_lag() => AssertBadDebtRises(
         Run(new(), lagTicks: 0), Run(new(), lagTicks: 3), Run(new(), lagTicks: 12));
 
     [Fact]
-    public void Bad_debt_rises_with_gas() => Rises(
-        Run(Small, gasPrice: 20), Run(Small, gasPrice: 200), Run(Small, gasPrice: 2000));
+    public void Bad_debt_rises_with_gas() => AssertBadDebtRises(
+        Run(SmallPositions, gasPrice: 20), Run(SmallPositions, gasPrice: 200), Run(SmallPositions, gasPrice: 2000));
 
     [Fact]
-    public void Bad_debt_rises_as_the_pool_gets_shallow() => Rises(
+    public void Bad_debt_rises_as_the_pool_gets_shallower() => AssertBadDebtRises(
         Run(new(), poolQuote: 100e6), Run(new(), poolQuote: 20e6), Run(new(), poolQuote: 5e6));
 
     [Fact]
-    public void Bad_debt_rises_as_keepers_get_slow_or_poor()
+    public void Bad_debt_rises_when_keepers_are_slower_or_have_less_capital()
     {
-        Rises(Run(new CdpLending.Parameters().With(new { KeeperLatency = 0 })),
+        AssertBadDebtRises(Run(new CdpLending.Parameters().With(new { KeeperLatency = 0 })),
             Run(new CdpLending.Parameters().With(new { KeeperLatency = 7200 })));
-        Rises(Run(new()), Run(new CdpLending.Parameters().With(new { KeeperCapital = 50e3 })));
+        AssertBadDebtRises(Run(new()), Run(new CdpLending.Parameters().With(new { KeeperCapital = 50e3 })));
     }
 
     [Fact]
-    public void Borrowers_who_act_are_liquidated_less()
+    public void Responsive_borrowers_are_liquidated_less()
     {
         var passive = Run(new CdpLending.Parameters().With(new { Policy = BorrowerPolicy.Passive }));
         foreach (var policy in new[] { BorrowerPolicy.TopUp, BorrowerPolicy.Repay, BorrowerPolicy.Band })
         {
-            var active = Run(new CdpLending.Parameters().With(new { Policy = policy, Attentive = 0.8, ReactionDelay =
-                300 }));
+            var changes = new { Policy = policy, Attentive = 0.8, ReactionDelay = 300 };
+            var active = Run(new CdpLending.Parameters().With(changes));
             Assert.True(active.Total.Sum() < passive.Total.Sum(), $"{policy}");
             Assert.True(active.BonusPaid < passive.BonusPaid, $"{policy}");
             Assert.True(active.Defended > passive.Defended, $"{policy}");
@@ -53,18 +55,19 @@ public class CdpLendingCrashTests
     }
 
     [Fact]
-    public void Keepers_earn_in_a_deep_pool_and_never_more_than_the_bonus()
+    public void Keepers_make_a_profit_in_a_deep_pool_but_never_more_than_the_bonus()
     {
         var run = Run(new(), poolQuote: 100e6);
         Assert.InRange(run.KeeperProfit, 0.2 * run.BonusPaid, run.BonusPaid);
     }
 
-    private static CdpLending.Parameters Small => new CdpLending.Parameters().With(new { PositionSize = 2000 });
+    private static CdpLending.Parameters SmallPositions =>
+        new CdpLending.Parameters().With(new { PositionSize = 2000 });
 
     private static LendingRig Run(
         CdpLending.Parameters parameters, int lagTicks = 1, double gasPrice = 20, double poolQuote = 20e6)
     {
-        var rig = new LendingRig(parameters, PriceStart, poolQuote, Paths, count: Ticks, lagTicks: lagTicks,
+        var rig = new LendingRig(parameters, InitialPrice, poolQuote, Paths, count: Ticks, lagTicks: lagTicks,
             gasPrice: gasPrice);
         for (var tick = 0; tick < Ticks; tick++)
         {
@@ -75,7 +78,7 @@ public class CdpLendingCrashTests
         return rig;
     }
 
-    private static void Rises(params LendingRig[] runs)
+    private static void AssertBadDebtRises(params LendingRig[] runs)
     {
         var means = runs.Select(r => r.Lending.LoanPool.Waterfall.BadDebt.Span.ToArray().Average()).ToArray();
         for (var i = 1; i < means.Length; i++)
@@ -85,9 +88,11 @@ public class CdpLendingCrashTests
         }
     }
 
-    /// <summary>Two falls of a quarter and a third within two hours each, drift between them, 150 %
-    /// volatility.</summary>
-    private static double[][] MakeMarkets()
+    /// <summary>
+    /// Creates paths with falls of a third and a quarter, each within two hours, a downward drift at other times, and
+    /// 150 % volatility.
+    /// </summary>
+    private static double[][] CreatePricePaths()
     {
         var markets = new double[Paths][];
         for (var path = 0; path < Paths; path++)
@@ -102,7 +107,7 @@ public class CdpLendingCrashTests
                 var (u, v) = (1 - random.NextDouble(), random.NextDouble());
                 noise += 1.5 * Math.Sqrt(300 / 31_536_000.0) * Math.Sqrt(-2 * Math.Log(u)) * Math.Cos(2 * Math.PI * v);
                 noise *= 0.995;
-                markets[path][tick] = PriceStart * Math.Exp(log + noise);
+                markets[path][tick] = InitialPrice * Math.Exp(log + noise);
             }
         }
 

@@ -12,27 +12,32 @@ public class CdpLendingKeeperTests
     });
 
     [Fact]
-    public void Unlimited_keepers_liquidate_every_cohort_as_the_closed_form() =>
-        Gen.Double[0.5, 0.999].Sample(fall => Agrees(Fixed, fall, pool: 1e13, gas: 0), iter: 50);
+    public void Unconstrained_keepers_liquidate_every_cohort_as_the_closed_form_predicts() =>
+        Gen.Double[0.5, 0.999].Sample(fall => AssertMatchesReference(Fixed, fall, pool: 1e13, gas: 0), iter: 50);
 
     [Fact]
-    public void Limited_keepers_take_the_worst_health_first() =>
-        Gen.Select(Gen.Double[0.5, 0.999], Gen.Double[4.0, 8], Gen.Double[1.0, 2000], Gen.Double[5.0, 9],
-            Gen.Double[0.0, 400])
-            .Sample((fall, capital, slots, pool, gas) => Agrees(
-                Fixed.With(new { KeeperCapital = Math.Pow(10, capital), LiquidationsPerBlock = slots }),
-                fall, Math.Pow(10, pool), gas), iter: 200);
-
-    [Fact]
-    public void Nobody_liquidates_at_a_loss()
+    public void Constrained_keepers_liquidate_the_lowest_health_first()
     {
-        // A liquidation of 25000 dollars earns at most 1250; 350k gas at 200 dollars and 20000 gwei costs 1400.
-        var rig = OneFall(Fixed, 0.99, 1e13, 20_000);
+        var cases = Gen.Select(
+            Gen.Double[0.5, 0.999], Gen.Double[4.0, 8], Gen.Double[1.0, 2000], Gen.Double[5.0, 9],
+            Gen.Double[0.0, 400]);
+        cases.Sample((fall, capital, slots, pool, gas) =>
+        {
+            var parameters = Fixed.With(new { KeeperCapital = Math.Pow(10, capital), LiquidationsPerBlock = slots });
+            AssertMatchesReference(parameters, fall, Math.Pow(10, pool), gas);
+        }, iter: 200);
+    }
+
+    [Fact]
+    public void Keepers_do_not_liquidate_at_a_loss()
+    {
+        // Liquidating 25,000 dollars earns at most 1250, but 350k gas at 20,000 gwei and 200 dollars costs 1400.
+        var rig = RunOneFall(Fixed, 0.99, 1e13, 20_000);
         Assert.Equal(0, rig.Total[0]);
         Assert.True(rig.Lending.LateLiquidations.Span[0] > 0);
     }
 
-    private static LendingRig OneFall(CdpLending.Parameters parameters, double fall, double pool, double gas)
+    private static LendingRig RunOneFall(CdpLending.Parameters parameters, double fall, double pool, double gas)
     {
         var rig = new LendingRig(parameters, poolQuote: pool);
         rig.Set(rig.Lending.Liquidators.Keepers.Inclusion, 1);
@@ -43,11 +48,11 @@ public class CdpLendingKeeperTests
         return rig;
     }
 
-    private static void Agrees(CdpLending.Parameters parameters, double fall, double pool, double gas)
+    private static void AssertMatchesReference(CdpLending.Parameters parameters, double fall, double pool, double gas)
     {
         var positions = Positions(new LendingRig(parameters).Lending);
         var expected = Liquidate(parameters, positions, 200 * fall, pool / 200, pool, gas * 1e-9 * 200 * 350_000);
-        var rig = OneFall(parameters, fall, pool, gas);
+        var rig = RunOneFall(parameters, fall, pool, gas);
         var debtRepaid = rig.Lending.Liquidated.Span[1] - rig.Lending.LoanPool.BadDebtRealised.Span[1];
         Assert.Equal(expected.Repaid, debtRepaid, 1e-6 + 1e-9 * expected.Repaid);
         Assert.Equal(expected.BadDebt, rig.Lending.LoanPool.BadDebtRealised.Span[1], 1e-6 + 1e-9 * expected.BadDebt);
@@ -58,11 +63,13 @@ public class CdpLendingKeeperTests
             1e-6 + 1e-9 * (expected.Late + expected.Repaid));
     }
 
-    /// <summary>The obvious way: one position after the other, worst health first, until something runs out.</summary>
+    /// <summary>
+    /// Liquidates one cohort at a time, lowest health first, until a constraint binds. This is the slow reference
+    /// implementation.
+    /// </summary>
     private static (double Repaid, double Seized, double BadDebt, double Late) Liquidate(
         CdpLending.Parameters p, IEnumerable<(double Collateral, double Debt)> positions, double price, double x,
-            double y,
-        double gasCost)
+        double y, double gasCost)
     {
         double repaid = 0, seized = 0, bad = 0, late = 0, sold = 0;
         double capital = p.Loans.Liquidators.KeeperCapital, slots = p.Loans.Liquidators.LiquidationsPerBlock;
@@ -76,18 +83,18 @@ public class CdpLendingKeeperTests
             }
 
             var closeFactor = FixedSpreadForms.CloseFactor(health, p.CloseFactor, 1, 0.95);
-            var most = FixedSpreadForms.Largest(collateral, price, debt, closeFactor, 1.05, 0.1);
-            var keeps = (most.Seized - most.Fee) / most.Seized;
-            var unitCost = 1 + 0.001 + 0.0005 + gasCost / (size * most.Repaid / debt);
-            var room = (Math.Sqrt(0.997 * x * y * 1.05 * keeps / (price * unitCost)) - x) / 0.997 - sold;
-            var share = Math.Min(1, Math.Max(0, Math.Min(room / (most.Seized - most.Fee),
-                Math.Min(capital / most.Repaid, slots * size / debt))));
-            repaid += share * most.Repaid;
-            seized += share * most.Seized;
-            bad += share * most.BadDebt;
-            late += (1 - share) * most.Repaid;
-            sold += share * (most.Seized - most.Fee);
-            capital -= share * most.Repaid;
+            var largest = FixedSpreadForms.Largest(collateral, price, debt, closeFactor, 1.05, 0.1);
+            var keeperShare = (largest.Seized - largest.Fee) / largest.Seized;
+            var unitCost = 1 + 0.001 + 0.0005 + gasCost / (size * largest.Repaid / debt);
+            var room = (Math.Sqrt(0.997 * x * y * 1.05 * keeperShare / (price * unitCost)) - x) / 0.997 - sold;
+            var share = Math.Min(1, Math.Max(0, Math.Min(room / (largest.Seized - largest.Fee),
+                Math.Min(capital / largest.Repaid, slots * size / debt))));
+            repaid += share * largest.Repaid;
+            seized += share * largest.Seized;
+            bad += share * largest.BadDebt;
+            late += (1 - share) * largest.Repaid;
+            sold += share * (largest.Seized - largest.Fee);
+            capital -= share * largest.Repaid;
             slots -= share * debt / size;
         }
 

@@ -8,7 +8,7 @@ namespace ScenarioGrid.Models.Tests.Lending;
 public class CdpLendingRuleTests
 {
     [Fact]
-    public void Nothing_moves_while_the_oracle_reverts_or_the_chain_is_down()
+    public void Lending_stops_while_the_oracle_reverts_or_the_chain_is_down()
     {
         foreach (var halts in new[] { false, true })
         {
@@ -25,7 +25,7 @@ public class CdpLendingRuleTests
     }
 
     [Fact]
-    public void After_a_halt_only_deep_liquidations_are_allowed_in_the_grace()
+    public void Only_deep_liquidations_are_allowed_in_the_grace_period_after_a_halt()
     {
         var rig = new LendingRig(Deep with { SentinelGrace = new(3600) });
         rig.Set(rig.Lending.Liquidators.Keepers.ChainIsUp, 0);
@@ -59,7 +59,7 @@ public class CdpLendingRuleTests
     }
 
     [Fact]
-    public void A_higher_threshold_uses_capital_better()
+    public void A_higher_threshold_improves_capital_efficiency()
     {
         LendingRig low = new(Deep with { LiquidationThreshold = new(0.75) }), high = new(Deep);
         low.Step(_ => 200);
@@ -71,7 +71,7 @@ public class CdpLendingRuleTests
     }
 
     [Fact]
-    public void Rules_between_parameters_are_told_with_their_numbers()
+    public void Errors_between_parameters_are_reported_with_their_values()
     {
         var bad = new CdpLending.Parameters().With(new
         {
@@ -87,11 +87,11 @@ public class CdpLendingRuleTests
     [InlineData(ToxicRule.Ignore)]
     [InlineData(ToxicRule.Stop)]
     [InlineData(ToxicRule.DynamicBonus)]
-    public void A_toxic_rule_spares_solvent_positions_their_loss(ToxicRule rule)
+    public void A_toxic_liquidation_rule_avoids_bad_debt_on_solvent_positions(ToxicRule rule)
     {
         var rig = new LendingRig(Deep.With(new { ToxicStop = rule, Cohorts = 2 }), poolQuote: 1e12);
 
-        // The weakest ratio falls to 1.03: above 1, below 1.05.
+        // The lowest ratio falls to 1.03, which is above 1 but below 1.05.
         var price = 200 * 1.03 / (1.02 / 0.83);
         rig.Step(_ => price);
         rig.Step(_ => price);
@@ -102,7 +102,7 @@ public class CdpLendingRuleTests
     [Theory]
     [InlineData(1)]
     [InlineData(2)]
-    public void Keepers_are_paid_when_the_venue_has_answered(int latency)
+    public void Keepers_are_paid_when_the_venue_reports_the_fill(int latency)
     {
         var rig = new LendingRig(Deep, latency: latency);
         rig.Step(_ => 190);

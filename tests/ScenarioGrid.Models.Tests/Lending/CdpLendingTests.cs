@@ -9,7 +9,7 @@ namespace ScenarioGrid.Models.Tests.Lending;
 public class CdpLendingTests
 {
     [Fact]
-    public void Dollars_and_collateral_change_only_by_what_enters_and_leaves() =>
+    public void Dollars_and_collateral_are_conserved() =>
         Cases.Sample(c =>
         {
             var rig = new LendingRig(c.Parameters, count: 40);
@@ -25,7 +25,7 @@ public class CdpLendingTests
         }, iter: 40);
 
     [Fact]
-    public void Cohorts_add_up_stay_sorted_and_the_balance_sheet_closes() =>
+    public void Cohorts_sum_to_the_totals_and_stay_sorted_and_the_balance_sheet_balances() =>
         Cases.Sample(c =>
         {
             var rig = new LendingRig(c.Parameters, count: 41);
@@ -48,7 +48,7 @@ public class CdpLendingTests
                     1e-9 * c.Parameters.Loans.Borrowers.Debt.Value);
                 Assert.Equal(collateral, lending.Borrowers.Collateral.Span[1], 1e-9 * (1 + collateral));
 
-                // Cash, loans and uncovered losses are owed to depositors and to the reserve.
+                // Cash, loans and uncovered losses must equal deposits plus the reserve.
                 var assets = lending.LoanPool.Cash.Span[1] + lending.Debt.Span[1] + lending.LoanPool.Uncovered.Span[1];
                 Assert.Equal(assets, lending.LoanPool.Deposits.Span[1] + lending.LoanPool.Reserve.Span[1], 1e-9
                     * assets);
@@ -74,7 +74,7 @@ public class CdpLendingTests
         }, iter: 40);
 
     [Fact]
-    public void A_gap_inside_the_buffer_leaves_no_bad_debt() =>
+    public void A_price_gap_within_the_collateral_buffer_leaves_no_bad_debt() =>
         Gen.Select(Gen.Double[0.5, 0.9], Gen.Double[0.02, 0.1], Gen.Double[0.0, 0.6]).Sample((threshold, bonus, gap) =>
         {
             var buffer = 1 - threshold * (1 + bonus);
@@ -98,7 +98,7 @@ public class CdpLendingTests
         }, iter: 200);
 
     [Fact]
-    public void Skipping_calm_paths_changes_no_bit() =>
+    public void Skipping_calm_paths_does_not_change_the_results() =>
         Cases.Sample(c =>
         {
             LendingRig skips = new(c.Parameters, count: 30), visits = new(c.Parameters, count: 30);
@@ -112,7 +112,7 @@ public class CdpLendingTests
         }, iter: 30);
 
     [Fact]
-    public void A_path_is_the_same_in_any_block()
+    public void A_path_gives_the_same_result_in_any_block_of_paths()
     {
         var parameters = new CdpLending.Parameters();
         LendingRig whole = new(parameters, paths: 16), part = new(parameters, firstPath: 8);
@@ -133,8 +133,9 @@ public class CdpLendingTests
         var one = new CdpLending.Parameters();
         var two = one.With(new
         {
-            Debt = 2 * one.Loans.Borrowers.Debt, PositionSize = 2 * one.Loans.Borrowers.PositionSize, KeeperCapital = 2
-                * one.Loans.Liquidators.KeeperCapital,
+            Debt = 2 * one.Loans.Borrowers.Debt,
+            PositionSize = 2 * one.Loans.Borrowers.PositionSize,
+            KeeperCapital = 2 * one.Loans.Liquidators.KeeperCapital,
             InsuranceStart = 2 * one.Loans.LoanPool.InsuranceStart,
         });
         LendingRig single = new(one, 200, 20e6, count: 60), twice = new(two, 400, 40e6, count: 60);
@@ -153,7 +154,7 @@ public class CdpLendingTests
     }
 
     [Fact]
-    public void Starting_twice_is_starting_once()
+    public void Start_is_idempotent()
     {
         LendingRig once = new(new CdpLending.Parameters()), twice = new(new CdpLending.Parameters());
         twice.Start();
@@ -163,14 +164,14 @@ public class CdpLendingTests
     }
 
     [Fact]
-    public void Every_parameter_moves_some_output()
+    public void Every_parameter_affects_some_output()
     {
         var kind = ComponentCatalog.Default.Components["cdp-lending"];
         Assert.Empty(kind.Parameters.Where(x => !Moves(kind, x)).Select(x => x.Name));
     }
 
     [Fact]
-    public void A_fixed_key_gives_a_fixed_result()
+    public void A_fixed_seed_gives_the_pinned_result()
     {
         var rig = new LendingRig(new CdpLending.Parameters(), count: 60);
         for (var tick = 0; tick < 60; tick++)

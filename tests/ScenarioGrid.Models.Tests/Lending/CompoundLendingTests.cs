@@ -15,7 +15,7 @@ public class CompoundLendingTests
     });
 
     [Fact]
-    public void An_absorbed_account_is_credited_what_Comet_credits()
+    public void An_absorbed_account_is_credited_as_in_Comet()
     {
         var lending = new CompoundLending(Plain.With(new { TargetReserves = 0, InsuranceStart = 1e9 }));
         var rig = new LendingRig(lending, poolQuote: 1e12);
@@ -30,17 +30,19 @@ public class CompoundLendingTests
         Assert.Equal(failing.Sum(q => q.Debt) * index, rig.Total[1], 10.0);
         Assert.Equal(credit, lending.Credited.Span[1], 10.0);
 
-        // Reserves are above the target of nothing, so the collateral stays.
+        // Reserves are above the target of zero, so the collateral is not sold.
         Assert.Equal(failing.Sum(q => q.Collateral), lending.Inventory.Span[1], 1e-6);
         Assert.Equal(rig.Total[1] + credit, lending.InventoryCost.Span[1], 10.0);
     }
 
-    /// <summary>Accounts that fail at 89.5 % get 95 % of the value of their collateral, less the debt.</summary>
+    /// <summary>
+    /// An account is absorbed at a loan-to-value of 89.5 % and credited 95 % of its collateral value, less the debt.
+    /// </summary>
     [Theory]
     [InlineData(1e6, 0.9e6, 50e3)]
     [InlineData(0.9e6, 0.9e6, 0)]
     [InlineData(0.5e6, 0.9e6, 0)]
-    public void An_account_is_credited_what_its_collateral_is_worth_above_the_debt_and_never_less_than_nothing(
+    public void The_credit_is_the_discounted_collateral_value_less_the_debt_and_never_negative(
         double value, double debt, double credit)
     {
         var lending = new CompoundLending(
@@ -68,13 +70,13 @@ public class CompoundLendingTests
             * lending.Recovered.Span[0]);
         Assert.Equal(0, lending.Inventory.Span[0]);
 
-        // Sold at 97.5 % of what the protocol had paid 95 % for.
+        // The protocol sells at 97.5 % of the oracle price after paying 95 %.
         var gain = lending.Recovered.Span[0] * (1 - 0.95 / 0.975);
         Assert.Equal(gain, lending.Loans.LoanPool.Reserve.Span[0], 0.01 * gain + 1000);
     }
 
     [Fact]
-    public void A_shallow_pool_leaves_collateral_in_the_store()
+    public void A_shallow_pool_leaves_seized_collateral_unsold()
     {
         var (deep, shallow) = (After(1e9), After(1e6));
         Assert.Equal(0, deep.Inventory.Span[0]);
@@ -96,7 +98,7 @@ public class CompoundLendingTests
     }
 
     [Fact]
-    public void The_balance_sheet_closes_at_all_times() =>
+    public void The_balance_sheet_always_balances() =>
         Gen.Select(Gen.Double[0.2, 1.2], Gen.Double[0.05, 0.5], Gen.Double[6.0, 9]).Sample((depth, frequency, pool) =>
         {
             var lending = new CompoundLending(Plain);
@@ -113,7 +115,7 @@ public class CompoundLendingTests
         }, iter: 40);
 
     [Fact]
-    public void Suppliers_earn_their_own_curve_and_the_reserve_the_rest()
+    public void Suppliers_earn_the_supply_curve_and_the_reserve_earns_the_spread()
     {
         var lending = new CompoundLending(Plain.With(new { UtilisationStart = 0.5 }));
         var rig = new LendingRig(lending, seconds: 86_400);
@@ -122,14 +124,14 @@ public class CompoundLendingTests
             rig.Step(_ => 400);
         }
 
-        // At half of the money lent: borrowers pay 3.25 %, suppliers get 1.625 % on twice as much.
+        // At 50 % utilisation, borrowers pay 3.25 % and suppliers earn 1.625 % on twice the amount.
         Assert.Equal(0.0325, lending.Loans.LoanPool.BorrowRate.Span[0], 1e-4);
         Assert.Equal(0.01625, lending.Loans.LoanPool.SupplyRate.Span[0], 1e-4);
         Assert.Equal(0, lending.Loans.LoanPool.Reserve.Span[0], 200.0);
     }
 
     [Fact]
-    public void A_loan_above_the_liquidation_factor_is_refused_as_a_setting()
+    public void A_borrow_factor_above_the_liquidation_threshold_is_rejected()
     {
         var problem = new CompoundLending.Parameters { BorrowFactor = new(0.9) }.Check().Single();
         Assert.Equal("borrowFactor", problem.Parameter);
@@ -137,7 +139,7 @@ public class CompoundLendingTests
     }
 
     [Fact]
-    public void Every_parameter_moves_some_output()
+    public void Every_parameter_affects_some_output()
     {
         var kind = ComponentCatalog.Default.Components["compound-lending"];
         Assert.Empty(kind.Parameters.Where(x => !Moves(kind, x)).Select(x => x.Name));
@@ -145,11 +147,11 @@ public class CompoundLendingTests
 
     // C6.
     [Fact]
-    public void Dollars_buy_what_Comet_quotes() => ReferenceCases.Check("C6",
+    public void The_ask_price_matches_the_quotes_of_Comet() => ReferenceCases.Check("C6",
         200 / CompoundLending.AskPrice(200, 0.6, 0.5)[0], 810 / CompoundLending.AskPrice(9, 0.8, 0.5)[0]);
 
     [Fact]
-    public void The_ask_lies_between_the_seizure_and_the_oracle_price() =>
+    public void The_ask_lies_between_the_absorption_price_and_the_oracle_price() =>
         Gen.Select(Gen.Double[1.0, 1e5], Gen.Double[0.5, 1], Gen.Double[0.0, 1]).Sample((price, factor, front) =>
             Assert.InRange(CompoundLending.AskPrice(price, factor, front)[0], price * factor * (1 - 1e-12), price));
 }

@@ -5,20 +5,22 @@ using ScenarioGrid.Models.Tests.Kernel;
 
 namespace ScenarioGrid.Models.Tests.Lending;
 
-/// <summary>A random market: its parameters and the waves its price makes.</summary>
+/// <summary>
+/// A randomly generated market: its parameters, the depth and frequency of its price oscillation, and the gas price.
+/// </summary>
 internal sealed record LendingCase(CdpLending.Parameters Parameters, double Depth, double Frequency, double GasPrice);
 
-/// <summary>Random lending markets and what the tests read from them.</summary>
+/// <summary>Generators and helpers for tests of lending markets.</summary>
 internal static class LendingCases
 {
-    /// <summary>Nobody but keepers acts, and nothing but the rules limits them.</summary>
+    /// <summary>An Aave market with passive borrowers and unconstrained keepers.</summary>
     public static CdpLending.Parameters Deep { get; } = new CdpLending.Parameters().With(new
     {
         Policy = BorrowerPolicy.Passive, RateElasticity = 0, KeeperLatency = 0, KeeperCapital = 1e12,
         LiquidationsPerBlock = 10_000, CloseFactor = 1, InsuranceStart = 0,
     });
 
-    /// <summary>The same of Maker, with Dutch auctions.</summary>
+    /// <summary>A Maker market with passive borrowers, instant keepers and Dutch auctions.</summary>
     public static MakerLending.Parameters Clip { get; } = new MakerLending.Parameters().With(new
     {
         Policy = BorrowerPolicy.Passive, GasPolicy = KeeperGas.Dynamic, KeeperLatency = 0,
@@ -26,7 +28,7 @@ internal static class LendingCases
         Debt = 100e6,
     });
 
-    /// <summary>With English auctions.</summary>
+    /// <summary>The same Maker market with English auctions.</summary>
     public static MakerLending.Parameters Flip { get; } = Clip.With(new { Auction = AuctionKind.Flip });
 
     public static Gen<LendingCase> Cases { get; } =
@@ -54,7 +56,7 @@ internal static class LendingCases
             }),
             depth, frequency, gas);
 
-    /// <summary>One tick of waves, with an attack, stale prices and halts at fixed ticks.</summary>
+    /// <summary>Runs one tick of an oscillating price, with an attack, stale prices and halts at fixed ticks.</summary>
     public static void Disturb(LendingRig rig, LendingCase c, int tick)
     {
         rig.Set(rig.Lending.AttackCollateral, tick == 6 ? 20_000 : 0);
@@ -71,23 +73,24 @@ internal static class LendingCases
     public static double Tokens(LendingRig rig) => rig.Lending.Borrowers.Collateral.Span[1]
         + rig.Lending.AttackerCollateral.Span[1] + ((CdpLending)rig.Lender).Treasury.Span[1];
 
-    /// <summary>The cohorts of path 1, debts per unit of the index.</summary>
+    /// <summary>Returns the cohorts of path 1, with debts per unit of the debt index.</summary>
     public static (double Collateral, double Debt)[] Positions(Loans lending) =>
         [.. Enumerable.Range(0, lending.Borrowers.CohortDebt.Rows).Select(row =>
             (lending.Borrowers.CohortCollateral.AllRows[row * lending.Debt.Paths + 1],
              lending.Borrowers.CohortDebt.AllRows[row * lending.Debt.Paths + 1]))];
 
-    /// <summary>All outputs and pushes of all paths, which must be finite.</summary>
+    /// <summary>Returns all outputs and pushed values of all paths, and asserts that they are finite.</summary>
     public static double[] Outputs(LendingRig rig)
     {
-        var ports = ComponentCatalog.Default.Components.Values.Single(k => k.Type == rig.Lender.GetType()).Ports
+        var kind = ComponentCatalog.Default.Components.Values.Single(k => k.Type == rig.Lender.GetType());
+        var ports = kind.Ports
             .Where(p => p.Kind is LaneKind.Output or LaneKind.Push)
             .Select(p => (p.Name, Values: ((Lane)p.Read(rig.Lender)).Span.ToArray())).ToArray();
         Assert.All(ports, p => Assert.True(p.Values.All(double.IsFinite), p.Name));
         return [.. ports.SelectMany(p => p.Values)];
     }
 
-    /// <summary>True when two values of a parameter give different outputs in some random market.</summary>
+    /// <summary>Returns true if two values of a parameter give different outputs in some random market.</summary>
     public static bool Moves(ComponentKind kind, Models.Kernel.ParameterInfo parameter)
     {
         var random = new Random(7);

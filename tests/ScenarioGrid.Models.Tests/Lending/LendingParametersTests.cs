@@ -25,11 +25,11 @@ public class LendingParametersTests
 
     [Theory]
     [MemberData(nameof(Published))]
-    public void Published_settings_break_no_rule(string name, IChecked parameters) =>
+    public void Published_parameters_are_valid(string name, IChecked parameters) =>
         Assert.True(!parameters.Check().Any(), name);
 
     [Fact]
-    public void A_book_without_room_for_its_ratios_is_refused()
+    public void Inconsistent_ratios_and_health_factors_are_rejected()
     {
         var problems = new MakerLending.Parameters().With(new
         {
@@ -40,7 +40,7 @@ public class LendingParametersTests
     }
 
     [Fact]
-    public void Recovery_below_the_minimum_is_refused() => Assert.Equal("criticalRatio",
+    public void A_critical_ratio_below_the_minimum_ratio_is_rejected() => Assert.Equal("criticalRatio",
         new LiquityLending.Parameters { CriticalRatio = new(1.05) }.Check().Single().Parameter);
 
     private static CdpLending.Parameters Aave(double loan, double threshold, double bonus) => new()

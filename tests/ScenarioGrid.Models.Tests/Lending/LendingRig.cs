@@ -6,7 +6,7 @@ using ScenarioGrid.Models.Tests.Kernel;
 
 namespace ScenarioGrid.Models.Tests.Lending;
 
-/// <summary>A lending market beside a constant-product pool and an oracle that are stepped by hand.</summary>
+/// <summary>Test rig that connects a lending market to a simple constant-product pool and an oracle.</summary>
 internal sealed class LendingRig
 {
     private readonly Harness _harness;
@@ -20,8 +20,8 @@ internal sealed class LendingRig
 
     public LendingRig(
         CdpLending.Parameters parameters, double price = 200, double poolQuote = 20e6, int paths = 8,
-            double seconds = 300,
-        int count = 1_000_000, int lagTicks = 0, double gasPrice = 20, double latency = 1, int firstPath = 0)
+        double seconds = 300, int count = 1_000_000, int lagTicks = 0, double gasPrice = 20, double latency = 1,
+        int firstPath = 0)
         : this(new CdpLending(parameters), price, poolQuote, paths, seconds, count, lagTicks, gasPrice, latency,
             firstPath)
     {
@@ -39,13 +39,13 @@ internal sealed class LendingRig
         Array.Fill(_oracle, price);
         Array.Fill(_x, poolQuote / price);
         Array.Fill(_y, poolQuote);
-        _harness.Set(Lending.OraclePrice, price).Set(Lending.Liquidators.Sales.Fee, 0.003)
-            .Set(Lending.Liquidators.Sales.IsUp, 1).Set(Lending.Liquidators.Sales.Latency,
-            latency).Set(Lending.Liquidators.Keepers.GasBill.GasPrice, gasPrice)
-            .Set(Lending.Liquidators.Keepers.GasBill.NativePrice, price).Set(Lending.Liquidators.Keepers.Inclusion,
-            0.9).Set(Lending.Liquidators.Keepers.Blocks, seconds / 12)
-            .Set(Lending.Liquidators.Keepers.ChainIsUp, 1);
-        ShowPool();
+        var sales = Lending.Liquidators.Sales;
+        var keepers = Lending.Liquidators.Keepers;
+        _harness.Set(Lending.OraclePrice, price);
+        _harness.Set(sales.Fee, 0.003).Set(sales.IsUp, 1).Set(sales.Latency, latency);
+        _harness.Set(keepers.GasBill.GasPrice, gasPrice).Set(keepers.GasBill.NativePrice, price);
+        _harness.Set(keepers.Inclusion, 0.9).Set(keepers.Blocks, seconds / 12).Set(keepers.ChainIsUp, 1);
+        PublishPool();
         Start();
         Total = new double[paths];
     }
@@ -63,7 +63,7 @@ internal sealed class LendingRig
 
     public double Defended { get; private set; }
 
-    /// <summary>Tokens that the router gets rid of in a tick; the rest waits.</summary>
+    /// <summary>Maximum number of tokens that the router sells per tick. The remainder is queued.</summary>
     public double Capacity { get; init; } = double.PositiveInfinity;
 
     public static Loans LoansOf(Component lender) => lender switch
@@ -78,8 +78,9 @@ internal sealed class LendingRig
 
     public void Set(Lane lane, double value) => _harness.Set(lane, value);
 
-    /// <summary>One tick: the oracle shows the pool's spot price some ticks late, lending acts, then the pool
-    /// trades.</summary>
+    /// <summary>
+    /// Runs one tick. The oracle reports the pool's spot price with a lag, the lender steps, and then the pool trades.
+    /// </summary>
     public void Step(Func<int, double> market)
     {
         _delayed.Enqueue([.. Lending.Liquidators.Sales.Spot.Span]);
@@ -97,7 +98,7 @@ internal sealed class LendingRig
             var sold = Math.Min(offered, Capacity);
             fills[path] = offered > 0 ? sold / offered : 0;
 
-            // A venue sends back what it does not take, a router keeps it.
+            // A venue returns the unfilled amount, whereas a router keeps it queued.
             _backlog[path] = Lending.Liquidators.Sales.Latency.Span[path] < 1.5 ? 0 : offered - sold;
             Trade(path, market(path), sold);
             Total[path] += Lending.Liquidated.Span[path];
@@ -106,17 +107,17 @@ internal sealed class LendingRig
             Defended += Lending.Borrowers.Defended.Span[path];
         }
 
-        // The lender reads its fills as many ticks later as the latency says.
+        // The lender receives its fills after the configured latency.
         _fills.Enqueue(fills);
         if (_fills.Count >= Lending.Liquidators.Sales.Latency.Span[0])
         {
             _fills.Dequeue().CopyTo(Lending.Liquidators.Sales.Fill.Span);
         }
 
-        ShowPool();
+        PublishPool();
     }
 
-    /// <summary>The sale is executed, then arbitrage brings the pool to the market price without a fee.</summary>
+    /// <summary>Executes the sale, then moves the pool to the market price by fee-free arbitrage.</summary>
     private void Trade(int path, double market, double sale)
     {
         var paid = ConstantProduct.Out(sale, _x[path], _y[path], 0.997)[0];
@@ -127,7 +128,7 @@ internal sealed class LendingRig
         (_x[path], _y[path]) = (Math.Sqrt(k / market), Math.Sqrt(k * market));
     }
 
-    private void ShowPool()
+    private void PublishPool()
     {
         for (var path = 0; path < _x.Length; path++)
         {

@@ -16,7 +16,7 @@ public class LiquityLendingTests
     });
 
     [Fact]
-    public void The_pool_pays_off_debts_and_gets_the_collateral_less_the_gas_share()
+    public void The_pool_offsets_debt_and_receives_the_collateral_less_the_gas_share()
     {
         var (lending, rig) = Run(Plain, 1e12, 196, 196);
         var burned = rig.Total[0];
@@ -26,14 +26,14 @@ public class LiquityLendingTests
         Assert.Equal(0, lending.Loans.LoanPool.Waterfall.BadDebt.Span[0]);
         Assert.Equal(0, lending.Redistributed.Span[0]);
 
-        // Half of the gain is sold at once, besides the gas share of the keepers.
+        // Depositors sell half of their collateral immediately, and keepers sell their gas share.
         var gained = lending.PoolSum.Span[0] * 60e6;
         Assert.Equal(gained * 0.5 + gained / 0.995 * 0.005, lending.Loans.Liquidators.Sales.Order.Span[0], 1e-9
             * gained);
     }
 
     [Fact]
-    public void Debts_beyond_the_pool_go_to_the_other_positions_and_none_is_lost()
+    public void Debt_beyond_the_pool_is_redistributed_without_loss()
     {
         var (lending, _) = Run(Plain with { PoolShare = new(0.001) }, 1e12, 190, 190);
         Assert.Equal(0, lending.PoolCoins.Span[0]);
@@ -43,31 +43,34 @@ public class LiquityLendingTests
             * lending.Loans.Borrowers.Index.Span[0], 1e-3);
     }
 
-    /// <summary>Of N = 2,000 positions each passes on its part of the debt D: D ln N = 7.6 D in all, and less where
-    /// many go at once. Keepers get 0.5 % of what is passed on, so 96 % of the collateral is left at least.</summary>
+    /// <summary>
+    /// Each of N = 2,000 positions passes on its part of the debt D, so at most D ln N = 7.6 D is redistributed.
+    /// Keepers receive 0.5 % of each transfer, so at least 96 % of the collateral remains.
+    /// </summary>
     [Theory]
     [InlineData(12)]
     [InlineData(60)]
     [InlineData(1800)]
-    public void Where_everybody_fails_the_last_position_has_all_and_only_what_it_lacks_is_lost(double seconds)
+    public void When_all_positions_fail_the_last_one_holds_all_debt_and_only_its_shortfall_is_lost(double seconds)
     {
         const int Ticks = 200;
         var lending = new LiquityLending(Plain.With(new { PoolShare = 0, LiquidationsPerBlock = 85 }));
         var rig = new LendingRig(lending, poolQuote: 1e12, seconds: seconds, count: Ticks);
-        var worth = lending.Loans.Borrowers.Collateral.Span[0] * 80;
+        var collateralValue = lending.Loans.Borrowers.Collateral.Span[0] * 80;
         for (var tick = 0; tick < Ticks; tick++)
         {
             rig.Step(_ => 80);
         }
 
-        Assert.InRange(worth, 60e6, 90e6);
+        Assert.InRange(collateralValue, 60e6, 90e6);
         Assert.Equal(2000, lending.PositionGrowth.Span[0], 1e-3);
         Assert.InRange(lending.Redistributed.Span[0], 0.99 * 100e6, 7.6 * 100e6);
-        Assert.InRange(lending.Loans.LoanPool.Waterfall.BadDebt.Span[0], 100e6 - worth, 100e6 - 0.96 * worth);
+        var badDebt = lending.Loans.LoanPool.Waterfall.BadDebt.Span[0];
+        Assert.InRange(badDebt, 100e6 - collateralValue, 100e6 - 0.96 * collateralValue);
     }
 
     [Fact]
-    public void A_loss_that_nobody_can_take_over_falls_to_the_holders()
+    public void A_loss_that_cannot_be_redistributed_falls_on_the_coin_holders()
     {
         var lending = new LiquityLending(Plain with { PoolShare = new(0.1) });
         var rig = new LendingRig(lending, poolQuote: 1e12, count: 4);
@@ -81,7 +84,7 @@ public class LiquityLendingTests
     }
 
     [Fact]
-    public void In_recovery_mode_the_pool_takes_sound_positions_and_leaves_their_owners_the_rest()
+    public void In_recovery_mode_the_pool_offsets_healthy_positions_and_owners_keep_the_surplus()
     {
         var recovery = Plain.With(new { CriticalRatio = 3, PoolShare = 1, LiquidationsPerBlock = 1 });
         var (lending, rig) = Run(recovery, 1e12, 200, 200);
@@ -97,7 +100,7 @@ public class LiquityLendingTests
 
     /// <summary>At 140 the weakest positions are worth less than their debt.</summary>
     [Fact]
-    public void In_recovery_mode_the_pool_is_spared_what_is_worth_less_than_its_debt()
+    public void In_recovery_mode_insolvent_positions_bypass_the_pool()
     {
         var (recovery, _) = Run(Plain with { CriticalRatio = new(1.6) }, 1e12, 140, 140);
         var (calm, _) = Run(Plain with { CriticalRatio = new(1) }, 1e12, 140, 140);
@@ -109,7 +112,7 @@ public class LiquityLendingTests
     }
 
     [Fact]
-    public void A_cheap_coin_is_redeemed_until_the_fee_eats_the_profit()
+    public void A_discounted_coin_is_redeemed_until_the_fee_removes_the_profit()
     {
         var lending = new LiquityLending(Plain.With(new
         {
@@ -121,21 +124,23 @@ public class LiquityLendingTests
         var lowest = Positions(lending.Loans)[0];
         rig.Step(_ => 220);
 
-        // 2 % discount less .5 % floor: the base rate rises to 1.5 %, which is 3 % of the supply at beta 2.
+        // The 2 % discount less the 0.5 % floor lets the base rate rise to 1.5 %. With beta 2, that is 3 % of the
+        // supply.
         Assert.Equal(0.03 * 100e6, lending.Redeemed.Span[0], 1e-3);
         Assert.Equal(0.015, lending.BaseRate.Span[0], 1e-12);
         Assert.Equal(97e6, lending.Loans.Debt.Span[0], 1e-3);
         Assert.DoesNotContain(lowest, Positions(lending.Loans));
 
-        // Sold less the mean fee, 0.5 % and half of 1.5 %.
+        // Redeemers sell the collateral less the mean fee, which is 0.5 % plus half of 1.5 %.
         Assert.Equal(0.03 * 100e6 / 200 * 0.9875, lending.Loans.Liquidators.Sales.Order.Span[0], 1e-6);
     }
 
-    // A coin 0.6 % cheap, 0.1 % above the floor: 0.2 % of the supply is redeemed for 200,000 USD x 0.1 % / 2 = 100 USD.
+    // The discount of 0.6 % is 0.1 % above the fee floor. Redeeming 0.2 % of the supply then earns 200,000 USD x 0.1 %
+    // / 2 = 100 USD.
     [Theory]
     [InlineData(99, true)]
     [InlineData(101, false)]
-    public void A_redemption_must_pay_for_its_gas(double bill, bool pays)
+    public void A_redemption_must_pay_for_its_gas(double gasCost, bool pays)
     {
         var lending = new LiquityLending(Plain.With(new
         {
@@ -143,14 +148,14 @@ public class LiquityLendingTests
         }));
         var rig = new LendingRig(lending, poolQuote: 1e12);
         rig.Set(rig.Lending.Liquidators.Keepers.Inclusion, 1);
-        rig.Set(lending.Loans.Liquidators.Keepers.GasBill.GasPrice, bill / 1e6 / 200 * 1e9);
+        rig.Set(lending.Loans.Liquidators.Keepers.GasBill.GasPrice, gasCost / 1e6 / 200 * 1e9);
         rig.Set(lending.LogShift, Math.Log(0.994));
         rig.Step(_ => 200);
         Assert.Equal(pays ? 200e3 : 0, lending.Redeemed.Span[0], 1);
     }
 
     [Fact]
-    public void A_redemption_never_lowers_the_ratio_of_the_position_it_takes_from()
+    public void A_redemption_never_lowers_the_ratio_of_the_redeemed_position()
     {
         var lending = new LiquityLending(Plain);
         var rig = new LendingRig(lending, poolQuote: 1e12);
@@ -163,13 +168,13 @@ public class LiquityLendingTests
         Assert.True(after >= before.Min(q => q.Collateral / q.Debt));
     }
 
-    // A base rate of 1.5 % asks 2 %, one of 30 % the ceiling of 5 %, recovery mode nothing.
+    // A base rate of 1.5 % gives a fee of 2 %, and one of 30 % gives the cap of 5 %. Recovery mode has no fee.
     [Theory]
     [InlineData(0, 0, 0.005)]
     [InlineData(0.015, 0, 0.02)]
     [InlineData(0.3, 0, 0.05)]
     [InlineData(0.015, 1, 0)]
-    public void A_new_loan_owes_a_fee_on_top(double baseRate, double recovery, double fee)
+    public void The_borrowing_fee_is_added_to_a_new_loan(double baseRate, double recovery, double fee)
     {
         var lending = new LiquityLending(Plain.With(new { RateElasticity = 10, RateElsewhere = 1 }));
         var rig = new LendingRig(lending, poolQuote: 1e12);
@@ -179,7 +184,7 @@ public class LiquityLendingTests
         var roomAtStart = lending.Loans.LoanPool.Cash.Span[0];
         rig.Step(_ => 200);
 
-        // Demand of 10 a year on 100M for 300 s.
+        // Debt of 100M grows at a rate of 10 per year for 300 s.
         var lent = 100e6 * 10 * 300 / Tick.YearSeconds;
         Assert.Equal(lent, lending.Loans.LoanPool.UsdOut.Span[0], 1e-6);
         Assert.Equal(lent * fee, lending.BorrowingFees.Span[0], 1e-6);
@@ -190,7 +195,7 @@ public class LiquityLendingTests
     }
 
     [Fact]
-    public void An_attacker_reaches_the_limit_with_the_fee_and_not_without()
+    public void The_borrowing_fee_counts_towards_the_loan_limit_of_an_attacker()
     {
         var lending = new LiquityLending(Plain);
         var rig = new LendingRig(lending, poolQuote: 1e12);
@@ -220,7 +225,7 @@ public class LiquityLendingTests
     }
 
     [Fact]
-    public void The_coin_has_the_spread_of_its_process()
+    public void The_coin_price_has_the_stationary_variance_of_its_process()
     {
         const int Paths = 8192;
         var lending = new LiquityLending(Plain.With(new
@@ -243,7 +248,7 @@ public class LiquityLendingTests
     [Theory]
     [InlineData(0, true)]
     [InlineData(1, false)]
-    public void The_pool_is_refilled_but_not_in_a_pause(double halted, bool refills)
+    public void The_pool_refills_unless_the_protocol_is_paused(double halted, bool refills)
     {
         var lending = new LiquityLending(Plain.With(new { PoolRefill = 12 }));
         var rig = new LendingRig(lending);
@@ -254,7 +259,7 @@ public class LiquityLendingTests
     }
 
     [Fact]
-    public void Every_parameter_moves_some_output()
+    public void Every_parameter_affects_some_output()
     {
         var kind = ComponentCatalog.Default.Components["liquity-lending"];
         Assert.Empty(kind.Parameters.Where(x => !Moves(kind, x)).Select(x => x.Name));

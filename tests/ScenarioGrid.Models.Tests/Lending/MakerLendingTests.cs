@@ -10,10 +10,10 @@ namespace ScenarioGrid.Models.Tests.Lending;
 
 public class MakerLendingTests
 {
-    // C24: bidders 1.78 per lot, an oracle one hour late, the path of 12 March 2020; published 36 % of lots for
-    // nothing, and a deficit of 5.67M on 8.32M of collateral taken for nothing.
+    // C24: 1.78 bidders per lot, an oracle delay of one hour and the price path of 12 March 2020. Published figures: 36
+    // % of lots sold for zero bids, with a deficit of 5.67M on 8.32M of collateral.
     [Fact]
-    public void Flip_at_Black_Thursday_gives_a_third_of_the_lots_away()
+    public void Flip_auctions_on_Black_Thursday_sell_a_third_of_the_lots_for_zero_bids()
     {
         var (flip, lending) = BlackThursday(Flip.With(new { Bidders = 1.78, KeeperCapital = 1e12 }));
         Assert.InRange(flip.Free, 0.33, 0.39);
@@ -24,7 +24,7 @@ public class MakerLendingTests
 
     // C24, second half.
     [Fact]
-    public void Clip_at_Black_Thursday_gives_nothing_away()
+    public void Clip_auctions_on_Black_Thursday_have_no_zero_bids()
     {
         var (flip, _) = BlackThursday(Flip.With(new { Bidders = 1.78, KeeperCapital = 1e12 }));
         var (clip, _) = BlackThursday(Clip);
@@ -33,16 +33,17 @@ public class MakerLendingTests
     }
 
     [Fact]
-    public void Static_bids_reproduce_the_share_of_a_calm_day_and_of_the_crisis()
+    public void Static_gas_bids_reproduce_the_zero_bid_share_of_a_calm_day_and_of_the_crisis()
     {
-        // 7.31 bidders when all can bid: 1 % free lots at the usual gas, 36 % at six times as much.
+        // With 7.31 potential bidders, 1 % of lots get a zero bid at the normal gas price and 36 % at six times that
+        // price.
         double Share(double gas) => SoleBidder.Share(7.31 * Bids.Included(Math.Log(3 / gas), 1)[0]);
         Assert.InRange(Share(1), 0.008, 0.013);
         Assert.InRange(Share(6), 0.33, 0.39);
     }
 
     [Fact]
-    public void The_hole_limits_what_is_in_auction()
+    public void The_hole_parameter_limits_the_amount_in_auction()
     {
         var lending = new MakerLending(Clip with { Hole = new(3e6) });
         var rig = new LendingRig(lending);
@@ -56,7 +57,7 @@ public class MakerLendingTests
     }
 
     [Fact]
-    public void Every_parameter_moves_some_output()
+    public void Every_parameter_affects_some_output()
     {
         var kind = ComponentCatalog.Default.Components["maker-lending"];
         Assert.Empty(kind.Parameters.Where(x => !Moves(kind, x)).Select(x => x.Name));

@@ -5,7 +5,7 @@ using ScenarioGrid.Models.Tests.References;
 
 namespace ScenarioGrid.Models.Tests.Lending;
 
-/// <summary>The fees of Liquity, which rise with redemptions and decay with a half-life of 12 hours.</summary>
+/// <summary>Tests of Liquity's fees, which rise with redemptions and decay with a half-life of 12 hours.</summary>
 public class RedemptionFeeTests
 {
     // C17.
@@ -15,7 +15,7 @@ public class RedemptionFeeTests
 
     // C18.
     [Fact]
-    public void A_high_base_rate_decays_alike() => ReferenceCases.Check("C18",
+    public void A_high_base_rate_decays_at_the_same_rate() => ReferenceCases.Check("C18",
         Decayed(0.34539284, 3547), Decayed(0.34539284, 100_000));
 
     // C19.
@@ -27,7 +27,7 @@ public class RedemptionFeeTests
     }
 
     [Fact]
-    public void Ticks_of_any_length_decay_alike() =>
+    public void The_decay_does_not_depend_on_the_tick_length() =>
         Gen.Select(Gen.Double[1.0, 1e5], Gen.Double[1.0, 1e5]).Sample((a, b) => Assert.Equal(
             LiquityLending.DecayOf(a + b), LiquityLending.DecayOf(a) * LiquityLending.DecayOf(b), 1e-13));
 
@@ -41,10 +41,10 @@ public class RedemptionFeeTests
         Assert.Equal(fee, LiquityLending.FeeAt(baseRate, 0.005, 0.05)[0], 1e-15);
 
     [Fact]
-    public void The_fee_never_exceeds_the_whole() =>
+    public void The_fee_never_exceeds_one_hundred_percent() =>
         Assert.Equal(1, LiquityLending.FeeAt(LiquityLending.Raised(new(0.9), new(1.0), 1), 0.005, 1)[0]);
 
-    /// <summary>The base rate after some time; the protocol counts whole minutes.</summary>
+    /// <summary>Returns the base rate after a time. The protocol counts only complete minutes.</summary>
     private static double Decayed(double baseRate, double seconds) =>
         baseRate * LiquityLending.DecayOf(60 * Math.Floor(seconds / 60));
 }

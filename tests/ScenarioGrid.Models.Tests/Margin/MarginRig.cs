@@ -4,11 +4,15 @@ using ScenarioGrid.Models.Tests.Kernel;
 
 namespace ScenarioGrid.Models.Tests.Margin;
 
-/// <summary>A clearing house beside a venue whose price is set by hand; orders get the price of the next tick, less a
-/// discount.</summary>
+/// <summary>
+/// Test rig that connects a clearing house to a venue with a scripted price. Orders fill at the next tick's price, less
+/// slippage.
+/// </summary>
 internal sealed class MarginRig
 {
-    /// <summary>All positions have a leverage of ten and are liquidated at once, and nobody answers a call.</summary>
+    /// <summary>
+    /// Parameters with a leverage of ten for all positions, immediate liquidation and no response to margin calls.
+    /// </summary>
     internal static readonly PerpetualMargin.Parameters Plain = new()
     {
         Cohorts = new(2), OpenInterest = new(100e6), Leverage = new(10), LeverageSpread = new(0),
@@ -30,37 +34,38 @@ internal sealed class MarginRig
         House = new PerpetualMargin(parameters);
         _harness = new Harness(House, paths, seconds, count);
         _waiting = new (double, double)[_harness.Paths];
-        _harness.Set(House.PriceCheck.OracleIsValid, 1).Set(House.Sales.IsUp, 1).Set(House.Purchases.IsUp, 1)
-            .Set(House.Sales.Latency, 1).Set(House.Keepers.ChainIsUp, 1).Set(House.Keepers.Inclusion, 1)
-            .Set(House.Keepers.Blocks, 60).Set(House.Keepers.GasBill.NativePrice, 1);
+        _harness.Set(House.PriceCheck.OracleIsValid, 1);
+        _harness.Set(House.Sales.IsUp, 1).Set(House.Purchases.IsUp, 1).Set(House.Sales.Latency, 1);
+        _harness.Set(House.Keepers.ChainIsUp, 1).Set(House.Keepers.Inclusion, 1).Set(House.Keepers.Blocks, 60);
+        _harness.Set(House.Keepers.GasBill.NativePrice, 1);
         Depth = depth;
-        Show(_ => price);
+        SetPrices(_ => price);
         _harness.Start();
         Books = new Books(House, "usd", _harness.Paths);
     }
 
     public PerpetualMargin House { get; }
 
-    /// <summary>Checks after each tick that no dollar was made or lost.</summary>
+    /// <summary>Conservation check for dollars, which runs after each tick.</summary>
     public Books Books { get; }
 
     /// <summary>Value of each reserve of the venue.</summary>
     public double Depth { get; set; }
 
-    /// <summary>Share of what waits at the venue that it fills in a tick; a router keeps the rest.</summary>
+    /// <summary>Share of pending orders that the venue fills per tick. A router keeps the remainder queued.</summary>
     public double Filled { get; set; } = 1;
 
-    /// <summary>Sums of a measure over all ticks, of the first path.</summary>
+    /// <summary>Sum of each tracked measure over all ticks, on the first path.</summary>
     public Dictionary<Lane, double> Totals { get; } = [];
 
     public void Set(Lane lane, double value) => _harness.Set(lane, value);
 
-    /// <summary>Signed size of everybody, of one path.</summary>
+    /// <summary>Returns the net signed size of all participants on one path.</summary>
     public double SizeOfAll(int path) => House.Accounts.TakerSize.Span[path]
         + Enumerable.Range(0, House.Accounts.CohortSize.Rows)
         .Sum(row => House.Accounts.CohortSize.AllRows[row * _harness.Paths + path]);
 
-    /// <summary>Margin and profit of a cohort at the mark price, of one path.</summary>
+    /// <summary>Returns the equity of a cohort at the mark price on one path.</summary>
     public double Equity(int row, int path = 0)
     {
         var at = row * _harness.Paths + path;
@@ -68,15 +73,15 @@ internal sealed class MarginRig
             * (House.Accounts.OraclePrice.Span[path] - House.Accounts.Funding.Span[path]);
     }
 
-    /// <summary>Ticks at one price.</summary>
+    /// <summary>Runs ticks at the same price on all paths.</summary>
     public MarginRig Step(double price, int ticks = 1) => Step(_ => price, ticks);
 
-    /// <summary>Ticks at a price for each path.</summary>
+    /// <summary>Runs ticks with a separate price for each path.</summary>
     public MarginRig Step(Func<int, double> price, int ticks = 1)
     {
         for (var tick = 0; tick < ticks; tick++)
         {
-            Show(price);
+            SetPrices(price);
             Trade();
             _harness.Step();
             _sales.Enqueue(House.Sales.Order.Span.ToArray());
@@ -92,7 +97,7 @@ internal sealed class MarginRig
         return this;
     }
 
-    /// <summary>Fills orders, and tells of it as many ticks after them as the latency says.</summary>
+    /// <summary>Fills orders and reports the fills after the configured latency.</summary>
     private void Trade()
     {
         var isRouter = House.Sales.Latency.Span[0] > 1.5;
@@ -108,7 +113,7 @@ internal sealed class MarginRig
         }
     }
 
-    private void Show(Func<int, double> price)
+    private void SetPrices(Func<int, double> price)
     {
         for (var path = 0; path < _harness.Paths; path++)
         {

@@ -2,16 +2,16 @@ using static ScenarioGrid.Models.Tests.Margin.MarginRig;
 
 namespace ScenarioGrid.Models.Tests.Margin;
 
-/// <content>What becomes of orders that a venue or a router does not fill at once.</content>
+/// <content>Tests of orders that a venue or a router does not fill immediately.</content>
 public partial class PerpetualMarginTests
 {
     [Theory]
     [InlineData(0)]
     [InlineData(0.25)]
     [InlineData(1)]
-    public void Only_what_the_venue_filled_is_closed(double filled)
+    public void Only_the_filled_part_of_an_order_is_closed(double filled)
     {
-        // Ordered at 94 and filled at 100, where the margin is sound again and nothing more is ordered.
+        // The order is placed at 94 and filled at 100, where the position is healthy and no new order is placed.
         var rig = new MarginRig(Plain) { Filled = filled }.Step(94);
         var ordered = rig.House.InFlight.Span[0];
         Assert.InRange(ordered, 0.99e6, 1e6);
@@ -23,7 +23,7 @@ public partial class PerpetualMarginTests
     }
 
     [Fact]
-    public void What_a_router_has_left_stays_on_its_way_and_is_not_ordered_twice()
+    public void A_sale_that_the_router_has_not_filled_stays_pending_and_is_not_ordered_twice()
     {
         var rig = new MarginRig(Plain) { Filled = 0.5 };
         rig.Set(rig.House.Sales.Latency, 2);
@@ -39,7 +39,7 @@ public partial class PerpetualMarginTests
     }
 
     [Fact]
-    public void Purchases_that_a_router_has_left_stay_on_their_way_too()
+    public void A_purchase_that_the_router_has_not_filled_also_stays_pending()
     {
         var rig = new MarginRig(Plain) { Filled = 0.5 };
         rig.Set(rig.House.Sales.Latency, 2);
@@ -51,9 +51,9 @@ public partial class PerpetualMarginTests
     }
 
     [Fact]
-    public void A_liquidation_uses_gas_of_the_chain()
+    public void A_liquidation_uses_gas_on_the_chain()
     {
-        // Half a million gas for each position of 20,000 USD.
+        // Each position of 20,000 USD uses 500,000 gas.
         var rig = new MarginRig(Plain with { Keepers = Costly }).Step(100);
         Assert.Equal(0, rig.House.Keepers.GasUsed.Span[0]);
 

@@ -8,11 +8,11 @@ namespace ScenarioGrid.Models.Tests.Margin;
 
 public partial class PerpetualMarginTests
 {
-    /// <summary>Keepers who act at once and pay for half a million gas.</summary>
+    /// <summary>Keepers that act immediately and pay for 500,000 gas.</summary>
     private static readonly Keepers.Parameters Costly = Plain.Keepers with { LiquidationGas = new(500_000) };
 
     [Fact]
-    public void No_dollar_is_made_or_lost_and_every_position_has_another_side() =>
+    public void Dollars_are_conserved_and_positions_net_to_zero() =>
         Gen.Select(Gen.Double[-0.12, 0.12].Array[40], Gen.Double[0, 0.05], Gen.Double[1e5, 1e9], Gen.Double[0, 2e7])
             .Sample((moves, slippage, depth, fund) =>
             {
@@ -42,7 +42,8 @@ public partial class PerpetualMarginTests
     [InlineData(1)]
     public void Nothing_is_liquidated_before_the_published_trigger(int side)
     {
-        // Margin 10 at 100, maintenance 5 %: a long fails below 90 / 0.95, a short above 110 / 1.05.
+        // With a margin of 10 at 100 and 5 % maintenance, a long is liquidatable below 90 / 0.95 and a short above 110
+        // / 1.05.
         var trigger = side < 0 ? 90 / 0.95 : 110 / 1.05;
         var rig = new MarginRig(Plain).Step(trigger * (1 - side * 1e-9), ticks: 5);
         Assert.Equal(0, rig.Totals[rig.House.Liquidated]);
@@ -55,9 +56,9 @@ public partial class PerpetualMarginTests
     }
 
     [Fact]
-    public void What_is_open_while_the_venue_is_down_is_worth_what_the_market_pays()
+    public void Open_positions_are_valued_at_the_market_price_while_the_venue_is_down()
     {
-        // Venue and mark price stand still at 100: longs with a margin of 10 owe 40 at a market price of 50.
+        // The venue and the mark price are frozen at 100. At a market price of 50, longs with a margin of 10 owe 40.
         var rig = new MarginRig(Plain, count: 2);
         rig.Set(rig.House.Sales.IsUp, 0);
         rig.Set(rig.House.Accounts.Valuation.NamedMarketPrice, 50);
@@ -66,9 +67,9 @@ public partial class PerpetualMarginTests
     }
 
     [Fact]
-    public void Orders_stop_at_the_fillable_price_and_bring_what_they_are_to_close()
+    public void Buy_orders_stop_at_the_fillable_price_and_buy_exactly_the_size_to_close()
     {
-        // At 112 a short has lost 12 of its 10: it may be bought back up to 1.5 times 5 % above the mark price.
+        // At 112 a short has lost 12 on a margin of 10. It can be bought back at up to 1.5 * 5 % above the mark price.
         var rig = new MarginRig(Plain with { InsuranceStart = new(1e9) }, depth: 10e6).Step(112);
         var (tokens, quote) = (rig.House.InFlight.Span[0], rig.House.Purchases.Order.Span[0]);
         var (x, y) = (10e6 / 112, 10e6);
@@ -79,19 +80,19 @@ public partial class PerpetualMarginTests
     }
 
     [Fact]
-    public void A_partial_liquidation_brings_a_position_back_to_a_sound_margin()
+    public void A_partial_liquidation_restores_a_healthy_margin()
     {
         var rig = new MarginRig(Plain with { RestoredMargin = new(1.2), LiquidationFee = new(0) });
         rig.Step(94, ticks: 10);
         var size = rig.House.Accounts.CohortSize.Span[0];
 
-        // Equity 2M of 500,000 tokens at 94 and 6 % of the value that is left.
+        // At 94, the cohort's 500,000 tokens have an equity of 2M, which must be 6 % of the remaining value.
         Assert.Equal(2e6 / (0.06 * 94), size, tolerance: 1);
         Assert.Equal(0, rig.House.LateLiquidations.Span[0]);
     }
 
     [Fact]
-    public void A_deeper_fall_never_makes_less_bad_debt()
+    public void A_deeper_fall_never_causes_less_bad_debt()
     {
         var rig = new MarginRig(new() { Leverage = new(6), Attentive = new(0) }, paths: 64);
         rig.Step(100).Step(path => 100 * Math.Exp(-0.01 * path), ticks: 10);
@@ -101,21 +102,21 @@ public partial class PerpetualMarginTests
     }
 
     [Fact]
-    public void Owners_who_answer_a_call_keep_their_positions()
+    public void Traders_that_meet_a_margin_call_keep_their_positions()
     {
         var answering = Plain with { Attentive = new(1), OwnerCash = new(1), ReactionDelay = new(0) };
         var rig = new MarginRig(answering).Step(95.5).Step(92);
         Assert.Equal(0, rig.Totals[rig.House.Liquidated]);
 
-        // Called at 95.5 with 5.5 a token, they go back to 10 % of the value; that is enough at 92.
+        // At 95.5 the margin is 5.5 per token. Traders restore it to 10 % of the value, which is still enough at 92.
         Assert.Equal(1e6 * (0.1 * 95.5 - 3.5), rig.Equity(0) + rig.Equity(1), tolerance: 1);
         Assert.True(rig.House.MarginPerNotional.Span[0] > 0.1);
     }
 
     [Fact]
-    public void With_cross_margin_all_that_an_owner_has_answers_for_the_position()
+    public void With_cross_margin_the_whole_balance_backs_the_position()
     {
-        // 15 a token instead of 10: the trigger is 85 / 0.95 and not 90 / 0.95, and 15 are lost instead of 10.
+        // The margin is 15 per token instead of 10, so the trigger is 85 / 0.95 instead of 90 / 0.95.
         var cross = Plain with { Architecture = PerpetualMargin.Account.Cross, OwnerCash = new(0.5) };
         var rig = new MarginRig(cross).Step(85 / 0.95 + 0.01, ticks: 5);
         Assert.Equal(0, rig.Totals[rig.House.Liquidated]);
@@ -126,7 +127,7 @@ public partial class PerpetualMarginTests
     }
 
     [Fact]
-    public void Longs_pay_shorts_while_the_contract_is_dear()
+    public void Longs_pay_shorts_when_the_funding_rate_is_positive()
     {
         var rig = new MarginRig(Plain with { FundingInterest = new(0.1), FundingCap = new(10) }, seconds: 3600);
         rig.Step(100, ticks: 24);
@@ -149,7 +150,7 @@ public partial class PerpetualMarginTests
     }
 
     [Fact]
-    public void A_fund_that_loses_its_money_elsewhere_cannot_pay()
+    public void An_external_loss_reduces_the_amount_that_the_fund_can_pay()
     {
         var rig = new MarginRig(Plain with { InsuranceStart = new(8e6) });
         rig.Set(rig.House.ReserveLoss, 0.25);
@@ -163,9 +164,9 @@ public partial class PerpetualMarginTests
     }
 
     [Fact]
-    public void Keepers_stay_away_where_the_fee_does_not_pay_for_the_gas()
+    public void Keepers_do_not_liquidate_when_the_fee_does_not_cover_the_gas()
     {
-        // 20,000 USD at 1 % pay 200 USD; half a million gas at 300 gwei and 2000 USD cost 300 USD.
+        // The fee of 1 % on 20,000 USD is 200 USD, but 500,000 gas at 300 gwei and 2000 USD costs 300 USD.
         var rig = new MarginRig(Plain with { Keepers = Costly });
         rig.Set(rig.House.Keepers.GasBill.NativePrice, 2000);
         rig.Set(rig.House.Keepers.GasBill.GasPrice, 300);
@@ -176,15 +177,15 @@ public partial class PerpetualMarginTests
     }
 
     [Fact]
-    public void A_shortfall_by_latency_is_a_put_on_the_bankruptcy_price()
+    public void The_shortfall_from_latency_equals_a_put_struck_at_the_bankruptcy_price()
     {
         const double Trigger = 54683.544303797, Bankrupt = 54_000, Volatility = 0.8, Seconds = 3600;
         var deviation = Volatility * Math.Sqrt(Seconds / Tick.YearSeconds);
-        var (chance, put) = LatencyShortfall.Compute(Trigger, Bankrupt, deviation);
-        ReferenceCases.Check("MA13", chance, put);
+        var (probability, put) = LatencyShortfall.Compute(Trigger, Bankrupt, deviation);
+        ReferenceCases.Check("MA13", probability, put);
 
-        // One bitcoin of margin 6000 bought at 60000 has less than 1.25 % a hair below the trigger, and 99 % of it are
-        // sold an hour later.
+        // One bitcoin is bought at 60,000 with a margin of 6000. Just below the trigger its margin is under 1.25 %, and
+        // 99 % of the position is sold an hour later.
         const int Paths = 65_536;
         var parameters = Plain with
         {
@@ -199,7 +200,7 @@ public partial class PerpetualMarginTests
         var losses = rig.House.Accounts.Waterfall.InsuranceDraw.Span.ToArray();
         var (mean, share) = (losses.Average(), losses.Count(l => l > 0) / (double)Paths);
         var error = Math.Sqrt(losses.Sum(l => (l - mean) * (l - mean))) / Paths;
-        Assert.Equal(chance, share, tolerance: 4 * Math.Sqrt(chance * (1 - chance) / Paths));
+        Assert.Equal(probability, share, tolerance: 4 * Math.Sqrt(probability * (1 - probability) / Paths));
         Assert.Equal(0.99 * put, mean, tolerance: 4 * error);
     }
 

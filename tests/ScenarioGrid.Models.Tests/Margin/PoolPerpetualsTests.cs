@@ -8,7 +8,7 @@ public class PoolPerpetualsTests
 {
     private const double Hour = 3600;
 
-    /// <summary>A million a side in an hour, and nobody closes.</summary>
+    /// <summary>Traders open one million per side per hour and practically never close.</summary>
     private static readonly PoolPerpetuals.Parameters Calm = new()
     {
         Pool = new(100e6), Volume = new(2e6 / Hour), Burst = new(0), Momentum = new(0), HoldingTime = new(31_536_000),
@@ -16,7 +16,7 @@ public class PoolPerpetualsTests
     };
 
     [Fact]
-    public void Nobody_opens_more_than_the_cap()
+    public void Open_interest_does_not_exceed_the_cap()
     {
         var (exchange, harness) = Run(Calm);
         harness.Step(30);
@@ -26,10 +26,12 @@ public class PoolPerpetualsTests
         Assert.Equal(20e6, Value(exchange.OpenInterest), 1e4);
     }
 
-    /// <summary>Longs and shorts of a million each cancel out, until the loss of one side is above its margin: a rise
-    /// of 30 % pays longs 300,000, and shorts have only 100,000.</summary>
+    /// <summary>
+    /// Longs and shorts of one million each offset each other until one side's loss exceeds its margin. A rise of 30 %
+    /// pays the longs 300,000, but the shorts can lose only 100,000.
+    /// </summary>
     [Fact]
-    public void The_pool_pays_what_losers_cannot()
+    public void The_pool_pays_the_profits_that_exceed_the_margin_of_the_losing_side()
     {
         var (exchange, harness) = Run(Calm);
         harness.Step();
@@ -37,9 +39,9 @@ public class PoolPerpetualsTests
         Assert.Equal(200_000 / 100e6, Value(exchange.ProviderLoss), 1e-5);
     }
 
-    /// <summary>A position that has lost its margin is gone, also when the price comes back.</summary>
+    /// <summary>A position that has lost its margin stays closed even if the price recovers.</summary>
     [Fact]
-    public void Who_is_wiped_out_stays_so()
+    public void A_liquidated_position_does_not_return()
     {
         var (exchange, harness) = Run(Calm);
         harness.Step().Set(exchange.CapMultiple, 0);
@@ -48,9 +50,9 @@ public class PoolPerpetualsTests
         Assert.Equal(-100_000 / 100e6, Value(exchange.ProviderLoss), 1e-5);
     }
 
-    /// <summary>The oracle is 2 % behind: every dollar that opens brings that, less the fee on both ends.</summary>
+    /// <summary>The oracle lags by 2 %, so each dollar traded earns 2 % less the opening and closing fees.</summary>
     [Fact]
-    public void A_late_price_is_taken_off()
+    public void Latency_arbitrageurs_profit_from_a_lagging_oracle()
     {
         var (exchange, harness) = Run(Calm with { TradeFee = new(0.001), InformedVolume = new(1e6 / Hour) });
         harness.Set(exchange.Valuation.NamedMarketPrice, 1.02).Step();
@@ -69,11 +71,11 @@ public class PoolPerpetualsTests
     }
 
     [Fact]
-    public void The_value_taken_is_what_the_pool_paid()
+    public void Reported_losses_are_the_amounts_that_the_pool_paid()
     {
         var (exchange, harness) = Run(Calm with { InformedVolume = new(1e6 / Hour) });
 
-        // Snipers claim 300M and a manipulator claims 100M from a pool of 100M.
+        // Latency arbitrageurs claim 300M and a manipulator claims 100M from a pool of 100M.
         harness.Set(exchange.Valuation.NamedMarketPrice, 301).Set(exchange.AttackGain, 100e6).Step();
 
         Assert.Equal(75e6, Value(exchange.Sniped), 1.0);

@@ -8,14 +8,14 @@ public class PortfolioMarginTests
 {
     private const double Start = 2000;
 
-    /// <summary>Nobody is short of money at the start, whatever the margin.</summary>
+    /// <summary>Every account starts with enough collateral under every margin model.</summary>
     [Theory]
     [InlineData(MarginModel.Isolated)]
     [InlineData(MarginModel.Cross)]
     [InlineData(MarginModel.Grid16)]
     [InlineData(MarginModel.Grid35)]
     [InlineData(MarginModel.Derive)]
-    public void Nothing_is_liquidated_while_nothing_moves(MarginModel model)
+    public void Nothing_is_liquidated_at_a_constant_price(MarginModel model)
     {
         var (exchange, _) = Run(new() { Margin = new() { MarginModel = model } }, (20, Start));
         Assert.Equal((0, 0, 0), (Value(exchange.Liquidated), Value(exchange.OptionAccounts.Waterfall.BadDebt),
@@ -33,9 +33,9 @@ public class PortfolioMarginTests
         Assert.Equal(0, Value(tokens.Liquidated));
     }
 
-    /// <summary>What option margins are for: makers who hedge need half the money.</summary>
+    /// <summary>Portfolio margin recognises the market makers' hedges, so it requires less capital.</summary>
     [Fact]
-    public void A_grid_takes_less_capital_than_legs()
+    public void Portfolio_margin_requires_less_capital_than_margin_per_leg()
     {
         double Capital(MarginModel model) =>
             Value(Run(new() { Margin = new() { MarginModel = model } }, (1, Start)).Exchange.CapitalPerNotional);
@@ -43,12 +43,14 @@ public class PortfolioMarginTests
         Assert.InRange(Capital(MarginModel.Derive) / Capital(MarginModel.Cross), 0.7, 0.85);
     }
 
-    /// <summary>Perpetuals with a tenth of margin owe more than they have after a fall of 25 % in which nobody could
-    /// act; the fund pays first, then everybody.</summary>
+    /// <summary>
+    /// After a fall of 25 % during a chain halt, perpetuals with 10 % margin have negative equity. The fund pays first,
+    /// and the remainder is socialised.
+    /// </summary>
     [Theory]
     [InlineData(50e6, false)]
     [InlineData(1e6, true)]
-    public void Who_cannot_be_liquidated_in_time_costs_the_fund_and_then_all(double fund, bool isShared)
+    public void A_late_liquidation_costs_the_fund_first_and_then_all_accounts(double fund, bool isShared)
     {
         var (exchange, harness) = Run(new() { Accounts = new() { InsuranceStart = new(fund) } }, (1, Start));
         harness.Set(exchange.ChainIsUp, 0);
@@ -66,7 +68,7 @@ public class PortfolioMarginTests
     }
 
     [Fact]
-    public void A_fund_of_tokens_shrinks_in_the_fall_that_it_is_for()
+    public void A_fund_held_in_tokens_loses_value_in_a_price_fall()
     {
         var (exchange, harness) = Run(new() { Accounts = new() { TokenCollateral = new(1) } }, (1, Start));
         harness.Set(exchange.Halted, 1);
@@ -74,10 +76,11 @@ public class PortfolioMarginTests
         Assert.Equal(0.6 * 5e6, Value(exchange.OptionAccounts.InsuranceFund), 1e-3);
     }
 
-    /// <summary>Short of options and hedged: the loss grows with the square of what happens between two
-    /// hedges.</summary>
+    /// <summary>
+    /// For a hedged short option position, the loss grows with the square of the price move between hedges.
+    /// </summary>
     [Fact]
-    public void Makers_who_hedge_often_lose_less_in_a_slow_fall()
+    public void Market_makers_that_hedge_often_lose_less_in_a_slow_fall()
     {
         double Loss(double interval)
         {
@@ -93,24 +96,24 @@ public class PortfolioMarginTests
         Assert.True(Loss(60) < 0.6 * Loss(2400), $"{Loss(60)} against {Loss(2400)}");
     }
 
-    /// <summary>Options end after a week: what they pay moves from writers to buyers, and no dollar is made.</summary>
+    /// <summary>At expiry, the payoff moves from writers to buyers and the total is unchanged.</summary>
     [Fact]
-    public void Payments_at_the_end_of_options_add_up()
+    public void Option_settlements_conserve_dollars()
     {
         var (exchange, harness) = Run(new() { Book = new() { Tenor = new(7200) } }, (1, Start));
         var accounts = exchange.OptionAccounts;
-        double All() => accounts.Balance.AllRows.ToArray().Where((_, path) => path % harness.Paths == 0).Sum()
+        double TotalCash() => accounts.Balance.AllRows.ToArray().Where((_, path) => path % harness.Paths == 0).Sum()
             + Value(accounts.Outside) + Value(accounts.Waterfall.Fund);
-        var before = All();
+        var before = TotalCash();
         Step(exchange, harness, 300, 0.97 * Start);
-        Assert.Equal(before, All(), 1e-3);
+        Assert.Equal(before, TotalCash(), 1e-3);
     }
 
-    /// <summary>Losses that nobody can take over are losses all the same: the last tick tells them.</summary>
+    /// <summary>Losses on accounts that cannot be liquidated are recognised in the last tick.</summary>
     [Theory]
     [InlineData(0, 0)]
     [InlineData(1, 0.5)]
-    public void An_account_that_nobody_can_liquidate_is_owed_at_the_end(double reach, double cost)
+    public void An_account_that_cannot_be_liquidated_becomes_bad_debt_at_the_end(double reach, double cost)
     {
         var (exchange, harness) = Run(new(), (1, Start), count: 100);
         harness.Set(exchange.Margin.Reach, reach).Set(exchange.Margin.CostShare, cost);
@@ -127,14 +130,16 @@ public class PortfolioMarginTests
     {
         var exchange = new PortfolioMargin(p);
         var smile = exchange.Book.Smile;
-        var harness = new Harness(exchange, seconds: 60, count: count)
-            .Set(smile.Now, 0.64).Set(smile.Later, 0.64).Set(smile.Return, 1).Set(smile.Fading, 365)
-            .Set(smile.Curvature, 0.65).Set(smile.Skew, -0.37).Set(smile.Decay, 0.09)
-            .Set(exchange.OptionAccounts.OraclePrice, Start).Set(exchange.PriceCheck.OracleIsValid, 1)
-            .Set(exchange.Sales.Reserve, 5e6).Set(exchange.Purchases.Reserve, 1e10)
-            .Set(exchange.Sales.IsUp, 1).Set(exchange.Sales.Spot, Start).Set(exchange.Sales.Latency, 1)
-            .Set(exchange.Sales.Fill, 1).Set(exchange.Purchases.Fill, 1)
-            .Set(exchange.Sales.AveragePrice, Start).Set(exchange.Purchases.AveragePrice, Start).Start();
+        var sales = exchange.Sales;
+        var purchases = exchange.Purchases;
+        var harness = new Harness(exchange, seconds: 60, count: count);
+        harness.Set(smile.Now, 0.64).Set(smile.Later, 0.64).Set(smile.Return, 1).Set(smile.Fading, 365);
+        harness.Set(smile.Curvature, 0.65).Set(smile.Skew, -0.37).Set(smile.Decay, 0.09);
+        harness.Set(exchange.OptionAccounts.OraclePrice, Start).Set(exchange.PriceCheck.OracleIsValid, 1);
+        harness.Set(sales.Reserve, 5e6).Set(sales.IsUp, 1).Set(sales.Spot, Start).Set(sales.Latency, 1);
+        harness.Set(sales.Fill, 1).Set(sales.AveragePrice, Start);
+        harness.Set(purchases.Reserve, 1e10).Set(purchases.Fill, 1).Set(purchases.AveragePrice, Start);
+        harness.Start();
         Step(exchange, harness, first.Ticks, first.Price);
         return (exchange, harness);
     }

@@ -9,9 +9,11 @@ public class OptionVaultTests
 {
     private const double Day = 86_400;
 
-    /// <summary>29,790.664 puts on ether, strike 2,600, ten minutes before the last week begins: bidders fail, and
-    /// 196,882 USD come in where the market pays 560,052 (gov.ribbon.finance, RGP-10; forward of 2,900
-    /// assumed).</summary>
+    /// <summary>
+    /// Ribbon's auction of 29,790.664 ether puts with a strike of 2,600 and about a week to expiry. Bidders failed to
+    /// take part, and it raised 196,882 USD against a market value of 560,052 (gov.ribbon.finance, RGP-10; a forward of
+    /// 2,900 is assumed).
+    /// </summary>
     private static readonly OptionVault.Parameters Ribbon = new()
     {
         Sells = OptionVault.Side.Puts, Tenor = new(6.87 * Day), RollTime = new(0),
@@ -20,31 +22,32 @@ public class OptionVaultTests
     };
 
     [Fact]
-    public void An_auction_without_bidders_gives_two_thirds_of_the_premium_away()
+    public void A_failed_auction_loses_two_thirds_of_the_premium()
     {
         var (vault, harness) = Run(Ribbon, 2900, 0.725, 6.87 * Day);
         Assert.Equal(560_052, Value(vault.Premium) + Value(vault.GivenAway), 0.01 * 560_052);
 
-        // The first auction worked; those after it do not.
+        // The first auction succeeds, and all later ones fail.
         Assert.Equal(0, Value(vault.GivenAway));
         harness.Step(2);
-        Assert.Equal(363_170 / 560_052.0, Share(vault), 1e-3);
-        Assert.Equal(0.546, SoldAt(vault, 0.3515), 1e-3);
+        Assert.Equal(363_170 / 560_052.0, DiscountShare(vault), 1e-3);
+        Assert.Equal(0.546, ImpliedVolatilityAt(vault, 0.3515), 1e-3);
     }
 
-    /// <summary>At least 80 % of the market's price: nobody gives more than 20 % away, and what finds no bid waits for
-    /// the next roll.</summary>
+    /// <summary>
+    /// A reserve price of 80 % limits the discount to 20 %. If the bid is lower, nothing is sold until the next roll.
+    /// </summary>
     [Fact]
-    public void A_reserve_price_costs_weeks_without_a_sale()
+    public void A_reserve_price_prevents_a_sale_in_a_failed_auction()
     {
         var (vault, harness) = Run(Ribbon with { ReservePrice = new(0.8) }, 2900, 0.725, 6.87 * Day);
         harness.Step(2);
         Assert.Equal((1, 0, 0), (Value(vault.Unsold), Value(vault.Size), Value(vault.GivenAway)));
     }
 
-    /// <summary>Nothing moves: after the last day all of the premium is earned.</summary>
+    /// <summary>At a constant price, the vault has earned the whole premium by expiry.</summary>
     [Fact]
-    public void Decay_is_what_a_vault_lives_on()
+    public void The_vault_earns_the_premium_through_time_decay()
     {
         var p = new OptionVault.Parameters
         {
@@ -60,13 +63,13 @@ public class OptionVaultTests
             decay += hour < 13 * 24 ? Value(vault.Decay) : 0;
         }
 
-        // On the last day the decay of an hour is no longer that of a moment.
+        // The last day is excluded because instantaneous theta no longer approximates the hourly decay.
         Assert.Equal(p.Capital + premium, Value(vault.Performance.Worth), 1e-3);
         Assert.InRange(decay, 0.8 * premium, premium);
     }
 
     [Fact]
-    public void More_gamma_than_allowed_is_bought_back()
+    public void Gamma_above_the_limit_is_bought_back()
     {
         var p = new OptionVault.Parameters { StrikeDistance = new(0), RollTime = new(0), Leverage = new(2) };
         var free = Run(p, 2000, 0.8, 3600);
@@ -79,7 +82,7 @@ public class OptionVaultTests
     }
 
     [Fact]
-    public void Who_sold_too_much_is_ruined_by_a_jump()
+    public void A_highly_leveraged_vault_is_ruined_by_a_jump()
     {
         var (vault, harness) = Run(new() { Leverage = new(5) }, 2000, 0.8, 3600);
         harness.Set(vault.OraclePrice, 1500).Step();
@@ -89,7 +92,7 @@ public class OptionVaultTests
         Assert.Equal(0, Value(vault.Size));
     }
 
-    /// <summary>While the chain stands still options are paid out, and nobody bids.</summary>
+    /// <summary>While the chain is down, options still settle but no auction takes place.</summary>
     [Fact]
     public void Nothing_is_sold_on_a_chain_that_is_down()
     {
@@ -100,11 +103,13 @@ public class OptionVaultTests
         Assert.True(Value(vault.Size) > 0);
     }
 
-    private static double Share(OptionVault vault) =>
+    private static double DiscountShare(OptionVault vault) =>
         Value(vault.GivenAway) / (Value(vault.GivenAway) + Value(vault.Premium));
 
-    /// <summary>Volatility at which a put is worth a share of what it is worth at that of the vault.</summary>
-    private static double SoldAt(OptionVault vault, double share)
+    /// <summary>
+    /// Returns the volatility at which the put is worth a given share of its value at the vault's volatility.
+    /// </summary>
+    private static double ImpliedVolatilityAt(OptionVault vault, double share)
     {
         var (strike, root) = (vault.Book.Strike.Span[0], Math.Sqrt(6.87 / 365));
         double At(double volatility) => Black76.Price(

@@ -10,7 +10,7 @@ public class QuoteTakerTests
 {
     private const double Week = 7 * 86_400, Years = 7 / 365.0;
 
-    /// <summary>A market with one volatility, 80 %, as Black and Scholes have it.</summary>
+    /// <summary>A Black-Scholes market with a constant volatility of 80 %.</summary>
     private static readonly QuoteTaker.Parameters Plain = new()
     {
         JumpIntensity = new(0), VarianceMean = new(0.64), VolatilityOfVariance = new(0.001), Leverage = new(0),
@@ -18,16 +18,18 @@ public class QuoteTakerTests
     };
 
     [Fact]
-    public void Nothing_is_earned_where_quotes_are_right()
+    public void Correct_quotes_give_no_profit()
     {
         var (taker, _) = Run(Plain with { Fee = new(1e-6) }, 0.8);
         Assert.Equal((0, 0), (Value(taker.Profit), Value(taker.Trades)));
         Assert.InRange(Value(taker.Mispricing), 0, 1e-6);
     }
 
-    /// <summary>At the money a point of volatility is worth 0.4 % of the price and the root of the years.</summary>
+    /// <summary>
+    /// At the money, one volatility point is worth 0.4 % of the price times the square root of the time in years.
+    /// </summary>
     [Fact]
-    public void A_wrong_volatility_is_paid_for()
+    public void A_wrong_volatility_gives_an_arbitrage_profit()
     {
         var (taker, _) = Run(Plain, 0.7);
         double At(double years) => Black76.Price(1, 1, 0, 0.8 * Math.Sqrt(years), 1, out _)[0]
@@ -39,9 +41,9 @@ public class QuoteTakerTests
         Assert.InRange(Value(taker.Profit), 1e6 * (At(Years) + At(4 * Years)), 5e6 * (At(Years) + At(4 * Years)));
     }
 
-    /// <summary>The price of the oracle is 1 % old: calls near the money miss half of it.</summary>
+    /// <summary>The oracle price is off by 1 %, so calls near the money are mispriced by about half of that.</summary>
     [Fact]
-    public void An_old_price_is_paid_for()
+    public void A_stale_price_causes_mispricing()
     {
         var (taker, harness) = Run(Plain, 0.8);
         harness.Set(taker.OraclePrice, 2000 / 1.01).Step();
@@ -49,7 +51,7 @@ public class QuoteTakerTests
     }
 
     [Fact]
-    public void Fee_and_gas_keep_him_away()
+    public void Fees_and_gas_prevent_unprofitable_trades()
     {
         var free = Run(Plain, 0.7).Taker;
         var gas = Run(Plain with { TradeGas = new(1e5) }, 0.7, gasPrice: 20).Taker;
@@ -60,7 +62,7 @@ public class QuoteTakerTests
     }
 
     [Fact]
-    public void By_default_he_knows_the_law_of_the_bates_market()
+    public void The_default_parameters_match_those_of_the_Bates_market()
     {
         var (taker, market) = (new QuoteTaker.Parameters(), new BatesMarket.Parameters());
         Assert.Equal(
@@ -78,11 +80,12 @@ public class QuoteTakerTests
     {
         var taker = new QuoteTaker(p with { Tenor = new(Week) });
         var variance = volatility * volatility;
-        var harness = new Harness(taker, seconds: 3600).Set(taker.OraclePrice, 2000).Set(taker.MarketPrice, 2000)
-            .Set(taker.MarketVariance, 0.64).Set(taker.MarketStress, 1).Set(taker.ChainIsUp, 1)
-            .Set(taker.Smile.Now, variance).Set(taker.Smile.Later, variance).Set(taker.Smile.Return, 1)
-            .Set(taker.Smile.Fading, 365).Set(taker.Smile.Curvature, 0).Set(taker.Smile.Decay, 0.1)
-            .Set(taker.GasBill.GasPrice, gasPrice).Set(taker.GasBill.NativePrice, 3000);
+        var smile = taker.Smile;
+        var harness = new Harness(taker, seconds: 3600).Set(taker.OraclePrice, 2000).Set(taker.MarketPrice, 2000);
+        harness.Set(taker.MarketVariance, 0.64).Set(taker.MarketStress, 1).Set(taker.ChainIsUp, 1);
+        harness.Set(smile.Now, variance).Set(smile.Later, variance).Set(smile.Return, 1);
+        harness.Set(smile.Fading, 365).Set(smile.Curvature, 0).Set(smile.Decay, 0.1);
+        harness.Set(taker.GasBill.GasPrice, gasPrice).Set(taker.GasBill.NativePrice, 3000);
         return (taker, harness.Start().Step());
     }
 }

@@ -10,13 +10,13 @@ public class DeltaHedgerTests
 {
     private const double Hour = 3600;
 
-    private static readonly RebalancerParameters Clock =
+    private static readonly RebalancerParameters IntervalRule =
         new() { Rule = RebalancingRule.Interval, Interval = new(Hour) };
 
     [Fact]
-    public void By_the_clock_it_trades_all_of_the_gap()
+    public void The_interval_rule_trades_the_whole_gap()
     {
-        var (hedger, harness) = Run(Clock with { Interval = new(4 * Hour) });
+        var (hedger, harness) = Run(IntervalRule with { Interval = new(4 * Hour) });
         harness.Step(2);
         Assert.Equal(100, Value(hedger.Rebalancer.Tokens), 1e-9);
         harness.Set(hedger.BookDelta, 130).Step(1);
@@ -26,9 +26,9 @@ public class DeltaHedgerTests
     }
 
     [Fact]
-    public void By_a_band_it_trades_to_the_edge()
+    public void The_band_rule_trades_to_the_edge_of_the_band()
     {
-        var (hedger, harness) = Run(Clock with { Rule = RebalancingRule.Band });
+        var (hedger, harness) = Run(IntervalRule with { Rule = RebalancingRule.Band });
         harness.Step(2);
         Assert.Equal(50, Value(hedger.Rebalancer.Tokens), 1e-9);
         harness.Set(hedger.BookDelta, 40).Step(2);
@@ -38,12 +38,12 @@ public class DeltaHedgerTests
     }
 
     [Fact]
-    public void The_more_it_bends_the_wider_the_optimal_band()
+    public void Higher_gamma_widens_the_optimal_band()
     {
-        double Held(double bend)
+        double Held(double gamma)
         {
-            var (hedger, harness) = Run(Clock with { Rule = RebalancingRule.Optimal, Aversion = new(100) });
-            harness.Set(hedger.BookBend, bend).Step(2);
+            var (hedger, harness) = Run(IntervalRule with { Rule = RebalancingRule.Optimal, Aversion = new(100) });
+            harness.Set(hedger.BookBend, gamma).Step(2);
             return Value(hedger.Rebalancer.Tokens);
         }
 
@@ -51,72 +51,83 @@ public class DeltaHedgerTests
         Assert.True(Held(4) < Held(1));
     }
 
-    /// <summary>A short call is worth less after a rise, and the hedge more: what it brings is the move times what was
-    /// held, less fees and gas.</summary>
+    /// <summary>The hedging profit is the price move times the tokens held, less fees and gas.</summary>
     [Fact]
-    public void Its_profit_is_the_move_of_what_it_holds()
+    public void The_hedging_profit_is_the_price_move_times_the_position()
     {
-        var (hedger, harness) = Run(Clock);
+        var (hedger, harness) = Run(IntervalRule);
         harness.Set(hedger.Rebalancer.GasBill.GasPrice, 10).Set(hedger.Rebalancer.GasBill.NativePrice, 2000).Step(2);
         Assert.Equal(-4, Value(hedger.Rebalancer.Cash) + 100 * 2000, 1e-6);
         harness.Set(hedger.Rebalancer.Sales.Spot, 2100).Step();
         Assert.Equal(100 * 100, Value(hedger.Profit), 1e-6);
     }
 
-    /// <summary>Daily or every three hours, at a cost of 0 or 10 bps a trade: mean and deviation of what is left, by an
-    /// independent simulation.</summary>
+    /// <summary>
+    /// Hedging daily or every three hours, at a cost of 0 or 10 bps per trade. The expected mean and standard deviation
+    /// of the final profit come from an independent simulation.
+    /// </summary>
     [Theory]
     [InlineData(30, 0, 0, 1.4247)]
     [InlineData(30, 0.001, -0.2814, 1.4404)]
     [InlineData(240, 0.001, -0.5978, 0.5610)]
-    public void Who_hedges_more_often_pays_more_for_less_risk(int times, double cost, double mean, double deviation)
+    public void More_frequent_hedging_costs_more_and_reduces_risk(int times, double cost, double mean, double deviation)
     {
-        var left = Hedge(Clock, times, cost, new());
-        Assert.Equal((mean, deviation), (left.Mean, left.Deviation), Near);
+        var profit = Hedge(IntervalRule, times, cost, new());
+        Assert.Equal((mean, deviation), (profit.Mean, profit.Deviation), Near);
     }
 
-    /// <summary>The band for an aversion of 1 a dollar, looked at every three hours: less risk than a daily hedge at
-    /// the same cost, with 93 trades. The simulation trades to the delta first.</summary>
+    /// <summary>
+    /// The optimal band for a risk aversion of 1 per dollar is checked every three hours. With 93 trades, it has less
+    /// risk than a daily hedge at the same cost. The reference simulation starts fully hedged.
+    /// </summary>
     [Fact]
-    public void A_band_beats_the_clock()
+    public void The_optimal_band_has_less_risk_than_interval_hedging_at_equal_cost()
     {
-        var left = Hedge(new() { Rule = RebalancingRule.Optimal, Aversion = new(100) }, 240, 0.001, new());
-        Assert.Equal((-0.2790, 0.8398), (left.Mean, left.Deviation), Near);
-        Assert.Equal(93, left.Trades, 3.0);
+        var profit = Hedge(new() { Rule = RebalancingRule.Optimal, Aversion = new(100) }, 240, 0.001, new());
+        Assert.Equal((-0.2790, 0.8398), (profit.Mean, profit.Deviation), Near);
+        Assert.Equal(93, profit.Trades, 3.0);
     }
 
-    /// <summary>J. Hull's call on 49 at 50 over 20 weeks, while the price rises by 13 % a year: deviation over the
-    /// price of the option, hedged every four weeks, two, one, and twice in a week; independent simulation.</summary>
+    /// <summary>
+    /// J. Hull's 20-week call with spot 49 and strike 50, under a drift of 13 % per year. The expected values are the
+    /// standard deviation divided by the option price when hedging every four weeks, every two weeks, weekly and twice
+    /// a week. They come from an independent simulation.
+    /// </summary>
     [Theory]
     [InlineData(5, 0.3812)]
     [InlineData(10, 0.2736)]
     [InlineData(20, 0.1960)]
     [InlineData(40, 0.1400)]
-    public void Risk_falls_with_the_root_of_the_number_of_hedges(int times, double expected)
+    public void Risk_falls_with_the_square_root_of_the_number_of_hedges(int times, double expected)
     {
         var call = new Call(20 / 52.0, 5000 / 49.0, 0.2, Rate: 0.05, Growth: 0.13);
-        Assert.Equal(expected, Hedge(Clock, times, 0, call).Deviation / (2.4005273232717 * 100 / 49), 0.03 * expected);
+        var deviation = Hedge(IntervalRule, times, 0, call).Deviation;
+        Assert.Equal(expected, deviation / (2.4005273232717 * 100 / 49), 0.03 * expected);
     }
 
-    /// <summary>E. Derman and M. Kamal: root of pi / 4, times vega and volatility, over the root of the number of
-    /// hedges; an independent simulation leaves 0.42739 and 0.21843.</summary>
+    /// <summary>
+    /// E. Derman and M. Kamal approximate the hedging error as sqrt(pi / 4) vega volatility / sqrt(number of hedges).
+    /// An independent simulation gives 0.42739 and 0.21843.
+    /// </summary>
     [Theory]
     [InlineData(21, 0.44316761914758, 0.42739)]
     [InlineData(84, 0.22158380957379, 0.21843)]
-    public void Vega_tells_what_hedging_by_the_clock_leaves(int times, double byVega, double simulated)
+    public void Vega_predicts_the_error_of_interval_hedging(int times, double byVega, double simulated)
     {
         var vega = OptionGreeks.Of(100, 100, 1 / 12.0, 0.2, 0.05, 0, 1).Vega[0];
         Assert.Equal(byVega, Math.Sqrt(Math.PI / 4) * vega * 0.2 / Math.Sqrt(times), 1e-12);
-        var left = Hedge(Clock, times, 0, new(1 / 12.0, Volatility: 0.2, Rate: 0.05));
-        Assert.Equal(simulated, left.Deviation, 0.03 * simulated);
+        var profit = Hedge(IntervalRule, times, 0, new(1 / 12.0, Volatility: 0.2, Rate: 0.05));
+        Assert.Equal(simulated, profit.Deviation, 0.03 * simulated);
     }
 
-    /// <summary>H. Leland: hedging at a cost of k there and back is worth as much as a higher volatility; beside that
-    /// come the first trade and the last.</summary>
+    /// <summary>
+    /// H. Leland shows that hedging with a round-trip cost of k is equivalent to a higher volatility. The first and
+    /// last trades are additional costs.
+    /// </summary>
     [Theory]
     [InlineData(30)]
     [InlineData(240)]
-    public void Hedging_costs_what_a_higher_volatility_is_worth(int times)
+    public void Hedging_costs_match_the_Leland_volatility_adjustment(int times)
     {
         static double Leland(double cost, double volatility, double years) =>
             volatility * Math.Sqrt(1 + Math.Sqrt(2 / Math.PI) * cost / (volatility * Math.Sqrt(years)));
@@ -124,24 +135,27 @@ public class DeltaHedgerTests
         Assert.Equal(0.226952097993174, Leland(0.01, 0.2, 1 / 52.0), 1e-14);
 
         const double Years = 30 / 365.0;
-        var (call, dearer) = (OptionGreeks.Of(100, 100, Years, 0.8, 0, 0, 1),
+        var (call, adjusted) = (OptionGreeks.Of(100, 100, Years, 0.8, 0, 0, 1),
             OptionGreeks.Of(100, 100, Years, Leland(0.002, 0.8, Years / times), 0, 0, 1));
-        var ends = 0.1 * (call.Delta[0] + 0.5);
-        Assert.Equal(call.Value[0] - dearer.Value[0] - ends, Hedge(Clock, times, 0.001, new()).Mean, 0.03);
+        var firstAndLastCost = 0.1 * (call.Delta[0] + 0.5);
+        var expected = call.Value[0] - adjusted.Value[0] - firstAndLastCost;
+        Assert.Equal(expected, Hedge(IntervalRule, times, 0.001, new()).Mean, 0.03);
     }
 
-    /// <summary>A straddle sold at a volatility of 80 %, while the market moves by 70 or 95 %, earns or loses the
-    /// difference of its prices.</summary>
+    /// <summary>
+    /// A straddle is sold at a volatility of 80 % while the realised volatility is 70 or 95 %. It earns or loses the
+    /// difference between the two prices.
+    /// </summary>
     [Theory]
     [InlineData(0.7, 2.2742633144587)]
     [InlineData(0.95, -3.4042474151635)]
-    public void Who_sells_volatility_dear_earns_it(double realised, double earned) =>
-        Assert.Equal(earned, 2 * Hedge(Clock, 30, 0, new(Realised: realised)).Mean, 0.1);
+    public void A_hedged_seller_earns_the_gap_between_implied_and_realised_volatility(double realised, double earned) =>
+        Assert.Equal(earned, 2 * Hedge(IntervalRule, 30, 0, new(Realised: realised)).Mean, 0.1);
 
     [Fact]
-    public void It_waits_while_the_chain_is_down()
+    public void The_hedger_does_not_trade_while_the_chain_is_down()
     {
-        var (hedger, harness) = Run(Clock);
+        var (hedger, harness) = Run(IntervalRule);
         harness.Set(hedger.Rebalancer.ChainIsUp, 0).Step(5);
         Assert.Equal((0, 0), (Value(hedger.Rebalancer.Tokens), Value(hedger.Rebalancer.Trades)));
         Assert.Equal(0.1, Value(hedger.OpenShare), 1e-9);
@@ -150,22 +164,24 @@ public class DeltaHedgerTests
     private static bool Near((double Mean, double Deviation) a, (double Mean, double Deviation) b) =>
         Math.Abs(a.Mean - b.Mean) < 0.04 && Math.Abs(a.Deviation / b.Deviation - 1) < 0.03;
 
-    /// <summary>A call that is sold at its price by Black and Scholes, the underlying at 100.</summary>
+    /// <summary>A call sold at its Black-Scholes price, with the underlying at 100.</summary>
     private sealed record Call(double Years = 30 / 365.0, double Strike = 100, double Volatility = 0.8,
         double? Realised = null, double Rate = 0, double Growth = 0)
     {
-        /// <summary>In money of today, in which there is no interest.</summary>
-        public double StrikeNow { get; } = Strike * Math.Exp(-Rate * Years);
+        /// <summary>
+        /// Present value of the strike. The simulation uses discounted prices, so it needs no interest.
+        /// </summary>
+        public double PresentStrike { get; } = Strike * Math.Exp(-Rate * Years);
     }
 
-    /// <summary>Sells a call and hedges it to the end: what is left then.</summary>
+    /// <summary>Sells a call, hedges it until expiry and returns statistics of the final profit.</summary>
     private static (double Mean, double Deviation, double Trades) Hedge(
         RebalancerParameters rule, int times, double cost, Call call)
     {
         const int Paths = 16_384;
         var seconds = call.Years * Tick.YearSeconds / times;
         var hedger = new DeltaHedger(new() { Rebalancing = rule with { Interval = new(seconds) } });
-        var desk = hedger.Rebalancer;
+        var rebalancer = hedger.Rebalancer;
         var harness = Venue(hedger, Paths, seconds, 100, cost).Set(hedger.BookSize, 1).Start();
         var root = (call.Realised ?? call.Volatility) * Math.Sqrt(call.Years / times);
         var drift = (call.Growth - call.Rate) * call.Years / times - 0.5 * root * root;
@@ -174,32 +190,32 @@ public class DeltaHedgerTests
         {
             for (var path = 0; path < Paths; path++)
             {
-                ref var price = ref desk.Sales.Spot.Span[path];
-                desk.Sales.AveragePrice.Span[path] = price * (1 - cost);
-                desk.Purchases.AveragePrice.Span[path] = price * (1 + cost);
+                ref var price = ref rebalancer.Sales.Spot.Span[path];
+                rebalancer.Sales.AveragePrice.Span[path] = price * (1 - cost);
+                rebalancer.Purchases.AveragePrice.Span[path] = price * (1 + cost);
                 var z = Math.Sqrt(-2 * Math.Log(1 - random.NextDouble())) * Math.Cos(2 * Math.PI * random.NextDouble());
                 price *= k == 0 || k > times ? 1 : Math.Exp(root * z + drift);
-                desk.Purchases.Spot.Span[path] = price;
+                rebalancer.Purchases.Spot.Span[path] = price;
             }
 
             for (var i = 0; i < Paths / Vec.Width; i++)
             {
-                var (price, years) = (desk.Sales.Spot[i], Math.Max(times - k, 1e-9) * call.Years / times);
-                var greeks = OptionGreeks.Of(price, call.StrikeNow, years, call.Volatility, 0, 0, 1);
+                var (price, years) = (rebalancer.Sales.Spot[i], Math.Max(times - k, 1e-9) * call.Years / times);
+                var greeks = OptionGreeks.Of(price, call.PresentStrike, years, call.Volatility, 0, 0, 1);
                 hedger.BookDelta[i] = k < times ? greeks.Delta : 0;
                 hedger.BookBend[i] = k < times ? greeks.Gamma * price : 0;
             }
 
             harness.Step();
-            trades += desk.Trades.Mean();
+            trades += rebalancer.Trades.Mean();
         }
 
-        var premium = OptionGreeks.Of(100, call.StrikeNow, call.Years, call.Volatility, 0, 0, 1).Value[0];
-        double Left(double cash, double price) =>
-            Math.Exp(call.Rate * call.Years) * (premium + cash - Math.Max(price - call.StrikeNow, 0));
-        double[] left = [.. desk.Cash.Span.ToArray().Zip(desk.Sales.Spot.Span.ToArray(), Left)];
-        var mean = left.Average();
-        return (mean, Math.Sqrt(left.Average(x => (x - mean) * (x - mean))), trades);
+        var premium = OptionGreeks.Of(100, call.PresentStrike, call.Years, call.Volatility, 0, 0, 1).Value[0];
+        double FinalProfit(double cash, double price) =>
+            Math.Exp(call.Rate * call.Years) * (premium + cash - Math.Max(price - call.PresentStrike, 0));
+        double[] profit = [.. rebalancer.Cash.Span.ToArray().Zip(rebalancer.Sales.Spot.Span.ToArray(), FinalProfit)];
+        var mean = profit.Average();
+        return (mean, Math.Sqrt(profit.Average(x => (x - mean) * (x - mean))), trades);
     }
 
     private static double Value(Lane lane) => lane.Span[0];
@@ -211,7 +227,7 @@ public class DeltaHedgerTests
         return (hedger, harness.Start());
     }
 
-    /// <summary>A venue that takes everything at its price.</summary>
+    /// <summary>Configures a venue that fills every order at its price.</summary>
     private static Harness Venue(DeltaHedger hedger, int paths, double seconds, double price, double fee)
     {
         var (sales, purchases) = (hedger.Rebalancer.Sales, hedger.Rebalancer.Purchases);

@@ -14,13 +14,15 @@ public class RiskParityPortfolioTests
         Value = new(100), Interval = new(Day), VolatilityGoal = new(Quantity.None), CorrelationStart = new(0.5),
     };
 
-    /// <summary>Volatilities of 20 and 40 %: with one correlation both rules by risk hold two thirds of the calm token,
-    /// and equal weights bear most of the risk in the wild one: 0.16 + 0.04 of 0.04 + 0.16 + 0.08.</summary>
+    /// <summary>
+    /// The volatilities are 20 and 40 %. Both risk-based schemes hold two thirds in the less volatile token. With equal
+    /// weights, the more volatile token contributes (0.16 + 0.04) / (0.04 + 0.16 + 0.08) of the risk.
+    /// </summary>
     [Theory]
     [InlineData(Rule.EqualRisk, 2.0 / 3, 0.5)]
     [InlineData(Rule.InverseVolatility, 2.0 / 3, 0.5)]
     [InlineData(Rule.EqualWeight, 0.5, 0.2 / 0.28)]
-    public void Weights_go_by_what_is_asked(Rule rule, double calm, double largestRisk)
+    public void Weights_follow_the_selected_scheme(Rule rule, double calm, double largestRisk)
     {
         var p = Plain with { Weights = rule, Lookback = new(365 * Day) };
         var (portfolio, harness) = Run(p, 0.04, 0.16);
@@ -29,17 +31,19 @@ public class RiskParityPortfolioTests
         Assert.Equal(largestRisk, portfolio.LargestRisk[0][0], 1e-5);
     }
 
-    /// <summary>A goal of 15 % at a volatility of 62 %: 24.2 % in tokens.</summary>
+    /// <summary>A target of 15 % at a volatility of 62 % puts 24.2 % in tokens.</summary>
     [Fact]
-    public void A_volatility_above_the_goal_is_met_with_dollars()
+    public void The_portfolio_holds_dollars_when_volatility_exceeds_the_target()
     {
         var p = Plain with { VolatilityGoal = new(0.15), CorrelationStart = new(1) };
         var (portfolio, _) = Run(p, 0.62 * 0.62, 0.62 * 0.62);
         Assert.Equal(1 - 0.241935483871, portfolio.Cash[0][0] / 100, 1e-7);
     }
 
-    /// <summary>One of two equal halves rises to 75: it sells 12.5 of it first, at a fee of 0.3 %, and buys in the next
-    /// tick for what that brought.</summary>
+    /// <summary>
+    /// One of two equal holdings rises to 75. The portfolio sells 12.5 of it at a fee of 0.3 %, and spends the proceeds
+    /// in the next tick.
+    /// </summary>
     [Fact]
     public void Sales_pay_for_purchases()
     {
@@ -55,8 +59,10 @@ public class RiskParityPortfolioTests
         Assert.Equal(125 - 12.5 * 0.003, portfolio.Performance.Worth[0][0], 1e-12);
     }
 
-    /// <summary>Weights of 0.6 and 0.4 after returns of 25 and -10 %: two trades of 8.4 of 111 bring them back, and a
-    /// fee of 0.3 % on both takes 0.0504. Volatilities so high that the day's returns teach nothing.</summary>
+    /// <summary>
+    /// The weights are 0.6 and 0.4. After returns of 25 and -10 %, two trades of 8.4 out of 111 restore them, and a fee
+    /// of 0.3 % on both costs 0.0504. The volatilities are so high that the returns barely change the estimates.
+    /// </summary>
     [Fact]
     public void Fees_are_paid_on_both_sides()
     {
@@ -68,32 +74,33 @@ public class RiskParityPortfolioTests
         Assert.Equal(0.6, portfolio.Tokens[0, 0][0] * 1.25 / portfolio.Performance.Worth[0][0], 1e-3);
     }
 
-    /// <summary>Two tokens that fall by a tenth in a day: at a decay of 0.94 their covariance is
-    /// 0.06 (ln 0.9)^2 a day.</summary>
+    /// <summary>
+    /// Two tokens fall by a tenth in one day. With a decay of 0.94, their daily covariance becomes 0.06 (ln 0.9)^2.
+    /// </summary>
     [Fact]
-    public void Common_falls_are_remembered()
+    public void A_joint_fall_raises_the_estimated_covariance()
     {
         var p = Plain with { CorrelationStart = new(0), Lookback = new(Day * Math.Log(2) / -Math.Log(0.94)) };
         var (portfolio, harness) = Run(p, 0.04, 0.04);
         harness.Set(portfolio.Prices[0], 0.9).Set(portfolio.Prices[1], 0.9).Step();
         var added = 0.06 * 365 * Math.Log(0.9) * Math.Log(0.9);
-        var (own, common) = (portfolio.Covariances[0, 0][0], portfolio.Covariances[1, 0][0]);
-        Assert.Equal((0.94 * 0.04 + added, added), (own, common), Near);
+        var (variance, covariance) = (portfolio.Covariances[0, 0][0], portfolio.Covariances[1, 0][0]);
+        Assert.Equal((0.94 * 0.04 + added, added), (variance, covariance), Near);
     }
 
     private static bool Near((double A, double B) x, (double A, double B) y) =>
         Math.Abs(x.A - y.A) < 1e-8 && Math.Abs(x.B - y.B) < 1e-8;
 
-    /// <summary>Two tokens at a price of one, at venues that take everything.</summary>
+    /// <summary>Starts a portfolio of two tokens priced at one, on venues that fill every order.</summary>
     private static (RiskParityPortfolio Portfolio, Harness Harness) Run(Parameters p, params double[] variances)
     {
         var portfolio = new RiskParityPortfolio(p);
         var harness = new Harness(portfolio, seconds: Day);
         for (var a = 0; a < variances.Length; a++)
         {
-            harness.Set(portfolio.Prices[a], 1).Set(portfolio.MarketVariances[a], variances[a])
-                .Set(portfolio.Sales.Fill[a], 1).Set(portfolio.Sales.AveragePrice[a], 1)
-                .Set(portfolio.Purchases.Fill[a], 1).Set(portfolio.Purchases.AveragePrice[a], 1);
+            harness.Set(portfolio.Prices[a], 1).Set(portfolio.MarketVariances[a], variances[a]);
+            harness.Set(portfolio.Sales.Fill[a], 1).Set(portfolio.Sales.AveragePrice[a], 1);
+            harness.Set(portfolio.Purchases.Fill[a], 1).Set(portfolio.Purchases.AveragePrice[a], 1);
         }
 
         return (portfolio, harness.Start());

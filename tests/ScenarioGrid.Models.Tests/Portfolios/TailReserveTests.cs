@@ -17,35 +17,38 @@ public class TailReserveTests
         JumpVolatility = new(0.12),
     };
 
-    /// <summary>Expected shortfall of a day at 99 %: 10.5 % of a normal return, 19.3 % of one with jumps of the same
-    /// variance (independent evaluation with 36 digits).</summary>
+    /// <summary>
+    /// The one-day expected shortfall at 99 % is 10.5 % for a normal return and 19.3 % for a jump-diffusion with the
+    /// same variance (computed independently to 36 digits).
+    /// </summary>
     [Fact]
-    public void Lognormal_prices_ask_for_half_of_what_jumps_need()
+    public void The_lognormal_reserve_is_about_half_of_the_expected_shortfall_with_jumps()
     {
-        var (desk, _) = Run(Jumpy);
-        Assert.Equal(1.8275915, desk.TailMultiple.Span[0], 1e-7);
-        Assert.Equal(1e6 * (1 - Math.Exp(-0.1054152135559)), desk.Reserve.Span[0], 15.0);
-        Assert.Equal(1, Run(Jumpy with { JumpIntensity = new(0) }).Desk.TailMultiple.Span[0], 1e-12);
+        var (model, _) = Run(Jumpy);
+        Assert.Equal(1.8275915, model.TailMultiple.Span[0], 1e-7);
+        Assert.Equal(1e6 * (1 - Math.Exp(-0.1054152135559)), model.Reserve.Span[0], 15.0);
+        Assert.Equal(1, Run(Jumpy with { JumpIntensity = new(0) }).Model.TailMultiple.Span[0], 1e-12);
     }
 
     [Fact]
-    public void What_a_day_loses_beyond_the_reserve_is_uncovered()
+    public void A_daily_loss_beyond_the_reserve_is_uncovered()
     {
-        var (desk, harness) = Run(Jumpy);
-        var reserve = desk.Reserve.Span[0];
-        harness.Set(desk.MarketPrice, 80).Step(23);
-        Assert.Equal(0, desk.Breaches.Span[0]);
+        var (model, harness) = Run(Jumpy);
+        var reserve = model.Reserve.Span[0];
+        harness.Set(model.MarketPrice, 80).Step(23);
+        Assert.Equal(0, model.Breaches.Span[0]);
         harness.Step();
-        Assert.Equal(1, desk.Breaches.Span[0]);
-        Assert.Equal(200_000 - reserve, desk.Uncovered.Span[0], 1e-6);
+        Assert.Equal(1, model.Breaches.Span[0]);
+        Assert.Equal(200_000 - reserve, model.Uncovered.Span[0], 1e-6);
         harness.Step(24);
-        Assert.Equal((0, 0), (desk.Breaches.Span[0], desk.Uncovered.Span[0]));
+        Assert.Equal((0, 0), (model.Breaches.Span[0], model.Uncovered.Span[0]));
     }
 
-    /// <summary>Days beyond the reserve, by the distribution of a return with jumps, are thrice as many as a lognormal
-    /// price has.</summary>
+    /// <summary>
+    /// With jumps, losses exceed the reserve on about three times as many days as with a lognormal price.
+    /// </summary>
     [Fact]
-    public void Jumps_break_the_reserve_more_often()
+    public void Jumps_breach_the_reserve_more_often()
     {
         double Share(Market market)
         {
@@ -64,10 +67,10 @@ public class TailReserveTests
         Assert.InRange(jumpy, 2.5 * calm, 4 * calm);
     }
 
-    private static (TailReserve Desk, Harness Harness) Run(TailReserve.Parameters p)
+    private static (TailReserve Model, Harness Harness) Run(TailReserve.Parameters p)
     {
-        var desk = new TailReserve(p);
-        return (desk, new Harness(desk, seconds: 3600).Set(desk.MarketPrice, 100).Set(desk.MarketVariance, Variance)
+        var model = new TailReserve(p);
+        return (model, new Harness(model, seconds: 3600).Set(model.MarketPrice, 100).Set(model.MarketVariance, Variance)
             .Start());
     }
 }

@@ -8,16 +8,16 @@ public class TreasuryTests
 {
     private const double Day = 86_400;
 
-    private static readonly Treasury.Parameters Poor = new()
+    private static readonly Treasury.Parameters LowReserves = new()
     {
         Expenses = new(12e6 / Tick.YearSeconds), Ether = new(6e6), OwnTokens = new(100e6),
     };
 
-    /// <summary>A million a month, and ether for six.</summary>
+    /// <summary>Expenses are one million per month, and the ether covers six months.</summary>
     [Fact]
-    public void Ether_lasts_as_long_as_it_pays_the_bills()
+    public void The_treasury_is_solvent_until_its_ether_runs_out()
     {
-        var (treasury, harness) = Run(Poor);
+        var (treasury, harness) = Run(LowReserves);
         harness.Step(190);
         Assert.Equal((0, 0), (Value(treasury.IsBroke), treasury.Unpaid.Span[0] > 1 ? 1 : 0));
         harness.Step(40);
@@ -26,21 +26,21 @@ public class TreasuryTests
     }
 
     [Fact]
-    public void Own_tokens_are_sold_for_what_nothing_else_pays()
+    public void Native_tokens_are_sold_to_pay_otherwise_uncovered_expenses()
     {
-        var (treasury, harness) = Run(Poor);
+        var (treasury, harness) = Run(LowReserves);
         harness.Step(365);
         Assert.True(Value(treasury.Unpaid) < 1.1e6, $"{Value(treasury.Unpaid)}");
         Assert.Equal(100e6 - 6e6, Value(treasury.OwnHeld), 1.2e6);
     }
 
-    /// <summary>Dollars for a year do not fall with ether.</summary>
+    /// <summary>A year of expenses held in dollars is not affected by a fall in ether.</summary>
     [Fact]
     public void A_runway_in_dollars_outlasts_a_crash()
     {
         double Lasted(double runway)
         {
-            var (treasury, harness) = Run(Poor with { Ether = new(12e6), Runway = new(runway) });
+            var (treasury, harness) = Run(LowReserves with { Ether = new(12e6), Runway = new(runway) });
             harness.Step(30).Set(treasury.EtherSales.Spot, 0.3).Set(treasury.EtherSales.AveragePrice, 0.3).Step(330);
             return Value(treasury.Lasted) / Day;
         }
@@ -51,7 +51,7 @@ public class TreasuryTests
     [Fact]
     public void Proceeds_wait_for_the_bridge()
     {
-        var (treasury, harness) = Run(Poor with { SaleShare = new(0.1), SaleTime = new(Day) });
+        var (treasury, harness) = Run(LowReserves with { SaleShare = new(0.1), SaleTime = new(Day) });
         harness.Set(treasury.BridgeDelay, 10 * Day).Step(3);
         Assert.Equal(10e6, Value(treasury.Cash) + Value(treasury.Underway), 1);
         Assert.InRange(Value(treasury.Cash), 0.5e6, 3e6);

@@ -282,7 +282,8 @@ public sealed class Accounts(int cohorts) : Part
         {
             var share = ShareOf(first + k, bankruptSizes[k], i) * matchedShare;
             var isWrongful = OrderIsWrongful[first + k, i] > 0.5;
-            ForcedClosures.Record(bankruptSizes[k] * matchedShare * marketPrice, share * MarketEquity(first + k, i), isWrongful, i);
+            var closedValue = bankruptSizes[k] * matchedShare * marketPrice;
+            ForcedClosures.Record(closedValue, share * MarketEquity(first + k, i), isWrongful, i);
             CohortBalance[first + k, i] -= share * CohortBalance[first + k, i];
             CohortSize[first + k, i] -= share * CohortSize[first + k, i];
         }

@@ -389,7 +389,9 @@ public sealed class Auctions(Auctions.Parameters p, Liquidators.Parameters keepe
         var unsold = Counts.Binomial(n, pNoBid, tick.Uniform(NoBidDraw + slot, i));
         var pSingleBid = Vec.Clamp(bidders * pNoBid / Vec.Max(1 - pNoBid, 1e-300), 0, 1);
         var free = Counts.Binomial(n - unsold, pSingleBid, tick.Uniform(SingleBidDraw + slot, i));
-        Vec lotShare = Vec.Where(due, 1 / count), freeShare = free * lotShare, wonShare = (n - unsold - free) * lotShare;
+        var lotShare = Vec.Where(due, 1 / count);
+        var freeShare = free * lotShare;
+        var wonShare = (n - unsold - free) * lotShare;
 
         // Bidders value the lot at the venue's average price for everything sold in this tick.
         var depth = sale.X + sale.Gamma * (sale.Sold + (freeShare + wonShare) * lot);

@@ -1,58 +1,63 @@
 namespace ScenarioGrid.Models.Parts.Options;
 
 /// <summary>A scenario of a margin grid.</summary>
-/// <param name="Move">Move of the price, as a share of it.</param>
-/// <param name="Volatility">1 up, 0 unchanged, -1 down.</param>
+/// <param name="Move">Relative price move.</param>
+/// <param name="Volatility">Direction of the volatility move: 1 up, 0 unchanged, -1 down.</param>
 /// <param name="Weight">Share of the loss that counts.</param>
 public readonly record struct StressPoint(double Move, int Volatility, double Weight = 1);
 
-/// <summary>How a grid moves the volatility: up by a share of itself, longer expiries less.</summary>
-/// <param name="Up">Share of itself by which it rises, 30 days from expiry.</param>
-/// <param name="Down">Share by which it falls.</param>
-/// <param name="Least">Volatility that it rises to at least.</param>
-/// <param name="Added">What is added or taken beside that, as a volatility.</param>
+/// <summary>Volatility shocks of a margin grid. Relative shocks are smaller for longer expiries.</summary>
+/// <param name="Up">Relative increase in volatility for a 30-day expiry.</param>
+/// <param name="Down">Relative decrease in volatility for a 30-day expiry.</param>
+/// <param name="Least">Minimum volatility after an upward shock.</param>
+/// <param name="Added">Absolute change in volatility, applied in addition to the relative one.</param>
 public readonly record struct VolatilityMove(double Up, double Down, double Least = 0, double Added = 0);
 
-/// <summary>Margin by scenarios: what a portfolio loses in the worst of many moves of price and volatility.</summary>
+/// <summary>Scenario-based margin: the worst loss of a portfolio over a grid of price and volatility moves.</summary>
 /// <remarks>
 /// <code>
-/// profit_k = sum_e (v_ek - v_e)      v_ek: value of what it has of expiry e in scenario k, v_e its mark
-/// sigma_k  = max(sigma (1 + up m), least) or sigma (1 - down m),   m = (30 / days)^0.3 below 30 days, ^0.13 above
+/// profit_k = sum_e (v_ek - v_e)      v_ek: value of the holdings of expiry e in scenario k, v_e: their mark value
+/// sigma_k  = max(sigma (1 + up m), floor) or sigma (1 - down m),   m = (30 / days)^0.3 below 30 days, ^0.13 above
 /// margin   = max_k -weight_k profit_k
 /// </code>
-/// <para>Sources: Deribit, "Portfolio Margin" (support pages); CME SPAN, by L. McMillan,
-/// "Options as a Strategic Investment". The grids follow their scenarios only, not their whole margin rules.</para>
+/// <para>
+/// Sources: Deribit, "Portfolio Margin" (support pages); CME SPAN, as described in L. McMillan, "Options as a Strategic
+/// Investment". The grids reproduce only their scenarios, not their complete margin rules.
+/// </para>
 /// </remarks>
 /// <param name="points">The scenarios.</param>
-/// <param name="move">How the volatility moves.</param>
+/// <param name="move">The volatility shocks.</param>
 public sealed class MarginGrid(StressPoint[] points, VolatilityMove move)
 {
-    private const int ExpiriesMax = 8;
+    private const int MaxExpiries = 8;
 
-    private readonly double[] _logs = [.. points.Select(p => LaneMath.Log(1 + p.Move))];
-    private readonly (double Multiple, double Added, double Least)[] _shifts =
-        new (double, double, double)[points.Length * ExpiriesMax];
+    private readonly double[] _logMoves = [.. points.Select(p => LaneMath.Log(1 + p.Move))];
+    private readonly StdDevShift[] _shifts = new StdDevShift[points.Length * MaxExpiries];
 
     /// <summary>The scenarios.</summary>
     public IReadOnlyList<StressPoint> Points => points;
 
-    /// <summary>Creates 16 scenarios after CME SPAN: thirds of the range with the volatility up and down by ten points,
-    /// and twice the range, of which a third counts.</summary>
+    /// <summary>
+    /// Creates 16 scenarios modelled on CME SPAN. The price moves in thirds of the range, with volatility up and down
+    /// by ten points. Two extreme moves of twice the range have a weight of one third.
+    /// </summary>
     public static MarginGrid Create16(double range, double shock = 0.5) => new(
     [
         .. Enumerable.Range(-3, 7).SelectMany(k => new[] { 1, -1 }.Select(v => new StressPoint(range * k / 3, v))),
         new(-2 * range, 0, 0.33), new(2 * range, 0, 0.33),
     ], new(0, 0, Added: 0.2 * shock));
 
-    /// <summary>Creates 35 scenarios after Deribit: quarters of the range with the volatility up, unchanged and down,
-    /// and far moves, of which range / move counts (assumed).</summary>
+    /// <summary>
+    /// Creates 35 scenarios modelled on Deribit. The price moves in quarters of the range, with volatility up,
+    /// unchanged and down. Extreme moves have the weight range / move (assumed).
+    /// </summary>
     public static MarginGrid Create35(double range, double shock = 0.5) => new(
     [
         .. Enumerable.Range(-4, 9).SelectMany(k => new[] { 1, 0, -1 }.Select(v => new StressPoint(range * k / 4, v))),
         .. Far(range, -0.66, -0.33, 0.5, 1, 2, 3, 4, 5),
     ], new(shock, 0.5 * shock, 0.5));
 
-    /// <summary>Sets what depends on the time until each expiry: the same on all paths.</summary>
+    /// <summary>Precomputes the volatility shifts for each expiry. They are the same on all paths.</summary>
     public void Begin(OptionBook book)
     {
         for (var e = 0; e < book.Expiries; e++)
@@ -61,18 +66,20 @@ public sealed class MarginGrid(StressPoint[] points, VolatilityMove move)
             var (root, scale) = (Math.Sqrt(years), LaneMath.Pow(30 / days, days < 30 ? 0.3 : 0.13));
             for (var s = 0; s < points.Length; s++)
             {
-                _shifts[s * ExpiriesMax + e] = points[s].Volatility switch
+                _shifts[s * MaxExpiries + e] = points[s].Volatility switch
                 {
-                    1 => (1 + move.Up * scale, move.Added * root, move.Least * root),
-                    -1 => (Math.Max(1 - move.Down * scale, 0), -move.Added * root, 0),
-                    _ => (1, 0, 0),
+                    1 => new StdDevShift(1 + move.Up * scale, move.Added * root, move.Least * root),
+                    -1 => new StdDevShift(Math.Max(1 - move.Down * scale, 0), -move.Added * root, 0),
+                    _ => new StdDevShift(1, 0, 0),
                 };
             }
         }
     }
 
-    /// <summary>Largest weighted loss, at least 0, of each portfolio of options and of tokens or perpetuals, at a price
-    /// of the underlying. Each contract is priced once a scenario, for all of them.</summary>
+    /// <summary>
+    /// Computes the largest weighted loss, floored at 0, of each portfolio of options and tokens or perpetuals. Each
+    /// contract is priced once per scenario for all portfolios.
+    /// </summary>
     public void Scan(OptionBook book, int i, Vec price, double[][] options, ReadOnlySpan<Vec> tokens, Span<Vec> worst)
     {
         Span<Vec> profit = stackalloc Vec[worst.Length], value = stackalloc Vec[worst.Length];
@@ -101,19 +108,22 @@ public sealed class MarginGrid(StressPoint[] points, VolatilityMove move)
         }
     }
 
-    /// <summary>Adds the value of an expiry in a scenario, and takes its mark from the profit.</summary>
+    /// <summary>
+    /// Adds the scenario value of one expiry to <paramref name="value"/> and subtracts its mark value from
+    /// <paramref name="profit"/>.
+    /// </summary>
     private void Value(OptionBook book, int i, Vec price, double[][] options, int scenario, int expiry,
         Span<Vec> value, Span<Vec> profit)
     {
         var moved = price * (1 + points[scenario].Move);
-        var (multiple, added, least) = _shifts[scenario * ExpiriesMax + expiry];
+        var (multiple, added, floor) = _shifts[scenario * MaxExpiries + expiry];
         for (var c = expiry * book.Strikes; c < (expiry + 1) * book.Strikes; c++)
         {
-            var deviation = Vec.Max(book.Deviation[c, i] * multiple + added, Math.Max(least, 1e-6));
-            var now = book.ValueAt(c, i, moved, _logs[scenario], deviation);
+            var stdDev = Vec.Max(book.Deviation[c, i] * multiple + added, Math.Max(floor, 1e-6));
+            var scenarioValue = book.ValueAt(c, i, moved, _logMoves[scenario], stdDev);
             for (var k = 0; k < value.Length; k++)
             {
-                value[k] += options[k][c] * now;
+                value[k] += options[k][c] * scenarioValue;
                 profit[k] -= options[k][c] * book.Mark[c, i];
             }
         }
@@ -121,4 +131,7 @@ public sealed class MarginGrid(StressPoint[] points, VolatilityMove move)
 
     private static IEnumerable<StressPoint> Far(double weight, params double[] moves) =>
         moves.Select(x => new StressPoint(x, 1, Math.Min(weight / Math.Abs(x), 1)));
+
+    /// <summary>Shift of the standard deviation to expiry: max(stdDev Multiple + Added, Floor).</summary>
+    private readonly record struct StdDevShift(double Multiple, double Added, double Floor);
 }

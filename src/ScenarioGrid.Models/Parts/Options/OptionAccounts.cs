@@ -3,45 +3,53 @@ using ScenarioGrid.Models.Parts.Credit;
 
 namespace ScenarioGrid.Models.Parts.Options;
 
-/// <summary>Who pays what the insurance fund cannot.</summary>
+/// <summary>Allocation of the losses that the insurance fund cannot cover.</summary>
 public enum ShortfallRule
 {
-    /// <summary>All who have money at the exchange.</summary>
+    /// <summary>All accounts pay in proportion to their equity.</summary>
     Socialised,
 
-    /// <summary>Who wins with perpetuals, and loses them; what is left falls on all.</summary>
+    /// <summary>Profitable perpetual positions pay first and are closed. Any remainder is socialised.</summary>
     Deleveraged,
 }
 
 /// <summary>Parameters of <see cref="OptionAccounts"/>.</summary>
 public sealed record OptionAccountParameters : PartParameters
 {
-    /// <summary>Money of the insurance fund at the start.</summary>
+    /// <summary>Initial value of the insurance fund.</summary>
     [Bounds(0, 1e12)] public Quantity<Usd> InsuranceStart { get; init; } = new(5e6);
 
-    /// <summary>Share of collateral and fund that is held in the underlying and falls with it.</summary>
+    /// <summary>
+    /// Share of traders' collateral and of the insurance fund that is held in the underlying token and moves with its
+    /// price.
+    /// </summary>
     [Bounds(0, 1)] public Quantity<Fraction> TokenCollateral { get; init; } = new(0);
 
-    /// <summary>Who pays what the fund cannot.</summary>
+    /// <summary>Allocation of the losses that the insurance fund cannot cover.</summary>
     public ShortfallRule Shortfall { get; init; }
 }
 
-/// <summary>What traders of options and perpetuals have at an exchange, and who bears what some of them cannot
-/// pay.</summary>
+/// <summary>
+/// Accounts of option and perpetual traders at an exchange, and the allocation of bankrupt accounts' losses.
+/// </summary>
 /// <remarks>
-/// <para>Traders of a kind hold the same things and differ in the money they have. P is the price of the oracle, share
-/// what liquidators have left of an account:</para>
+/// <para>
+/// Traders of the same type hold the same positions and differ only in their collateral. P is the oracle price, and
+/// share is the part of an account that has not been liquidated:
+/// </para>
 /// <code>
 /// equity        balance + share (sum_c o_c mark_c + q P + collateral held in tokens P)
-/// a loss        is paid by the tokens of the fund, its money, and then by all, or by winners, by what they have
-/// deleveraging  winners pay from what perpetuals have won them; as many of these are closed as were taken over
+/// loss          paid by the fund's tokens, then its cash, then pro rata by all accounts or by profitable ones
+/// deleveraging  profitable perpetuals pay from their gains, and are closed to match the positions taken over
 /// </code>
-/// <para>The exchange settles, margins and shares losses at P. Traders hedge and bid by the values at the market price,
-/// and the measures use those.</para>
+/// <para>
+/// The exchange settles, computes margin and allocates losses at P. Traders hedge and bid at market-price values, and
+/// the measures also use those values.
+/// </para>
 /// </remarks>
 public sealed class OptionAccounts(OptionAccountParameters p, OptionTraders traders, int levels) : Part
 {
-    /// <summary>Who bears losses: the tokens of the fund, then its money.</summary>
+    /// <summary>Loss waterfall: the insurance fund's tokens pay first, then its cash.</summary>
     public Waterfall Waterfall { get; } = new();
 
     public Valuation Valuation { get; } = new("surface/market.price");
@@ -49,51 +57,60 @@ public sealed class OptionAccounts(OptionAccountParameters p, OptionTraders trad
     /// <summary>Price at which the exchange values accounts.</summary>
     public Lane<UsdPerToken> OraclePrice { get; } = Lane.Input<UsdPerToken>("oracle.price");
 
-    /// <summary>Tokens for a dollar at the start: turns the table of positions into tokens.</summary>
+    /// <summary>
+    /// Tokens per dollar at the initial price. It converts position sizes from initial dollars to tokens.
+    /// </summary>
     public Lane<Token> Unit { get; } = Lane.State<Token>();
 
-    /// <summary>Money of each account.</summary>
+    /// <summary>Cash balance of each account.</summary>
     [Holds("usd")] public Lane<Usd> Balance { get; } = Lane.State<Usd>(0, traders.Kinds * levels);
 
-    /// <summary>Tokens that each account had as collateral at the start.</summary>
+    /// <summary>Initial token collateral of each account.</summary>
     public Lane<Token> Tokens { get; } = Lane.State<Token>(0, traders.Kinds * levels);
 
-    /// <summary>Share of the start that each account still has of positions and tokens.</summary>
+    /// <summary>Share of its initial positions and tokens that each account still holds.</summary>
     public Lane<Fraction> Share { get; } = Lane.State<Fraction>(1, traders.Kinds * levels);
 
-    /// <summary>Money of those who are on the other side of perpetuals and take accounts over.</summary>
+    /// <summary>
+    /// Cash balance of the external counterparties, which take the other side of perpetuals and take over liquidated
+    /// accounts.
+    /// </summary>
     [Holds("usd")] public Lane<Usd> Outside { get; } = Lane.State<Usd>();
 
     /// <summary>Tokens of the insurance fund.</summary>
     public Lane<Token> FundTokens { get; } = Lane.State<Token>();
 
-    /// <summary>Perpetuals of a whole account of each kind of trader, those that hedge makers among them.</summary>
+    /// <summary>
+    /// Perpetual position of a full-size account of each trader type, including the market makers' hedge.
+    /// </summary>
     public Lane<Number> Perpetuals { get; } = Lane.State<Number>(0, traders.Kinds);
 
-    /// <summary>Value of its options, per dollar of <see cref="Unit"/>.</summary>
+    /// <summary>
+    /// Value of each trader type's options at the oracle price, before scaling by <see cref="Unit"/>.
+    /// </summary>
     public Lane<Number> OptionValue { get; } = Lane.State<Number>(0, traders.Kinds);
 
-    /// <summary>The same value at the market price.</summary>
+    /// <summary>Value of each trader type's options at the market price.</summary>
     public Lane<Number> OptionMarketValue { get; } = Lane.State<Number>(0, traders.Kinds);
 
-    /// <summary>Delta of its options at the market price, in tokens.</summary>
+    /// <summary>Delta of each trader type's options at the market price, in tokens.</summary>
     public Lane<Number> OptionDelta { get; } = Lane.State<Number>(0, traders.Kinds);
 
-    /// <summary>Money and tokens of the insurance fund.</summary>
+    /// <summary>Value of the insurance fund's cash and tokens.</summary>
     [Reserve] [Bounds(0)] public Lane<Usd> InsuranceFund { get; } = Lane.Output<Usd>(0, Over.Min);
 
-    /// <summary>The part of the bad debt that was taken from all who have money at the exchange.</summary>
+    /// <summary>Bad debt deducted pro rata from all accounts with positive equity.</summary>
     [Harm(IsLost = false)] [Bounds(0)] public Lane<Usd> SocialisedLoss { get; } = Lane.Output<Usd>(0, Over.Final);
 
-    /// <summary>The part of it that was taken from what perpetuals had won.</summary>
+    /// <summary>Bad debt deducted from the gains of profitable perpetual positions.</summary>
     [Harm(IsLost = false)] [Called("loss by deleveraging")]
     [Bounds(0)] public Lane<Usd> AdlLoss { get; } = Lane.Output<Usd>(0, Over.Final);
 
-    /// <summary>Value of the perpetuals of winners that were closed.</summary>
+    /// <summary>Value of the profitable perpetual positions closed by auto-deleveraging.</summary>
     [Harm(IsLost = false)] [Called("positions deleveraged")]
     [Bounds(0)] public Lane<Usd> AdlNotional { get; } = Lane.Output<Usd>(0, Over.Total);
 
-    /// <summary>Opens all positions; nobody has money yet.</summary>
+    /// <summary>Opens all positions. The accounts are not funded yet.</summary>
     public void Start(int i, OptionBook book)
     {
         Unit[i] = 1 / OraclePrice[i];
@@ -108,7 +125,9 @@ public sealed class OptionAccounts(OptionAccountParameters p, OptionTraders trad
         }
     }
 
-    /// <summary>Puts collateral in: with what the positions are worth, it is the equity of the account.</summary>
+    /// <summary>
+    /// Funds an account so that its equity, including the value of its positions, equals the given collateral.
+    /// </summary>
     public void Open(int i, int account, Vec collateral)
     {
         Tokens[account, i] = p.TokenCollateral * collateral * Unit[i];
@@ -116,7 +135,7 @@ public sealed class OptionAccounts(OptionAccountParameters p, OptionTraders trad
         Share[account, i] = 1;
     }
 
-    /// <summary>Values all contracts; what ends is paid out and listed anew for the same owners.</summary>
+    /// <summary>Marks all contracts. Expired contracts are settled and relisted with the same holders.</summary>
     public void Mark(int i, OptionBook book)
     {
         for (var e = 0; e < book.Expiries; e++)
@@ -135,7 +154,7 @@ public sealed class OptionAccounts(OptionAccountParameters p, OptionTraders trad
         AdlNotional[i] = 0;
     }
 
-    /// <summary>What the fund is worth now.</summary>
+    /// <summary>Publishes the current value of the insurance fund.</summary>
     public void Report(int i) => InsuranceFund[i] = Waterfall.Fund[i] + FundTokens[i] * MarketPrice(i);
 
     /// <summary>Returns the market price of the underlying.</summary>
@@ -150,57 +169,61 @@ public sealed class OptionAccounts(OptionAccountParameters p, OptionTraders trad
         return Balance[account, i] + Share[account, i] * (positions + Tokens[account, i] * price);
     }
 
-    /// <summary>What an account would have if all were closed at the marks.</summary>
+    /// <summary>Returns the equity of an account at the oracle price.</summary>
     public Vec Equity(int i, int account) => Balance[account, i]
         + Share[account, i] * (Positions(i, account / levels) + Tokens[account, i] * OraclePrice[i]);
 
-    /// <summary>Tokens that move as an account does.</summary>
+    /// <summary>Returns the delta of an account in tokens.</summary>
     public Vec Delta(int i, int account) => Share[account, i]
         * (Unit[i] * (OptionDelta[account / levels, i] + Perpetuals[account / levels, i]) + Tokens[account, i]);
 
-    /// <summary>Passes on the loss of positions of some value taken: tokens and money of the fund, winners,
-    /// everybody.</summary>
-    /// <returns>Tokens that liquidators need not sell, since winners have taken them.</returns>
-    public Vec Bear(int i, Vec loss, Vec taken)
+    /// <summary>
+    /// Allocates the loss from liquidating positions of a given notional value. The fund's tokens and cash pay first,
+    /// then profitable perpetuals if deleveraging applies, then all accounts.
+    /// </summary>
+    /// <returns>The tokens that liquidators need not sell, because deleveraging has offset them.</returns>
+    public Vec Bear(int i, Vec loss, Vec liquidatedValue)
     {
         Waterfall.BadDebt[i] += loss;
-        Vec tokens = FundTokens[i] * MarketPrice(i), left = tokens, whole = loss, matched = 0;
-        Waterfall.Bear(ref loss, ref left, 1, i);
-        Outside[i] -= tokens - left;
-        FundTokens[i] = Vec.Max(FundTokens[i] - (tokens - left) / MarketPrice(i), 0);
+        Vec tokens = FundTokens[i] * MarketPrice(i), remaining = tokens, initialLoss = loss, matched = 0;
+        Waterfall.Bear(ref loss, ref remaining, 1, i);
+        Outside[i] -= tokens - remaining;
+        FundTokens[i] = Vec.Max(FundTokens[i] - (tokens - remaining) / MarketPrice(i), 0);
         if (p.Shortfall is ShortfallRule.Deleveraged && (loss > 0).Any)
         {
-            matched = Deleverage(i, Vec.Where(loss > 0, loss / whole) * taken, ref loss);
+            matched = Deleverage(i, Vec.Where(loss > 0, loss / initialLoss) * liquidatedValue, ref loss);
         }
 
-        Span<Vec> money = stackalloc Vec[Balance.Rows];
-        for (var a = 0; a < money.Length; a++)
+        Span<Vec> equities = stackalloc Vec[Balance.Rows];
+        for (var a = 0; a < equities.Length; a++)
         {
-            money[a] = Vec.Max(Equity(i, a), 0);
+            equities[a] = Vec.Max(Equity(i, a), 0);
         }
 
-        SocialisedLoss[i] += Collect(i, money, ref loss);
+        SocialisedLoss[i] += Collect(i, equities, ref loss);
         Outside[i] -= loss;
         return matched;
     }
 
-    /// <summary>Closes perpetuals that the move of the price since the start has made worth more, all by the same
-    /// share, and takes a loss from what they have won.</summary>
+    /// <summary>
+    /// Deducts a loss from the gains of the perpetuals that are profitable since the start, and closes the same share
+    /// of each.
+    /// </summary>
     private Vec Deleverage(int i, Vec value, ref Vec loss)
     {
-        Span<Vec> won = stackalloc Vec[Balance.Rows];
+        Span<Vec> gains = stackalloc Vec[Balance.Rows];
         var (move, open) = (OraclePrice[i] * Unit[i] - 1, Vec.Zero);
-        for (var a = 0; a < won.Length; a++)
+        for (var a = 0; a < gains.Length; a++)
         {
             var held = Share[a, i] * Perpetuals[a / levels, i];
-            won[a] = Vec.Max(Vec.Min(held * move, Equity(i, a)), 0);
+            gains[a] = Vec.Max(Vec.Min(held * move, Equity(i, a)), 0);
             open += Vec.Where(held * move > 0, held);
         }
 
-        AdlLoss[i] += Collect(i, won, ref loss);
-        var all = Vec.Abs(open) * Unit[i] * OraclePrice[i];
-        var share = Vec.Where(all > 0, Vec.Min(value / all, 1));
-        for (var a = 0; a < won.Length; a++)
+        AdlLoss[i] += Collect(i, gains, ref loss);
+        var total = Vec.Abs(open) * Unit[i] * OraclePrice[i];
+        var share = Vec.Where(total > 0, Vec.Min(value / total, 1));
+        for (var a = 0; a < gains.Length; a++)
         {
             var held = Share[a, i] * Perpetuals[a / levels, i];
             var paid = Vec.Where(held * move > 0, share * held) * Unit[i] * OraclePrice[i];
@@ -217,21 +240,23 @@ public sealed class OptionAccounts(OptionAccountParameters p, OptionTraders trad
         return -share * open * Unit[i];
     }
 
-    /// <summary>Takes a loss from all accounts, by what each has of something.</summary>
-    private Vec Collect(int i, ReadOnlySpan<Vec> money, ref Vec loss)
+    /// <summary>
+    /// Deducts a loss from the accounts pro rata, up to each account's weight, and returns the amount collected.
+    /// </summary>
+    private Vec Collect(int i, ReadOnlySpan<Vec> weights, ref Vec loss)
     {
-        var all = Among.Total(money);
-        var paid = Waterfall.Pay(ref loss, all);
-        var share = Vec.Where(paid > 0, paid / all);
-        for (var a = 0; a < money.Length; a++)
+        var total = Among.Total(weights);
+        var paid = Waterfall.Pay(ref loss, total);
+        var share = Vec.Where(paid > 0, paid / total);
+        for (var a = 0; a < weights.Length; a++)
         {
-            Balance[a, i] -= share * money[a];
+            Balance[a, i] -= share * weights[a];
         }
 
         return paid;
     }
 
-    /// <summary>Value of the positions of a whole account.</summary>
+    /// <summary>Returns the value of the positions of a full-size account.</summary>
     private Vec Positions(int i, int kind) => Unit[i] * (OptionValue[kind, i] + Perpetuals[kind, i] * OraclePrice[i]);
 
     private void Pay(int i, OptionBook book, int expiry, double sign)
@@ -244,8 +269,10 @@ public sealed class OptionAccounts(OptionAccountParameters p, OptionTraders trad
         }
     }
 
-    /// <summary>Values the options of every kind of trader at the market price and at the oracle price. The book keeps
-    /// the marks at the oracle price.</summary>
+    /// <summary>
+    /// Values the options of every trader type at the market price and at the oracle price. The book is left marked at
+    /// the oracle price.
+    /// </summary>
     private void Revalue(int i, OptionBook book)
     {
         book.ValueAll(i, MarketPrice(i));

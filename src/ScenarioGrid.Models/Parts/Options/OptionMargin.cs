@@ -2,13 +2,15 @@ using ScenarioGrid.Models.Formulas.Pricing;
 
 namespace ScenarioGrid.Models.Parts.Options;
 
-/// <summary>How an exchange of options takes margin.</summary>
+/// <summary>Margin methodology of an options exchange.</summary>
 public enum MarginModel
 {
-    /// <summary>Every leg on its own, and options and perpetuals on two accounts.</summary>
+    /// <summary>Each leg is margined separately, and options and perpetuals are held in separate accounts.</summary>
     Isolated,
 
-    /// <summary>All legs of an owner on one account, where a spread needs no more than it can lose.</summary>
+    /// <summary>
+    /// All of a trader's legs share one account, and the margin of a spread is capped at its maximum loss.
+    /// </summary>
     Cross,
 
     /// <summary>The worst of 16 scenarios, modelled on those of CME SPAN.</summary>
@@ -24,24 +26,31 @@ public enum MarginModel
 /// <summary>Parameters of <see cref="OptionMargin"/>.</summary>
 public sealed record OptionMarginParameters : PartParameters
 {
-    /// <summary>Margin rules. The choice derive runs Derive's portfolio margin (PMRM2), with Derive's scenarios at the
-    /// default priceRange and volatilityShock. The grids are generic and are not any exchange's margin.</summary>
+    /// <summary>
+    /// Margin methodology. The value derive selects Derive's portfolio margin (PMRM2), and gives Derive's own scenarios
+    /// at the default priceRange and volatilityShock. The grids are generic and do not reproduce any exchange's margin.
+    /// </summary>
     public MarginModel MarginModel { get; init; } = MarginModel.Derive;
 
-    /// <summary>Largest move of the price in the core of a grid (Deribit 16 %, Derive 18 %).</summary>
+    /// <summary>Largest price move among the regular scenarios of a grid (Deribit 16 %, Derive 18 %).</summary>
     [Bounds(0.01, 0.45)] public Quantity<Fraction> PriceRange { get; init; } = new(0.18);
 
-    /// <summary>Share of itself by which a grid lets the volatility rise, 30 days from expiry (Deribit and Derive 50
-    /// %); grid-16 adds a fifth of it as a volatility.</summary>
+    /// <summary>
+    /// Relative increase in volatility in a grid's upward scenarios, for a 30-day expiry (Deribit and Derive 50 %). The
+    /// model grid-16 instead applies an absolute shift of one fifth of this value.
+    /// </summary>
     [Bounds(0, 1.5)] public Quantity<Fraction> VolatilityShock { get; init; } = new(0.5);
 
-    /// <summary>What liquidators leave an account with above its maintenance margin, over that margin (Derive, 15
-    /// %).</summary>
+    /// <summary>
+    /// Equity above the maintenance margin that a liquidation restores, as a share of that margin (Derive 15 %).
+    /// </summary>
     [Bounds(0.01, 5)] public Quantity<Fraction> LiquidationBuffer { get; init; } = new(0.15);
 }
 
-/// <summary>The positions for which <see cref="OptionMargin"/> computes margins. Each kind of trader has the same
-/// number of accounts, which differ only in their collateral. Makers are the first kind.</summary>
+/// <summary>
+/// The positions for which <see cref="OptionMargin"/> computes margins. Each kind of trader has the same number of
+/// accounts, which differ only in their collateral. Market makers are the first kind.
+/// </summary>
 /// <param name="options">Contracts held, [kind][contract]. Kinds without options come last and have no row.</param>
 /// <param name="perpetuals">Perpetuals of each kind, in tokens.</param>
 /// <param name="collateral">Collateral of each account that is held in the underlying, in tokens.</param>
@@ -54,19 +63,19 @@ public readonly ref struct MarginPositions(
     /// <summary>Perpetuals of each kind, in tokens.</summary>
     public ReadOnlySpan<Vec> Perpetuals { get; } = perpetuals;
 
-    /// <summary>Token collateral of each account, kind after kind.</summary>
+    /// <summary>Token collateral of each account, grouped by kind of trader.</summary>
     public ReadOnlySpan<Vec> Collateral { get; } = collateral;
 
-    /// <summary>Accounts of each kind.</summary>
+    /// <summary>Number of accounts per kind of trader.</summary>
     public int Levels { get; } = collateral.Length / perpetuals.Length;
 }
 
-/// <summary>Margin that opens a portfolio of options and perpetuals, and below which it is liquidated.</summary>
+/// <summary>Initial and maintenance margin of portfolios of options and perpetuals.</summary>
 /// <remarks>
 /// <code>
-/// standard   initial = that of the options by <see cref="StandardMargin"/> + 10 % P a perpetual, maintenance 6.5 %
-/// by grid    initial = worst loss + 0.5 % P a short option + 2 % P a perpetual
-///            maintenance = 0.8 worst loss + 0.3 % and 1.5 %
+/// standard   option margin from <see cref="StandardMargin"/> + 10 % P per perpetual (maintenance 6.5 %)
+/// grid       initial     = worst loss + 0.5 % P per short option + 2 % P per perpetual
+///            maintenance = 0.8 worst loss + 0.3 % P per short option + 1.5 % P per perpetual
 /// derive     <see cref="DeriveMargin"/>, without interest, with trusted feeds and a settlement coin at its peg
 ///            token collateral moves in the scenarios and has a haircut of 2 % (maintenance 1.5 %)
 /// </code>
@@ -97,37 +106,49 @@ public sealed class OptionMargin(OptionMarginParameters p) : Part
         _ => null,
     };
 
-    /// <summary>Margin of a maker who must split his book over several accounts, over that of one.</summary>
+    /// <summary>
+    /// Factor by which a market maker's margin rises because the book must be split across several accounts.
+    /// </summary>
     public Lane<Number> SplitCost { get; } = Lane.Input<Number>("pricer.splitCost", absent: 1);
 
-    /// <summary>Share of liquidations that reach the chain in a tick: none where one does not fit into a
-    /// transaction.</summary>
+    /// <summary>
+    /// Share of liquidations that reach the chain in a tick. It is 0 if a liquidation does not fit into one
+    /// transaction.
+    /// </summary>
     public Lane<Fraction> Reach { get; } = Lane.Input<Fraction>("pricer.reach", absent: 1);
 
-    /// <summary>What gas and a wrong price cost who liquidates an account, over the value of its underlying.</summary>
+    /// <summary>Liquidator's cost from gas and pricing errors, as a share of the account's notional value.</summary>
     public Lane<Fraction> CostShare { get; } = Lane.Input<Fraction>("pricer.costShare", absent: 0);
 
     /// <summary>True when the margin of an account depends on its token collateral.</summary>
     public bool HasCollateralHaircut => _derive is not null;
 
-    /// <summary>Share that liquidators take in a tick of an account below its maintenance margin: what they reach,
-    /// where their reward for all of it pays for its size in the underlying, and no more than brings the rest back to
-    /// its margin and a buffer.</summary>
+    /// <summary>
+    /// Returns the share of an under-margined account that liquidators can take over in a tick. They act only if the
+    /// reward for the whole account covers their costs. The share is limited by chain capacity and by the amount that
+    /// restores the margin plus the buffer.
+    /// </summary>
     public Vec Takes(int i, Vec equity, Vec margin, Vec reward, Vec size) => Vec.Where(
         (equity < margin) & (reward >= CostShare[i] * size),
         Vec.Min(Reach[i], Mending((1 + p.LiquidationBuffer) * margin - equity, equity - reward)));
 
-    /// <summary>Share of an account that must be sold so that the rest lacks nothing: lacking / (lacking + proceeds),
-    /// where proceeds are what the whole account brings.</summary>
-    public static Vec Mending(Vec lacking, Vec proceeds) => lacking / (lacking + Vec.Max(proceeds, 0));
+    /// <summary>
+    /// Returns the share of an account that must be sold to remove a margin deficit: deficit / (deficit + proceeds),
+    /// where proceeds are those from selling the whole account.
+    /// </summary>
+    public static Vec Mending(Vec deficit, Vec proceeds) => deficit / (deficit + Vec.Max(proceeds, 0));
 
-    /// <summary>Sets what depends on the time until each expiry: the same on all paths.</summary>
+    /// <summary>
+    /// Precomputes the values that depend on the time to each expiry. They are the same on all paths.
+    /// </summary>
     public void Begin(OptionBook book) => _grid?.Begin(book);
 
-    /// <summary>Computes both margins of each account at the marks of the book, in the units of its positions times the
-    /// price.</summary>
+    /// <summary>
+    /// Computes the initial and maintenance margin of each account at the book's marks, in position units times the
+    /// price.
+    /// </summary>
     /// <param name="book">The listed options.</param>
-    /// <param name="i">The vector of paths.</param>
+    /// <param name="i">Index of the vector of paths.</param>
     /// <param name="price">Price of the underlying.</param>
     /// <param name="positions">Positions and token collateral of the accounts.</param>
     /// <param name="initial">Receives the initial margin of each account.</param>
@@ -159,7 +180,7 @@ public sealed class OptionMargin(OptionMarginParameters p) : Part
             }
         }
 
-        // Makers come first, and are the ones who hold more than fits into an account.
+        // Market makers come first. Only their books are too large for a single account.
         for (var a = 0; a < positions.Levels; a++)
         {
             initial[a] *= SplitCost[i];

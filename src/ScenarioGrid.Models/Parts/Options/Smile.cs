@@ -1,7 +1,9 @@
 namespace ScenarioGrid.Models.Parts.Options;
 
-/// <summary>The implied volatility that a surface quotes: eight numbers, from which every expiry and strike
-/// follows.</summary>
+/// <summary>
+/// SSVI implied volatility surface, read from a surface component. Eight parameters determine the volatility at every
+/// expiry and strike.
+/// </summary>
 /// <remarks>
 /// <code>
 /// w0(T) = later T + (now - later) A(k, T) + added A(n, T),   A(k, T) = (1 - exp(-k T)) / k    variance at the money
@@ -14,31 +16,31 @@ namespace ScenarioGrid.Models.Parts.Options;
 /// <param name="slot">Slot that names the surface.</param>
 public sealed class Smile(string slot = "surface") : Part
 {
-    /// <summary>Variance per year of the next hours.</summary>
+    /// <summary>Current short-term annual variance.</summary>
     public Lane<PerYear> Now { get; } = Lane.Input<PerYear>(slot + ".varianceNow");
 
-    /// <summary>Variance per year that it returns to.</summary>
+    /// <summary>Long-run annual variance.</summary>
     public Lane<PerYear> Later { get; } = Lane.Input<PerYear>(slot + ".varianceLater");
 
-    /// <summary>Speed k of that return.</summary>
+    /// <summary>Speed k at which the variance reverts to its long-run level.</summary>
     public Lane<PerYear> Return { get; } = Lane.Input<PerYear>(slot + ".varianceReturn");
 
-    /// <summary>Variance per year that a shock adds.</summary>
+    /// <summary>Annual variance added by a shock.</summary>
     public Lane<PerYear> Added { get; } = Lane.Input<PerYear>(slot + ".varianceAdded");
 
-    /// <summary>Speed n at which makers expect the shock to fade.</summary>
+    /// <summary>Speed n at which market makers expect the shock to fade.</summary>
     public Lane<PerYear> Fading { get; } = Lane.Input<PerYear>(slot + ".shockFading");
 
-    /// <summary>Tilt of the smile.</summary>
+    /// <summary>Skew of the smile.</summary>
     public Lane<Number> Skew { get; } = Lane.Input<Number>(slot + ".skew");
 
-    /// <summary>Bend of the smile.</summary>
+    /// <summary>Curvature of the smile.</summary>
     public Lane<Number> Curvature { get; } = Lane.Input<Number>(slot + ".curvature");
 
-    /// <summary>How the bend falls with the variance.</summary>
+    /// <summary>Exponent with which the curvature decays as the total variance grows.</summary>
     public Lane<Number> Decay { get; } = Lane.Input<Number>(slot + ".decay");
 
-    /// <summary>The smile of an expiry in a positive number of years.</summary>
+    /// <summary>Returns the smile for a positive time to expiry in years.</summary>
     public SmileSlice At(int i, double years)
     {
         var variance = AtTheMoney(Now[i], Later[i], Return[i], Added[i], Fading[i], years);
@@ -47,21 +49,21 @@ public sealed class Smile(string slot = "surface") : Part
         return new SmileSlice(variance, phi, Skew[i]);
     }
 
-    /// <summary>Total variance at the money until an expiry.</summary>
+    /// <summary>Returns the total at-the-money variance up to an expiry.</summary>
     public static Vec AtTheMoney(Vec now, Vec later, Vec speed, Vec added, Vec fading, double years) =>
         later * years + (now - later) * Held(speed, years) + added * Held(fading, years);
 
-    /// <summary>(1 - exp(-k T)) / k.</summary>
+    /// <summary>Returns the integral of exp(-k t) up to T: (1 - exp(-k T)) / k.</summary>
     private static Vec Held(Vec speed, double years) => LaneMath.Expm1(speed * -years) / -speed;
 }
 
-/// <summary>The smile of one expiry on some paths.</summary>
+/// <summary>Volatility smile of one expiry for a vector of paths.</summary>
 /// <param name="atTheMoney">Total variance at the money.</param>
-/// <param name="phi">Bend at this expiry.</param>
-/// <param name="skew">Tilt, between -1 and 1.</param>
+/// <param name="phi">Curvature at this expiry.</param>
+/// <param name="skew">Skew, between -1 and 1.</param>
 public readonly struct SmileSlice(Vec atTheMoney, Vec phi, Vec skew)
 {
-    /// <summary>Total variance until the expiry, at x = ln(strike / forward).</summary>
+    /// <summary>Returns the total variance to expiry at x = ln(strike / forward).</summary>
     public Vec Variance(Vec x)
     {
         var y = phi * x;

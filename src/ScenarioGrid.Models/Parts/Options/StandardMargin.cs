@@ -1,43 +1,55 @@
 namespace ScenarioGrid.Models.Parts.Options;
 
-/// <summary>Margin of options by rules: every leg on its own, but never more than an expiry can cost.</summary>
+/// <summary>
+/// Rule-based option margin. Each leg is margined separately, and the total per expiry can be capped at that expiry's
+/// maximum loss.
+/// </summary>
 /// <remarks>
 /// <code>
-/// long option    what it is worth
-/// short option   initial = max(first - o, least) P,   o: how far it is out of the money, over P
-///                maintenance = kept P;   of a put at least kept times its value, and initial 1.05 of all that
-/// expiry         at most value + max over x of what its options owe at x + beyond P (calls short - calls long)
+/// long option    its mark value
+/// short option   initial = max(initialRate - o, minInitialRate) P,   o: out-of-the-money amount divided by P
+///                maintenance = maintenanceRate P, and for a put at least maintenanceRate times its value
+///                a put's initial margin plus value is at least 1.05 times its maintenance margin plus value
+/// expiry         at most value + max over x of the payout owed at price x + unpairedScale P (net short calls)
 ///                x: 0 and every strike
 /// </code>
-/// <para>What an account needs beside the money that closes its positions. Source: Derive, standard manager
-/// (v2-core).</para>
+/// <para>
+/// The margin is the equity required in addition to the cost of closing the positions. Source: Derive, standard manager
+/// (v2-core).
+/// </para>
 /// </remarks>
-/// <param name="First">Initial margin of a short option at the money, over P.</param>
-/// <param name="Least">The least that it is.</param>
-/// <param name="Kept">Maintenance margin.</param>
-/// <param name="FirstBeyond">Fall of a short call that nothing covers, above the last strike, initial.</param>
-/// <param name="KeptBeyond">The same for the maintenance margin.</param>
+/// <param name="First">Initial margin of a short at-the-money option, as a share of P.</param>
+/// <param name="Least">Minimum initial margin of a short option, as a share of P.</param>
+/// <param name="Kept">Maintenance margin of a short option, as a share of P.</param>
+/// <param name="FirstBeyond">Initial margin per unpaired short call, as a multiple of P.</param>
+/// <param name="KeptBeyond">Maintenance margin per unpaired short call, as a multiple of P.</param>
 public sealed record StandardMargin(
-    double First = 0.15, double Least = 0.13, double Kept = 0.09, double FirstBeyond = 1.2, double KeptBeyond = 1.1)
+    double First = 0.15,
+    double Least = 0.13,
+    double Kept = 0.09,
+    double FirstBeyond = 1.2,
+    double KeptBeyond = 1.1)
 {
-    /// <summary>Both margins of the contracts that somebody holds of an expiry, at the marks of the book; legs protect
-    /// each other where it sees spreads.</summary>
+    /// <summary>
+    /// Computes the initial and maintenance margin of the positions in one expiry, at the book's marks. If
+    /// <paramref name="offsetsSpreads"/> is true, the legs of a spread offset each other.
+    /// </summary>
     public (Vec Initial, Vec Maintenance) Of(
-        OptionBook book, int i, Vec price, double[] held, int expiry, bool seesSpreads)
+        OptionBook book, int i, Vec price, double[] held, int expiry, bool offsetsSpreads)
     {
         Vec initial = 0, maintenance = 0, value = 0;
         var netCalls = 0.0;
         for (var c = expiry * book.Strikes; c < (expiry + 1) * book.Strikes; c++)
         {
-            var (first, kept) = Short(book.Mark[c, i], book.Strike[c, i], price, book.Sign(c));
+            var (shortInitial, shortMaintenance) = Short(book.Mark[c, i], book.Strike[c, i], price, book.Sign(c));
             var (size, sold) = (Math.Max(held[c], 0) * book.Mark[c, i], Math.Max(-held[c], 0));
-            initial += size + sold * first;
-            maintenance += size + sold * kept;
+            initial += size + sold * shortInitial;
+            maintenance += size + sold * shortMaintenance;
             value += held[c] * book.Mark[c, i];
             netCalls += book.Sign(c) > 0 ? held[c] : 0;
         }
 
-        if (seesSpreads)
+        if (offsetsSpreads)
         {
             var worst = value + Owed(book, i, held, expiry);
             initial = Vec.Min(initial, worst + FirstBeyond * Math.Max(-netCalls, 0) * price);
@@ -55,11 +67,14 @@ public sealed record StandardMargin(
         return (isPut ? Vec.Max(initial, 1.05 * maintenance + 0.05 * mark) : initial, maintenance);
     }
 
-    /// <summary>What the options of an expiry owe at most, at a price of 0 or at a strike; below 0 they pay.</summary>
+    /// <summary>
+    /// Returns the largest payout that the options of an expiry can owe, evaluated at a price of 0 and at every strike.
+    /// A negative result means that they always pay the holder.
+    /// </summary>
     private static Vec Owed(OptionBook book, int i, double[] held, int expiry)
     {
         var (start, end) = (expiry * book.Strikes, (expiry + 1) * book.Strikes);
-        Vec most = double.NegativeInfinity;
+        Vec maxOwed = double.NegativeInfinity;
         for (var at = start - 1; at < end; at++)
         {
             var (x, owed) = (at < start ? Vec.Zero : book.Strike[at, i], Vec.Zero);
@@ -68,9 +83,9 @@ public sealed record StandardMargin(
                 owed -= held[c] * Vec.Max(book.Sign(c) * (x - book.Strike[c, i]), 0);
             }
 
-            most = Vec.Max(most, owed);
+            maxOwed = Vec.Max(maxOwed, owed);
         }
 
-        return most;
+        return maxOwed;
     }
 }

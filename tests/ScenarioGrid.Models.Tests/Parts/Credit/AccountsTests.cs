@@ -9,7 +9,7 @@ namespace ScenarioGrid.Models.Tests.Parts.Credit;
 public class AccountsTests
 {
     [Fact]
-    public void An_owner_loses_at_most_the_margin_of_the_position() =>
+    public void A_trader_loses_at_most_the_margin_of_the_position() =>
         Gen.Select(Gen.Double[0.3, 1.7], Gen.Double[0, 0.1], Gen.Double[0, 2e7]).Sample((jump, slippage, fund) =>
         {
             var rig = new MarginRig(Plain with { InsuranceStart = new(fund) }, slippage: slippage);
@@ -23,10 +23,10 @@ public class AccountsTests
     [Theory]
     [InlineData(0.03, false)]
     [InlineData(0.12, true)]
-    public void Winners_are_deleveraged_when_a_gap_is_wider_than_the_margin_and_the_fund_is_empty(
+    public void Profitable_traders_are_deleveraged_when_a_price_gap_exceeds_the_margin_and_the_fund_is_empty(
         double gap, bool isExpected)
     {
-        // From just above the trigger of 94.74 the price jumps; what is left of the margin there is 5 %.
+        // The price gaps down from just above the trigger of 94.74, where the remaining margin is 5 %.
         var rig = new MarginRig(Plain with { InsuranceStart = new(0) }).Step(95).Step(95 * (1 - gap), ticks: 5);
         Assert.Equal(isExpected, rig.Totals[rig.House.Accounts.AdlNotional] > 0);
         Assert.Equal(isExpected, rig.House.Accounts.ShortsClosed.Span[0] > 0);
@@ -34,7 +34,7 @@ public class AccountsTests
     }
 
     [Fact]
-    public void Nobody_is_deleveraged_while_the_fund_can_pay() =>
+    public void No_position_is_deleveraged_while_the_fund_can_pay() =>
         Gen.Select(Gen.Double[0.5, 0.95], Gen.Double[0, 40e6]).Sample((jump, fund) =>
         {
             var rig = new MarginRig(Plain with { InsuranceStart = new(fund) }).Step(100).Step(100 * jump, ticks: 5);
@@ -46,9 +46,9 @@ public class AccountsTests
         }, iter: 200);
 
     [Fact]
-    public void The_vault_pays_after_the_fund_and_winners_share_what_slips_beyond_both()
+    public void The_vault_pays_after_the_fund_and_the_remaining_slippage_loss_is_socialised()
     {
-        // At the mark price nothing is owed; 8 % of slippage on 94M cost more than the margin of 4M.
+        // The position is solvent at the mark price, but 8 % slippage on 94M exceeds its margin of 4M.
         var parameters = Plain with { InsuranceStart = new(1e6), BackstopStart = new(0.5e6) };
         var rig = new MarginRig(parameters, slippage: 0.08).Step(94, ticks: 10);
         var owed = 90e6 - 94e6 * 0.92;
@@ -63,7 +63,7 @@ public class AccountsTests
     [Theory]
     [InlineData(20e6, 10e6)]
     [InlineData(4e6, 4e6)]
-    public void What_cannot_be_closed_by_the_end_is_lost_all_the_same(double fund, double paid)
+    public void Negative_equity_that_is_still_open_at_the_end_counts_as_bad_debt(double fund, double paid)
     {
         var rig = new MarginRig(Plain with { InsuranceStart = new(fund) }, count: 4) { Filled = 0 };
         var house = rig.Step(100).Step(80, ticks: 3).House;
@@ -78,15 +78,17 @@ public class AccountsTests
     [InlineData(90, 0, 200)]
     [InlineData(85, -50, 250)]
     [InlineData(112, 220, -20)]
-    public void What_one_side_wins_the_other_loses(double price, double ofLong, double ofShort)
+    public void The_profit_of_one_side_equals_the_loss_of_the_other(double price, double longEquity, double shortEquity)
     {
         var accounts = Open(price, 1000);
-        Assert.Equal((ofLong, ofShort), (Equity(accounts, 0), Equity(accounts, 1)));
+        Assert.Equal((longEquity, shortEquity), (Equity(accounts, 0), Equity(accounts, 1)));
     }
 
-    /// <summary>A margin of 10 % and a maintenance of 5 %: longs fail below 94.74, shorts above 104.76.</summary>
+    /// <summary>
+    /// With 10 % initial and 5 % maintenance margin, longs are liquidatable below 94.74 and shorts above 104.76.
+    /// </summary>
     [Fact]
-    public void The_nearest_liquidation_is_that_of_the_side_that_fails_first()
+    public void The_nearest_liquidation_is_the_closer_of_the_two_sides()
     {
         var accounts = Open(100, 1000);
         accounts.Survey(0.05, 1000, 0);
@@ -95,7 +97,7 @@ public class AccountsTests
     }
 
     [Fact]
-    public void Who_takes_positions_over_gets_them_at_their_price_and_the_owner_pays_the_fee()
+    public void Takers_receive_positions_at_the_fill_price_and_the_owner_pays_the_fee()
     {
         var accounts = Open(90, 1000);
         accounts.HandOver(0, 5, 450, 2, 0);
@@ -105,12 +107,14 @@ public class AccountsTests
         Assert.Equal((0.5, 0), (accounts.LongsClosed.Span[0], accounts.ShortsClosed.Span[0]));
     }
 
-    /// <summary>At 90 the shorts have won 100 and 300. Reserve and fund pay 30 of the loss.</summary>
+    /// <summary>
+    /// At 90 the two short cohorts have profits of 100 and 300. The reserve and the fund pay 30 of the loss.
+    /// </summary>
     [Theory]
     [InlineData(30, 200, 600, 0)]
     [InlineData(130, 175, 525, 0)]
     [InlineData(530, 100, 300, 100)]
-    public void Winners_lose_the_same_share_of_their_profits_and_never_their_margin(
+    public void Profitable_traders_lose_the_same_share_of_their_profits_and_never_their_margin(
         double loss, double first, double second, double unpaid)
     {
         var accounts = Open(90, 1000, 3000);
@@ -123,12 +127,14 @@ public class AccountsTests
         Assert.Equal(-unpaid, accounts.TakerBalance.Span[0]);
     }
 
-    /// <summary>A long of ten tokens that owes 900 is worth 850. Winners who have ordered six to be closed have only
-    /// four to offer; they get 90 a token and not 85.</summary>
+    /// <summary>
+    /// A long of ten tokens owes 900 and is worth 850. If the shorts already have six tokens on order, only four can be
+    /// matched. These close at 90 instead of 85.
+    /// </summary>
     [Theory]
     [InlineData(0, 1)]
     [InlineData(6, 0.4)]
-    public void Bankrupt_positions_are_closed_at_the_price_at_which_they_owe_nothing(double ordered, double share)
+    public void Bankrupt_positions_are_closed_at_their_bankruptcy_price(double ordered, double share)
     {
         var accounts = Open(85, 1000);
         accounts.Ordered.Row(1).Fill(ordered);
@@ -141,9 +147,9 @@ public class AccountsTests
         Assert.Equal(850 * share, accounts.AdlNotional.Span[0], 1e-9);
     }
 
-    /// <summary>At 80 a long lacks 100, of which the reserve has 30.</summary>
+    /// <summary>At 80 the long has a deficit of 100, of which the reserve covers 30.</summary>
     [Fact]
-    public void What_open_positions_lack_at_the_end_is_borne_like_any_loss()
+    public void The_final_deficit_of_open_positions_goes_through_the_loss_waterfall()
     {
         var accounts = Open(80, 1000);
         Vec reserve = 30;
@@ -152,8 +158,7 @@ public class AccountsTests
         Assert.Equal((100, 70), (accounts.Waterfall.BadDebt.Span[0], accounts.SocialisedLoss.Span[0]));
     }
 
-    /// <summary>Longs and shorts of some values, opened at 100 with a margin of a tenth; the price has changed
-    /// since.</summary>
+    /// <summary>Opens longs and shorts of the given values at 100 with 10 % margin, then moves the price.</summary>
     private static Accounts Open(double price, params double[] values)
     {
         var accounts = new Accounts(values.Length);

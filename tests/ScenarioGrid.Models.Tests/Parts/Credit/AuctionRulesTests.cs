@@ -7,12 +7,12 @@ public class AuctionRulesTests
 {
     // C13.
     [Fact]
-    public void A_stair_falls_step_by_step() => ReferenceCases.Check("C13",
+    public void The_stair_step_price_falls_in_discrete_steps() => ReferenceCases.Check("C13",
         [.. new double[] { 89, 90, 900, 2400 }.Select(t => At(AuctionPrice.Stair, 2400, t))]);
 
     // C14: two bids on the same auction.
     [Fact]
-    public void A_bid_pays_the_tab_or_takes_what_it_wants()
+    public void A_bid_is_limited_by_the_tab_or_by_the_requested_amount()
     {
         var (taken, paid, _, lot) = Take(25, 5);
         var (taken2, paid2, tab2, lot2) = Take(11, 5);
@@ -21,7 +21,7 @@ public class AuctionRulesTests
 
     // C15.
     [Fact]
-    public void A_later_bid_pays_the_fallen_price()
+    public void A_later_bid_pays_a_lower_price()
     {
         var (_, _, tab, _) = Take(10, 5);
         var price = AuctionRules.PriceAt(AuctionPrice.Exponential, 5, 30, 0.99, 1, 3600)[0];
@@ -30,11 +30,11 @@ public class AuctionRulesTests
 
     // C16.
     [Fact]
-    public void A_line_ends_at_nothing() => ReferenceCases.Check("C16",
+    public void The_linear_price_ends_at_zero() => ReferenceCases.Check("C16",
         [.. new double[] { 360, 720, 3600 }.Select(t => At(AuctionPrice.Linear, 1000, t))]);
 
     [Fact]
-    public void Nothing_is_made_or_lost_by_a_bid_and_no_dust_is_left() =>
+    public void A_bid_conserves_value_and_leaves_no_dust() =>
         Gen.Select(Gen.Double[1.0, 1e6], Gen.Double[1.0, 1e4], Gen.Double[0.0, 2e4], Gen.Double[0.1, 1e3],
             Gen.Double[0.0, 1e5]).Sample((tab, lot, amount, price, dust) =>
         {
@@ -47,15 +47,16 @@ public class AuctionRulesTests
             Assert.True(tabs[0] <= 0 || tabs[0] >= dust * (1 - 1e-12) || lots[0] <= 0 || taken[0] <= 0);
         });
 
-    // A lot of 50 that the runner-up values at 100 a token, and a step of 5 %: a tab above 5000 is not raised, one
-    // below is, and the winner asks for beg times what the runner-up would take, 1.05 4000 / 100, if the lot has it.
+    // The runner-up values a lot of 50 at 100 per token, and the bid step is 5 %. Only a tab below 5000 is raised in
+    // full. The winner then takes 1.05 times the runner-up's amount (1.05 * 4000 / 100), up to the whole lot.
     [Theory]
     [InlineData(6000, 1.05, 50, 4761.904761904762)]
     [InlineData(4900, 1.05, 50, 4900)]
     [InlineData(4000, 1.05, 42, 4000)]
     [InlineData(6000, 1, 50, 5000)]
     [InlineData(4000, 1, 40, 4000)]
-    public void The_winner_stops_where_the_runner_up_has_no_answer(double tab, double step, double taken, double paid)
+    public void The_winner_stops_when_the_runner_up_can_no_longer_outbid(
+        double tab, double step, double taken, double paid)
     {
         var end = AuctionRules.Settle(tab, 50, 100, step);
         Assert.Equal(taken, end.Taken[0], 1e-12);
@@ -63,7 +64,7 @@ public class AuctionRulesTests
     }
 
     [Fact]
-    public void The_runner_up_can_neither_raise_the_bid_nor_ask_for_less() =>
+    public void The_runner_up_can_neither_raise_the_bid_nor_accept_a_smaller_lot() =>
         Gen.Select(Gen.Double[1.0, 1e5], Gen.Double[1.0, 1e3], Gen.Double[1.0, 1e3], Gen.Double[1.0, 2])
             .Sample((tab, lot, value, step) =>
             {
@@ -77,7 +78,7 @@ public class AuctionRulesTests
             });
 
     [Fact]
-    public void A_lot_worth_nothing_goes_to_nobody() =>
+    public void A_worthless_lot_is_not_sold() =>
         Assert.Equal((0.0, 0.0), (AuctionRules.Settle(100, 5, 0, 1.05).Taken[0],
             AuctionRules.Settle(100, 5, 0, 1.05).Paid[0]));
 

@@ -11,7 +11,7 @@ public class AuctionsTests
     [Theory]
     [InlineData(AuctionKind.Flip)]
     [InlineData(AuctionKind.Clip)]
-    public void What_is_barked_is_raised_lost_or_still_in_auction(AuctionKind auction) =>
+    public void Liquidated_debt_is_recovered_or_lost_or_still_in_auction(AuctionKind auction) =>
         Gen.Select(Gen.Double[0.2, 1.2], Gen.Double[0.05, 0.5], Gen.Double[0.5, 8], Gen.Double[6.0, 9])
             .Sample((depth, frequency, bidders, pool) =>
             {
@@ -28,7 +28,7 @@ public class AuctionsTests
             }, iter: 40);
 
     [Fact]
-    public void Everybody_bidding_raises_the_tab_and_returns_the_rest()
+    public void Competitive_bidding_raises_the_tab_and_returns_the_remaining_collateral()
     {
         var lending = new MakerLending(Flip.With(new { Bidders = 1000, BidMargin = 0 }));
         var rig = new LendingRig(lending, poolQuote: 1e13);
@@ -47,7 +47,7 @@ public class AuctionsTests
     }
 
     [Fact]
-    public void Nobody_bidding_leaves_the_lots_where_they_are()
+    public void Lots_stay_open_without_bidders()
     {
         var lending = new MakerLending(Flip.With(new { Bidders = 0 }));
         var rig = new LendingRig(lending);
@@ -60,9 +60,9 @@ public class AuctionsTests
         Assert.Equal(0, lending.Recovered.Span[0]);
     }
 
-    // At half the price the lots are worth less than the tab, so a step of 5 % costs the protocol 1 - 1/1.05.
+    // At half the price the lots are worth less than the tab, so a bid step of 5 % costs the protocol 1 - 1/1.05.
     [Fact]
-    public void A_step_between_bids_is_what_the_winner_saves()
+    public void The_bid_step_reduces_the_price_that_the_winner_pays()
     {
         double Raised(double step)
         {
@@ -82,10 +82,10 @@ public class AuctionsTests
         Assert.Equal(Raised(0) / 1.05, Raised(0.05), 1e-9 * Raised(0));
     }
 
-    // 100 s ticks, bids counted every 600 s: a lot may be sold at 600, 1200 and 1800 s, after which it has to be
-    // started again.
+    // Ticks last 100 s and bids are evaluated every 600 s. A lot can sell at 600, 1200 and 1800 s, and must then be
+    // restarted.
     [Fact]
-    public void A_lot_without_bids_in_time_is_started_again_by_a_keeper_who_pays_the_gas()
+    public void An_expired_auction_is_restarted_by_a_keeper_that_pays_the_gas()
     {
         var lending = new MakerLending(Flip.With(new { Bidders = 0, AuctionTime = 1800 }));
         var rig = new LendingRig(lending, seconds: 100);
@@ -105,7 +105,7 @@ public class AuctionsTests
     }
 
     [Fact]
-    public void A_lot_whose_time_is_over_is_not_sold_before_a_keeper_starts_it_again()
+    public void An_expired_lot_is_not_sold_until_a_keeper_restarts_the_auction()
     {
         var lending = new MakerLending(Flip.With(new { Bidders = 1000, AuctionTime = 1800 }));
         var rig = new LendingRig(lending, seconds: 100);
@@ -113,7 +113,7 @@ public class AuctionsTests
         rig.Step(_ => 190);
         rig.Step(_ => 190);
 
-        // Nobody can bid for an hour, and afterwards nobody is there to start what has run out.
+        // Bidding is impossible for an hour. Afterwards the gateway blocks the keepers that would restart the auctions.
         rig.Set(rig.Lending.Liquidators.Sales.IsUp, 0);
         for (var tick = 0; tick < 36; tick++)
         {
@@ -138,9 +138,9 @@ public class AuctionsTests
     }
 
     [Fact]
-    public void The_share_of_free_lots_is_that_of_the_closed_form()
+    public void The_zero_bid_share_matches_the_closed_form()
     {
-        // 256 paths with hundreds of lots each: a standard error well below a percent.
+        // With 256 paths of hundreds of lots each, the standard error is well below 1 %.
         var lending = new MakerLending(Flip.With(new { Bidders = 2.5, KeeperCapital = 1e12 }));
         var rig = new LendingRig(lending, poolQuote: 1e13, paths: 256);
         rig.Set(rig.Lending.Liquidators.Keepers.Inclusion, 1);
@@ -156,7 +156,7 @@ public class AuctionsTests
     }
 
     [Fact]
-    public void A_dutch_auction_sells_where_the_price_meets_the_market()
+    public void A_dutch_auction_sells_when_its_price_reaches_the_market_price()
     {
         var lending = new MakerLending(Clip.With(new { StepTime = 90, Hole = 1e12 }));
         var rig = new LendingRig(lending, poolQuote: 1e13, seconds: 90);
@@ -167,12 +167,12 @@ public class AuctionsTests
             rig.Step(_ => 180);
         }
 
-        // 1.2 0.99^n is below 0.997 / 1.0015 for the first time at n = 19; the tick of the bark counts.
+        // 1.2 * 0.99^n first falls below 0.997 / 1.0015 at n = 19. The tick of the liquidation adds one.
         Assert.Equal(20, ticks);
     }
 
     [Fact]
-    public void An_auction_without_takers_starts_again_for_a_reward()
+    public void An_auction_without_buyers_is_restarted_for_a_reward()
     {
         var lending = new MakerLending(Clip.With(new { Cusp = 0.9, KeeperMargin = 0.2 }));
         var rig = new LendingRig(lending);
@@ -186,10 +186,12 @@ public class AuctionsTests
         Assert.True(rig.KeeperProfit > 0);
     }
 
-    /// <summary>100 tokens in each of the 16 batches, of which the tenth is the youngest: 300 more make it four times
-    /// as large and a quarter as old.</summary>
+    /// <summary>
+    /// Each of the 16 batches holds 100 tokens, and the tenth is the most recent. Adding 300 tokens makes it four times
+    /// as large and a quarter as old.
+    /// </summary>
     [Fact]
-    public void New_lots_have_a_batch_of_their_own_until_all_are_in_use_and_then_join_the_youngest()
+    public void New_lots_join_the_most_recent_batch_once_all_batches_are_in_use()
     {
         var (auctions, loans) = Start(AuctionKind.Flip);
         for (var slot = 0; slot < 16; slot++)
@@ -213,9 +215,9 @@ public class AuctionsTests
         Assert.Equal(1900, auctions.AuctionCollateral.Span[0]);
     }
 
-    /// <summary>Three vaults at 300 and a thousandth of a tab of 113,000.</summary>
+    /// <summary>The reward is 300 for each of three vaults, plus 0.1 % of a tab of 113,000.</summary>
     [Fact]
-    public void Whoever_starts_a_dutch_auction_is_paid_out_of_the_reserve()
+    public void The_keeper_that_starts_a_dutch_auction_is_paid_from_the_reserve()
     {
         var (auctions, loans) = Start(AuctionKind.Clip);
         auctions.Put(loans, new Desk { Seized = 700, Absorbed = 100e3, Positions = 3, Price = 200 }, 0.13, 0);
@@ -227,7 +229,7 @@ public class AuctionsTests
     [InlineData(200, 0)]
     [InlineData(100, 5e3)]
     [InlineData(0, 15e3)]
-    public void What_lots_in_auction_lack_is_their_debt_above_their_value(double price, double loss)
+    public void The_loss_on_open_auctions_is_their_debt_in_excess_of_their_value(double price, double loss)
     {
         var (auctions, loans) = Start(AuctionKind.Flip);
         auctions.Put(loans, new Desk { Seized = 100, Absorbed = 15e3, Price = 200 }, 0.13, 0);

@@ -19,7 +19,7 @@ public class BorrowersTests
     [InlineData(BorrowerPolicy.TopUp)]
     [InlineData(BorrowerPolicy.Repay)]
     [InlineData(BorrowerPolicy.Band)]
-    public void Borrowers_with_money_move_to_their_target(BorrowerPolicy policy)
+    public void Borrowers_with_enough_cash_restore_their_target_health(BorrowerPolicy policy)
     {
         var parameters = Fixed.With(new
         {
@@ -37,7 +37,7 @@ public class BorrowersTests
     }
 
     [Fact]
-    public void A_bot_borrows_when_the_price_has_risen_far()
+    public void A_bot_borrows_more_after_a_large_price_rise()
     {
         var parameters = Fixed.With(new
         {
@@ -53,7 +53,7 @@ public class BorrowersTests
     }
 
     [Fact]
-    public void Passive_or_inattentive_borrowers_do_nothing()
+    public void Passive_or_unresponsive_borrowers_do_nothing()
     {
         foreach (var parameters in new[] { Fixed, Fixed.With(new { Policy = BorrowerPolicy.TopUp, Attentive = 0 }) })
         {
@@ -64,7 +64,7 @@ public class BorrowersTests
     }
 
     [Fact]
-    public void Penalties_count_as_saved_when_the_price_comes_to_where_they_would_have_fallen_due()
+    public void Penalties_count_as_saved_when_the_price_reaches_the_original_liquidation_price()
     {
         var attentive = Deep.With(new
         {
@@ -81,7 +81,7 @@ public class BorrowersTests
         rig.Step(_ => 185);
         rig.Step(_ => 185);
 
-        // Half of the debt at 5 %: what a liquidation would have taken.
+        // A liquidation would have charged 5 % on half of the debt.
         Assert.True(rig.Lending.Borrowers.PenaltySaved.Span[0] >= acted);
         Assert.Equal(0, rig.Total[0]);
     }
@@ -102,14 +102,14 @@ public class BorrowersTests
         Assert.Equal(40e6, whales.Total[0], 100.0);
         Assert.Equal(0, many.Total[0]);
 
-        // Two gas bills of 350k gas at 20 gwei and 200 dollars, besides the flash fee.
+        // Keepers pay the flash-loan fee and two transactions of 350k gas at 20 gwei and 200 dollars.
         Assert.Equal(whales.Total[0] * 1.0005 + 2 * 350_000 * 20e-9 * 200, whales.Lending.Liquidators.Spent.Span[0],
             50.0);
     }
 
-    /// <summary>Ratios run from a headroom of 2 % over 1 / 0.8 to 6, evenly in their logs.</summary>
+    /// <summary>The ratios are log-spaced from 2 % above 1 / 0.8 up to 6.</summary>
     [Fact]
-    public void Cohorts_start_between_the_threshold_and_the_highest_ratio_and_owe_all_of_the_debt()
+    public void Initial_cohorts_span_the_range_of_ratios_and_sum_to_the_total_debt()
     {
         var borrowers = Start(new() { Cohorts = new(10), Debt = new(5e6) });
         double[] debts = [.. Enumerable.Range(0, 10).Select(row => borrowers.CohortDebt.Row(row)[0])];
@@ -124,16 +124,16 @@ public class BorrowersTests
         Assert.Equal(debts.Zip(ratios, (debt, ratio) => debt * ratio / 200).Sum(), borrowers.Collateral.Span[0], 1e-6);
     }
 
-    /// <summary>On each path by itself; a third of the cohorts owes nothing any more.</summary>
+    /// <summary>Each path is sorted independently. About a third of the cohorts have no debt.</summary>
     [Fact]
-    public void Sorting_puts_the_weakest_first_and_those_without_debt_last_and_loses_nobody() =>
+    public void Sorting_orders_all_cohorts_by_ratio_with_debt_free_cohorts_last() =>
         Gen.Select(Gen.Double[1, 100].Array[48], Gen.Double[-50, 100].Array[48]).Sample((collateral, debts) =>
         {
             var borrowers = Start(new() { Cohorts = new(6) });
             collateral.CopyTo(borrowers.CohortCollateral.AllRows);
             debts.Select(debt => Math.Max(debt, 0)).ToArray().CopyTo(borrowers.CohortDebt.AllRows);
             debts.CopyTo(borrowers.CohortCash.AllRows);
-            var before = Enumerable.Range(0, 8).Select(path => Book(borrowers, path)).ToArray();
+            var before = Enumerable.Range(0, 8).Select(path => ReadCohorts(borrowers, path)).ToArray();
             for (var i = 0; i < borrowers.CohortDebt.Vectors; i++)
             {
                 borrowers.Sort(i);
@@ -141,48 +141,51 @@ public class BorrowersTests
 
             for (var path = 0; path < 8; path++)
             {
-                var after = Book(borrowers, path);
+                var after = ReadCohorts(borrowers, path);
                 Assert.Equal(before[path].Order(), after.Order());
                 double[] ratios = [.. after.Select(q => q.Debt > 0 ? q.Collateral / q.Debt : double.MaxValue)];
                 Assert.All(ratios.Zip(ratios.Skip(1)), q => Assert.True(q.First <= q.Second * (1 + 1e-15)));
             }
         });
 
-    /// <summary>10 tokens for a debt of 800 fail at 100, and an owner who watches acts at 105. Where the first has no
-    /// cash the next one counts, with 10 tokens for 780.</summary>
+    /// <summary>
+    /// A debt of 800 on 10 tokens is liquidatable at 100, and a responsive borrower acts at 105. If the first cohort
+    /// has no cash, the second one, with a debt of 780, sets the trigger.
+    /// </summary>
     [Theory]
     [InlineData(BorrowerPolicy.Passive, 1, 100)]
     [InlineData(BorrowerPolicy.TopUp, 1, 105)]
     [InlineData(BorrowerPolicy.TopUp, 0, 102.375)]
-    public void The_trigger_is_the_highest_price_at_which_anybody_has_a_reason_to_act(
+    public void The_trigger_is_the_highest_price_at_which_a_borrower_or_keeper_acts(
         BorrowerPolicy policy, double cash, double price)
     {
-        var borrowers = Two(new() { Cohorts = new(2), Policy = policy, ActHealth = new(1.05) }, 800, 780);
+        var parameters = new Borrowers.Parameters { Cohorts = new(2), Policy = policy, ActHealth = new(1.05) };
+        var borrowers = StartTwoCohorts(parameters, 800, 780);
         borrowers.CohortCash.Row(0).Fill(cash);
         borrowers.CohortCash.Row(1).Fill(1);
         borrowers.Aim(0);
         Assert.Equal(price, borrowers.Trigger.Span[0], 1e-9);
     }
 
-    /// <summary>With interest 880 and 660 are owed for ten tokens each, and 5 are missing elsewhere.</summary>
+    /// <summary>With interest, the cohorts owe 880 and 660 on ten tokens each. The initial loss is 5.</summary>
     [Theory]
     [InlineData(90, 5)]
     [InlineData(70, 185)]
     [InlineData(50, 545)]
-    public void What_positions_lack_is_their_debt_with_interest_above_the_value_of_their_collateral(
-        double price, double missing)
+    public void The_shortfall_is_the_debt_with_interest_in_excess_of_the_collateral_value(
+        double price, double shortfall)
     {
-        var borrowers = Two(new() { Cohorts = new(2) }, 800, 600);
+        var borrowers = StartTwoCohorts(new() { Cohorts = new(2) }, 800, 600);
         borrowers.Index.Span.Fill(1.1);
-        Assert.Equal(missing, borrowers.AddMissing(5, price, 0)[0], 1e-9);
+        Assert.Equal(shortfall, borrowers.AddMissing(5, price, 0)[0], 1e-9);
     }
 
     private static double[] Health(LendingRig rig) =>
         [.. Positions(rig.Lending).Select(x
             => FixedSpreadForms.Health(x.Collateral, rig.Lending.OraclePrice.Span[1], 0.83, x.Debt))];
 
-    /// <summary>Two cohorts with ten tokens each.</summary>
-    private static Borrowers Two(Borrowers.Parameters p, double first, double second)
+    /// <summary>Creates two cohorts with ten tokens each.</summary>
+    private static Borrowers StartTwoCohorts(Borrowers.Parameters p, double first, double second)
     {
         var borrowers = Start(p);
         borrowers.CohortCollateral.AllRows.Fill(10);
@@ -198,7 +201,7 @@ public class BorrowersTests
         return borrowers;
     }
 
-    private static (double Collateral, double Debt, double Cash)[] Book(Borrowers borrowers, int path) =>
+    private static (double Collateral, double Debt, double Cash)[] ReadCohorts(Borrowers borrowers, int path) =>
         [.. Enumerable.Range(0, borrowers.Rows).Select(row => (borrowers.CohortCollateral.Row(row)[path],
             borrowers.CohortDebt.Row(row)[path], borrowers.CohortCash.Row(row)[path]))];
 }

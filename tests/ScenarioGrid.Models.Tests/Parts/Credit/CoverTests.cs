@@ -4,39 +4,41 @@ using ScenarioGrid.Models.Tests.Kernel;
 
 namespace ScenarioGrid.Models.Tests.Parts.Credit;
 
-/// <summary>Somebody pays for what users are short of.</summary>
+/// <summary>Tests of external insurance that pays a protocol's shortfall.</summary>
 public class CoverTests
 {
-    /// <summary>More blocks are undone than a deposit waits for.</summary>
+    /// <summary>The reorganisation is deeper than the number of confirmations that a deposit requires.</summary>
     [Fact]
-    public void A_bridge_whose_hole_is_paid_for_backs_every_claim_again()
+    public void A_bridge_is_fully_backed_again_after_its_shortfall_is_paid()
     {
-        const double Hole = 72_000;
+        const double Loss = 72_000;
         var bridge = new MultisigBridge(new()
         {
             Escrow = new()
             {
                 Inflow = new(50), Outflow = new(0), TransferSize = new(1),
-                Confirmations = new() { SpentTwice = new(Hole) },
+                Confirmations = new() { SpentTwice = new(Loss) },
             },
         });
         var (escrow, harness) = (bridge.Escrow, new Harness(bridge, seconds: 600));
         harness.Set(escrow.ChainIsUp, 1).Set(escrow.Price, 1).Start();
         harness.Set(escrow.Confirmations.ReorgDepth, 200).Set(escrow.Confirmations.BlockInterval, 12).Step();
-        Assert.Equal(Hole, escrow.Cover.Shortfall.Span[0], 1e-3);
+        Assert.Equal(Loss, escrow.Cover.Shortfall.Span[0], 1e-3);
 
-        harness.Set(escrow.Confirmations.ReorgDepth, 0).Set(escrow.Cover.CoverPaid, Hole).Step();
+        harness.Set(escrow.Confirmations.ReorgDepth, 0).Set(escrow.Cover.CoverPaid, Loss).Step();
         Assert.Equal(0, escrow.Cover.Shortfall.Span[0], 1e-3);
         Assert.Equal(1, escrow.Backing.Span[0], 1e-12);
     }
 
-    /// <summary>A third of the claims is backed by nothing; at a race of 30 they are asked for eleven times as
-    /// fast.</summary>
+    /// <summary>
+    /// A third of the claims is unbacked. With a run multiplier of 30 and no cover, withdrawals are eleven times as
+    /// fast.
+    /// </summary>
     [Theory]
     [InlineData(0, 11)]
     [InlineData(50e6, 6)]
     [InlineData(100e6, 1)]
-    public void Who_counts_on_cover_does_not_race(double cover, double times)
+    public void Insurance_cover_reduces_a_run_on_a_bridge(double cover, double times)
     {
         var bridge = new MultisigBridge(new()
         {
@@ -53,10 +55,11 @@ public class CoverTests
         Assert.Equal(times, escrow.Outgoing.Span[0] / 360_000, 0.1);
     }
 
-    /// <summary>Of 1000 that 900 of the fund do not meet, cover pays 60 and then 60 more, of which 20 are too
-    /// much.</summary>
+    /// <summary>
+    /// The fund pays 900 of a loss of 1000. The insurer then pays 60 twice, which is 20 more than needed.
+    /// </summary>
     [Fact]
-    public void A_lender_gets_cash_for_depositors_and_keeps_what_is_too_much()
+    public void A_lender_credits_cover_to_depositors_and_keeps_the_excess_in_its_reserve()
     {
         var pool = new LoanPool(new() { InsuranceStart = new(900), UtilisationStart = new(0.7) },
             new LoanRules(0.8, 0.75, 0.05, RateCurve.Flat(0)), 7000);

@@ -7,16 +7,16 @@ using static ScenarioGrid.Models.Tests.Lending.LendingCases;
 
 namespace ScenarioGrid.Models.Tests.Parts.Credit;
 
-/// <summary>Depositors who leave, run, wait and come back.</summary>
+/// <summary>Tests of deposit turnover, runs and the withdrawal queue.</summary>
 public class DepositorsTests
 {
     private const double Day = 86_400;
 
-    /// <summary>What holders of a pegged token do by default, per year and unit of loss.</summary>
+    /// <summary>Default run speed of the holders of a pegged token, per year and unit of loss.</summary>
     private const double RunSpeed = 4380;
 
-    /// <summary>Borrowers who stay: deposits alone move.</summary>
-    private static readonly CdpLending.Parameters Still = Deep.With(new
+    /// <summary>A market with passive borrowers, in which only deposits change.</summary>
+    private static readonly CdpLending.Parameters FixedDebt = Deep.With(new
     {
         UtilisationStart = 0.5, DepositRunSpeed = RunSpeed, LockInLoss = 0,
     });
@@ -53,7 +53,8 @@ public class DepositorsTests
             }, iter: 60);
 
     [Fact]
-    public void Borrowers_who_take_all_cash_leave_none() => Assert.All(Enumerable.Range(40, 60), percent =>
+    public void Cash_does_not_become_negative_when_borrowers_take_all_of_it() =>
+        Assert.All(Enumerable.Range(40, 60), percent =>
     {
         var p = new CdpLending.Parameters().With(new
         {
@@ -65,52 +66,53 @@ public class DepositorsTests
         Assert.All(rig.Lending.LoanPool.Cash.Span.ToArray(), cash => Assert.InRange(cash, 0, double.PositiveInfinity));
     });
 
-    // Those who leave are paid at par, so the loss per deposit grows while its sum, and with it the run, stays:
-    // dS/dt = -speed uncovered.
+    // Withdrawals are paid at par, so the loss per deposit grows while the total loss stays constant. The outflow is
+    // therefore constant: dS/dt = -speed uncovered.
     [Fact]
     public void A_known_loss_drains_deposits_at_the_speed_of_the_run()
     {
         const double Loss = 0.01;
-        var lending = Run(Still, 24, (lending, _) => Lose(lending, Loss));
+        var lending = Run(FixedDebt, 24, (lending, _) => SetLoss(lending, Loss));
         Assert.Equal(RunSpeed * Loss / 365, Value(lending.Depositors.DepositFlight), 0.01 * RunSpeed * Loss / 365);
         Assert.Equal(0, Value(lending.Depositors.WithdrawalQueue));
     }
 
-    // Anchor lost 16 % of its deposits in two days (14 to 11.77 billion), to the day on which its coin stood at 0.9857.
-    // Nothing is fitted: the speed is that of holders of a pegged token; that the loss grew evenly is an assumption.
+    // Anchor lost 16 % of its deposits (14 to 11.77 billion) in the two days before its coin reached 0.9857. No
+    // parameter is fitted. The speed is the default for a pegged token, and the loss is assumed to grow linearly.
     [Fact]
-    public void A_loss_like_that_of_anchor_drives_out_as_many_depositors()
+    public void A_loss_like_that_of_Anchor_causes_a_similar_outflow()
     {
-        var lending = Run(Still, 48, (lending, tick) => Lose(lending, 0.0143 * tick / 48));
+        var lending = Run(FixedDebt, 48, (lending, tick) => SetLoss(lending, 0.0143 * tick / 48));
         Assert.InRange(Value(lending.Depositors.DepositFlight), 0.08, 0.32);
     }
 
     [Fact]
-    public void What_cannot_be_paid_waits_until_borrowers_repay()
+    public void Withdrawals_are_queued_until_borrowers_repay()
     {
-        var tight = Still.With(new { UtilisationStart = 0.95, RateElasticity = 100, RateElsewhere = 0.04 });
+        var tight = FixedDebt.With(new { UtilisationStart = 0.95, RateElasticity = 100, RateElsewhere = 0.04 });
         double queue = 0, rate = 0;
         var lending = Run(tight, 72, (lending, tick) =>
         {
-            Lose(lending, tick < 24 ? 0.02 : 0);
+            SetLoss(lending, tick < 24 ? 0.02 : 0);
             if (tick == 25)
             {
                 (queue, rate) = (Value(lending.Depositors.WithdrawalQueue), Value(lending.Loans.LoanPool.BorrowRate));
                 Assert.Equal(1, Value(lending.Loans.LoanPool.WithdrawalsBlocked));
             }
         });
-        Assert.True(queue > 0.1 * tight.Loans.Borrowers.Debt, $"{queue} wait");
+        Assert.True(queue > 0.1 * tight.Loans.Borrowers.Debt, $"the queue is {queue}");
 
-        // Aave's curve ends at 79 %, and the dear money is paid back to those who wait.
+        // Aave's curve peaks at 79 %. Borrowers repay at that rate, and the cash goes to the queue.
         Assert.Equal(0.79, rate, 0.01);
         Assert.True(Value(lending.Depositors.WithdrawalQueue) < 0.8 * queue,
-            $"{Value(lending.Depositors.WithdrawalQueue)} wait in the end");
+            $"the final queue is {Value(lending.Depositors.WithdrawalQueue)}");
     }
 
     [Fact]
-    public void In_a_calm_market_as_many_depositors_come_as_leave()
+    public void Deposits_equal_withdrawals_in_a_calm_market()
     {
-        var lending = Run(Still.With(new { DepositRunSpeed = 0, DepositTurnover = 12 }), 24 * 30, (_, _) => { });
+        var p = FixedDebt.With(new { DepositRunSpeed = 0, DepositTurnover = 12 });
+        var lending = Run(p, 24 * 30, (_, _) => { });
         Assert.Equal(0, Value(lending.Depositors.DepositFlight), 0.002);
         Assert.True(Value(lending.Depositors.Withdrawn) > 0);
     }
@@ -118,39 +120,39 @@ public class DepositorsTests
     [Fact]
     public void After_a_run_the_supply_rate_brings_depositors_back()
     {
-        var p = Still.With(new { DepositTurnover = 12 });
-        var after = Run(p, 24, (lending, tick) => Lose(lending, tick < 24 ? 0.02 : 0));
-        var later = Run(p, 24 * 30, (lending, tick) => Lose(lending, tick < 24 ? 0.02 : 0));
+        var p = FixedDebt.With(new { DepositTurnover = 12 });
+        var after = Run(p, 24, (lending, tick) => SetLoss(lending, tick < 24 ? 0.02 : 0));
+        var later = Run(p, 24 * 30, (lending, tick) => SetLoss(lending, tick < 24 ? 0.02 : 0));
         Assert.True(Value(after.Depositors.DepositFlight) > 0.2);
         Assert.True(Value(later.Depositors.DepositFlight) < 0.5 * Value(after.Depositors.DepositFlight));
     }
 
     [Fact]
-    public void Money_that_may_be_locked_in_makes_depositors_run_before_any_loss()
+    public void High_utilisation_causes_a_run_before_any_loss()
     {
         double Flight(double utilisation) => Value(Run(
-            Still.With(new { UtilisationStart = utilisation, LockInLoss = 0.02 }), 24, (_, _) => { })
+            FixedDebt.With(new { UtilisationStart = utilisation, LockInLoss = 0.02 }), 24, (_, _) => { })
             .Depositors.DepositFlight);
         Assert.Equal(0, Flight(0.85), 1e-12);
         Assert.True(Flight(0.95) > 0.01);
     }
 
     [Fact]
-    public void Depositors_run_from_loans_under_water_before_a_keeper_has_touched_them()
+    public void Depositors_run_on_unrealised_bad_debt_before_any_liquidation()
     {
-        var lending = Run(Still, 24, (lending, _) => lending.Loans.Liquidators.Keepers.Inclusion.Span.Clear(),
+        var lending = Run(FixedDebt, 24, (lending, _) => lending.Loans.Liquidators.Keepers.Inclusion.Span.Clear(),
             price: 70);
         Assert.Equal(0, Value(lending.Loans.LoanPool.BadDebtRealised));
         Assert.True(Value(lending.Depositors.DepositFlight) > 0.2,
-            $"{Value(lending.Depositors.DepositFlight)} is gone");
+            $"the withdrawn share is {Value(lending.Depositors.DepositFlight)}");
     }
 
     [Fact]
-    public void Nobody_is_paid_while_the_chain_is_down()
+    public void No_withdrawal_is_paid_while_the_chain_is_down()
     {
-        var lending = Run(Still, 24, (lending, _) =>
+        var lending = Run(FixedDebt, 24, (lending, _) =>
         {
-            Lose(lending, 0.01);
+            SetLoss(lending, 0.01);
             lending.Loans.Liquidators.Keepers.ChainIsUp.Span.Clear();
         });
         Assert.Equal(0, Value(lending.Depositors.DepositFlight));
@@ -159,8 +161,8 @@ public class DepositorsTests
 
     private static double Value(Lane lane) => lane.Span[0];
 
-    /// <summary>Bad debt over the deposits of the start, known at once.</summary>
-    private static void Lose(CdpLending lending, double share)
+    /// <summary>Sets the known bad debt as a share of the initial deposits.</summary>
+    private static void SetLoss(CdpLending lending, double share)
         => lending.Loans.LoanPool.Uncovered.Span.Fill(share * 200e6);
 
     private static CdpLending Run(

@@ -7,7 +7,7 @@ public class FixedSpreadTests
 {
     // C7.
     [Fact]
-    public void A_healthy_liquidation_moves_what_Aave_moves()
+    public void An_ordinary_liquidation_matches_the_amounts_of_Aave()
     {
         var health = FixedSpreadForms.Health(10, 1700, 0.825, 14_300);
         var closeFactor = FixedSpreadForms.CloseFactor(health, 0.5, 1, 0.95);
@@ -17,7 +17,7 @@ public class FixedSpreadTests
         Assert.Equal(0, seizure.BadDebt);
     }
 
-    // C8: the same position is solvent by 200 but worth less than b times its debt.
+    // C8: the same position has an equity of 200, but its collateral is worth less than b times its debt.
     [Fact]
     public void A_solvent_position_below_the_bonus_leaves_bad_debt()
     {
@@ -47,7 +47,7 @@ public class FixedSpreadTests
     }
 
     [Fact]
-    public void What_is_seized_is_repaid_with_bonus_or_lost() =>
+    public void Seized_collateral_equals_the_repayment_plus_the_bonus() =>
         Gen.Select(Gen.Double[0.1, 100], Gen.Double[0.5, 1.5], Gen.Double[0.05, 1], Gen.Double[1.0, 1.25])
             .Sample((collateral, ratio, closeFactor, bonus) =>
             {
@@ -72,7 +72,7 @@ public class FixedSpreadTests
 
     // C12.
     [Fact]
-    public void A_bot_repays_what_reaches_its_ratio()
+    public void A_bot_repays_enough_to_reach_its_target_ratio()
     {
         var repaid = FixedSpread.RebalanceDown(20_000, 12_500, 1.7, 0.003)[0];
         ReferenceCases.Check("C12", repaid);
@@ -80,14 +80,14 @@ public class FixedSpreadTests
     }
 
     [Fact]
-    public void A_bot_borrows_what_reaches_its_ratio()
+    public void A_bot_borrows_enough_to_reach_its_target_ratio()
     {
         var borrowed = FixedSpread.RebalanceUp(new(20_000), new(5_000), 1.7, 0.003)[0];
         Assert.Equal(1.7, (20_000 + borrowed * 0.997) / (5_000 + borrowed), 1e-12);
     }
 
     [Fact]
-    public void A_dynamic_bonus_never_takes_more_than_the_position_has() =>
+    public void A_dynamic_bonus_never_exceeds_the_equity_of_the_position() =>
         Gen.Select(Gen.Double[0.5, 2], Gen.Double[1.0, 1.25], Gen.Double[0.0, 1]).Sample((ratio, bonus, slope) =>
         {
             var dynamic = FixedSpread.DynamicBonus(new(ratio), bonus, slope)[0];
@@ -95,10 +95,12 @@ public class FixedSpreadTests
             Assert.True(ratio < 1 || dynamic <= ratio + 1e-15);
         });
 
-    /// <summary>At a bonus of 5 % and a fee of 0.3 %, 2000 a token sell while the venue pays above 1910.49.</summary>
+    /// <summary>
+    /// With an oracle price of 2000, a 5 % bonus and a 0.3 % fee, selling is profitable above a spot price of 1910.49.
+    /// </summary>
     [Theory]
     [InlineData(1911, true)]
     [InlineData(1910, false)]
-    public void Nothing_is_sold_into_a_pool_that_pays_less_than_it_costs(double spot, bool pays) =>
+    public void Nothing_is_sold_when_the_pool_price_is_below_break_even(double spot, bool pays) =>
         Assert.Equal(pays, FixedSpread.SellableAtProfit(2000, 1.05, 1000, 1000 * spot, 0.997)[0] > 0);
 }

@@ -8,7 +8,7 @@ namespace ScenarioGrid.Models.Tests.Parts.Credit;
 public class KeepersTests
 {
     [Fact]
-    public void Keepers_answer_as_often_as_their_latency_and_the_chain_say()
+    public void Keepers_act_with_the_probability_given_by_latency_and_block_inclusion()
     {
         const int Paths = 4096;
         var rig = new LendingRig(
@@ -18,21 +18,24 @@ public class KeepersTests
         rig.Set(rig.Lending.Liquidators.Keepers.Blocks, 2);
         rig.Step(_ => 190);
         rig.Step(_ => 190);
-        var chance = (1 - Math.Exp(-12 / 600.0)) * (1 - 0.7 * 0.7);
+        var probability = (1 - Math.Exp(-12 / 600.0)) * (1 - 0.7 * 0.7);
         var share = rig.Total.Count(x => x > 0) / (double)Paths;
-        Assert.InRange(share, chance - 4 * Math.Sqrt(chance / Paths), chance + 4 * Math.Sqrt(chance / Paths));
+        var tolerance = 4 * Math.Sqrt(probability / Paths);
+        Assert.InRange(share, probability - tolerance, probability + tolerance);
     }
 
-    /// <summary>10 s of their own and 20 s of the gateway: after 30 s all but 1/e have reacted.</summary>
+    /// <summary>
+    /// With a latency of 10 s and a gateway delay of 20 s, a share of 1 - 1/e has reacted after 30 s.
+    /// </summary>
     [Theory]
     [InlineData(10, 20, 30, 0.6321205588285577)]
     [InlineData(10, 0, 30, 0.950212931632136)]
     [InlineData(0, 0, 30, 1)]
     [InlineData(10, 20, 0, 0)]
-    public void Keepers_are_as_slow_as_they_and_their_gateway_are_together(
-        double own, double gateway, double seconds, double share)
+    public void The_reaction_time_is_the_sum_of_keeper_latency_and_gateway_delay(
+        double latency, double gateway, double seconds, double share)
     {
-        var (keepers, harness) = Make(own);
+        var (keepers, harness) = Create(latency);
         harness.Set(keepers.GatewayDelay, gateway);
         Assert.Equal(share, keepers.Reacting(seconds, 0)[0], 1e-15);
     }
@@ -43,18 +46,18 @@ public class KeepersTests
     [InlineData(0.3, 2, 0.51)]
     [InlineData(1, 2, 1)]
     [InlineData(1.5, 2, 1)]
-    public void A_bid_has_its_chance_in_every_block(double inclusion, double blocks, double chance)
+    public void A_bid_can_be_included_independently_in_each_block(double inclusion, double blocks, double probability)
     {
-        var (keepers, harness) = Make();
+        var (keepers, harness) = Create();
         harness.Set(keepers.Inclusion, inclusion);
-        Assert.Equal(chance, keepers.Included(blocks, 0)[0], 1e-15);
+        Assert.Equal(probability, keepers.Included(blocks, 0)[0], 1e-15);
     }
 
-    /// <summary>350,000 gas at 20 gwei are 0.007 tokens of 2000 dollars.</summary>
+    /// <summary>350,000 gas at 20 gwei costs 0.007 tokens, each worth 2000 dollars.</summary>
     [Fact]
     public void A_liquidation_costs_its_gas()
     {
-        var (keepers, harness) = Make();
+        var (keepers, harness) = Create();
         harness.Set(keepers.GasBill.GasPrice, 20).Set(keepers.GasBill.NativePrice, 2000);
         Assert.Equal(14, keepers.Cost(0)[0], 1e-12);
     }
@@ -63,14 +66,14 @@ public class KeepersTests
     [InlineData(1, 0, true)]
     [InlineData(0, 0, false)]
     [InlineData(1, 1, false)]
-    public void Nothing_reaches_a_protocol_that_is_paused_or_whose_chain_is_down(double up, double halted, bool isOpen)
+    public void A_protocol_is_closed_while_it_is_paused_or_its_chain_is_down(double up, double halted, bool isOpen)
     {
-        var (keepers, harness) = Make();
+        var (keepers, harness) = Create();
         harness.Set(keepers.ChainIsUp, up).Set(keepers.Halted, halted);
         Assert.Equal(isOpen, keepers.IsOpen(0).All);
     }
 
-    private static (Keepers Keepers, Harness Harness) Make(double latency = 12)
+    private static (Keepers Keepers, Harness Harness) Create(double latency = 12)
     {
         var keepers = new Keepers(new() { KeeperLatency = new(latency) }, "gateway.delay");
         return (keepers, keepers.Hold());

@@ -18,7 +18,7 @@ public class LenderTests
     }
 
     [Fact]
-    public void Attackers_share_what_is_granted_by_what_they_asked_for()
+    public void Attackers_share_the_granted_amount_in_proportion_to_their_requests()
     {
         var lender = new Lender();
         lender.Hold().Set(lender.Granted, 400).Set(lender.AllAsked, 800);

@@ -5,11 +5,11 @@ using static ScenarioGrid.Models.Tests.Lending.LendingCases;
 
 namespace ScenarioGrid.Models.Tests.Parts.Credit;
 
-/// <summary>What keeps keepers away, and positions that are not like the others.</summary>
+/// <summary>Tests of the obstacles that keepers face, and of false liquidations and attackers' loans.</summary>
 public class LiquidatorsTests
 {
     [Fact]
-    public void Keepers_who_do_not_adapt_their_gas_stay_out_when_it_is_dear()
+    public void Keepers_with_static_bids_are_excluded_when_gas_is_expensive()
     {
         const int Paths = 4096;
         var p = Deep.With(new { GasPolicy = KeeperGas.Static, Cohorts = 2, RatioHeadroom = 1.001 });
@@ -19,14 +19,15 @@ public class LiquidatorsTests
         rig.Step(_ => 190);
         rig.Step(_ => 190);
 
-        // Bids at three times 20 gwei against 120, spread 1; one tick moves the mean by 12 s of a month.
-        var chance = 0.2441083;
+        // Bids are three times 20 gwei with a spread of 1, against a price of 120. One tick of 12 s barely moves the
+        // monthly mean.
+        var probability = 0.2441083;
         Assert.InRange(rig.Total.Count(x => x > 0) / (double)Paths,
-            chance - 4 * Math.Sqrt(chance / Paths), chance + 4 * Math.Sqrt(chance / Paths));
+            probability - 4 * Math.Sqrt(probability / Paths), probability + 4 * Math.Sqrt(probability / Paths));
     }
 
     [Fact]
-    public void Keepers_who_bid_by_the_rule_of_the_chain_get_in_as_often_as_it_says()
+    public void Keepers_that_use_the_chain_rule_are_included_with_its_probability()
     {
         const int Paths = 4096;
         var p = Deep.With(new { GasPolicy = KeeperGas.ChainRule, Cohorts = 2, RatioHeadroom = 1.001 });
@@ -39,7 +40,7 @@ public class LiquidatorsTests
     }
 
     [Fact]
-    public void Liquidations_bid_for_the_blocks_that_keepers_need()
+    public void Liquidations_use_gas_and_raise_the_gas_loop_gain()
     {
         var p = Deep.With(new { GasPolicy = KeeperGas.ChainRule, RatioHeadroom = 1.001 });
         var rig = new LendingRig(p, seconds: 12);
@@ -52,13 +53,13 @@ public class LiquidatorsTests
             Assert.Equal(rig.Lending.Liquidated.Span[path] > 0, rig.Lending.Liquidators.Keepers.GasUsed.Span[path] > 0);
         }
 
-        // Half of the bids get in: the density there is 0.3989, over a half.
+        // Half of the bids are included, so the elasticity is the normal density 0.3989 divided by 0.5.
         Assert.Equal(0.8 * 0.3989422804014327 / 0.5 / p.Loans.Liquidators.BidSpread,
             rig.Lending.Liquidators.GasGain.Span[0], 1e-9);
     }
 
     [Fact]
-    public void A_loan_on_a_late_price_gains_from_where_it_exceeds_what_was_pledged()
+    public void A_lagging_oracle_makes_borrowing_and_defaulting_profitable()
     {
         var rig = new LendingRig(Deep, lagTicks: 3);
         Assert.Equal(0, rig.Lending.CollateralMeasures.MispricingGain.Span[0]);
@@ -80,16 +81,16 @@ public class LiquidatorsTests
         rig.Set(rig.Lending.Liquidators.GatewayRejects, 0.4);
         rig.Step(_ => 190);
         rig.Step(_ => 190);
-        var chance = (1 - Math.Exp(-12 / 30.0)) * 0.6;
+        var probability = (1 - Math.Exp(-12 / 30.0)) * 0.6;
         Assert.InRange(rig.Total.Count(x => x > 0) / (double)Paths,
-            chance - 4 * Math.Sqrt(chance / Paths), chance + 4 * Math.Sqrt(chance / Paths));
+            probability - 4 * Math.Sqrt(probability / Paths), probability + 4 * Math.Sqrt(probability / Paths));
     }
 
-    // A router that gets rid of 100,000 dollars a tick, and keepers who could repay millions.
+    // The router sells 100,000 dollars per tick, while keepers have the capital to repay millions.
     [Theory]
     [InlineData(1)]
     [InlineData(2)]
-    public void Keepers_are_paid_for_what_is_sold_and_their_money_stays_in_the_rest(double latency)
+    public void Keeper_capital_stays_tied_up_in_unsold_collateral(double latency)
     {
         var p = Deep.With(new { KeeperCapital = 2e6, RatioHeadroom = 1.001 });
         var rig = new LendingRig(p, poolQuote: 1e9, latency: latency) { Capacity = 500 };
@@ -111,7 +112,7 @@ public class LiquidatorsTests
     [Theory]
     [InlineData(0.97, 1)]
     [InlineData(1, 0)]
-    public void Liquidations_at_a_price_that_the_market_does_not_know_are_false(double oracle, double share)
+    public void Liquidations_caused_by_an_oracle_error_count_as_false(double oracle, double share)
     {
         var rig = new LendingRig(Deep.With(new { RatioHeadroom = 1.001 }), poolQuote: 1e12);
         rig.Set(rig.Lending.Valuation.OracleError, Math.Log(oracle));
@@ -122,7 +123,7 @@ public class LiquidatorsTests
     }
 
     [Fact]
-    public void What_attackers_leave_behind_is_told_apart_from_what_borrowers_do()
+    public void Bad_debt_from_an_attack_is_reported_separately()
     {
         var rig = new LendingRig(Deep.With(new { RatioHeadroom = 1.5 }), poolQuote: 1e12, count: 12);
         rig.Set(rig.Lending.AttackCollateral, 20_000);

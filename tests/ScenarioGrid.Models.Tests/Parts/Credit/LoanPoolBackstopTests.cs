@@ -11,7 +11,9 @@ public class LoanPoolBackstopTests
         MintImpact = new(0.1),
     };
 
-    /// <summary>At a quarter of the price the tokens are at an eighth; they never bring more than at first.</summary>
+    /// <summary>
+    /// When the collateral falls to a quarter, the tokens fall to an eighth. They never sell above their initial price.
+    /// </summary>
     [Theory]
     [InlineData(0.25, 0.1125)]
     [InlineData(1, 0.9)]
@@ -19,10 +21,11 @@ public class LoanPoolBackstopTests
     public void Tokens_fall_further_than_the_collateral_and_do_not_rise_with_it(double move, double price) =>
         Assert.Equal(price, Start(Backed).TokenPrice(move)[0], 1e-12);
 
-    /// <summary>At half a dollar a token the stake raises 1.5 of 2 million and a million minted tokens the
-    /// rest.</summary>
+    /// <summary>
+    /// At 0.5 dollars per token, the stake raises 1.5M of the required 2M, and a million minted tokens raise the rest.
+    /// </summary>
     [Fact]
-    public void The_stake_is_sold_before_anything_is_minted_until_both_are_gone()
+    public void The_stake_is_sold_before_any_token_is_minted()
     {
         var backstop = Start(Backed);
         Assert.Equal((1.5e6, 0.5e6), Sell(2e6));
@@ -38,7 +41,7 @@ public class LoanPoolBackstopTests
     }
 
     [Fact]
-    public void No_more_is_sold_than_is_needed_and_every_token_brings_its_price() =>
+    public void Only_the_required_amount_is_sold_and_at_the_given_price() =>
         Gen.Select(Gen.Double[0, 10e6], Gen.Double[0.01, 1]).Sample((needed, price) =>
         {
             var backstop = Start(Backed);

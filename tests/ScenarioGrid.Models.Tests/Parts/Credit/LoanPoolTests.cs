@@ -9,7 +9,7 @@ namespace ScenarioGrid.Models.Tests.Parts.Credit;
 
 public class LoanPoolTests
 {
-    /// <summary>A rate at which a thousandth falls due every second.</summary>
+    /// <summary>An interest rate of 0.1 % per second.</summary>
     private static readonly RateCurve Thousandth = RateCurve.Flat(Tick.YearSeconds / 1000);
 
     private static readonly LoanRules Rules = new(0.8, 0.75, 0.05, Thousandth);
@@ -32,7 +32,7 @@ public class LoanPoolTests
     }
 
     [Fact]
-    public void Losses_go_to_fund_stake_and_mint_before_anybody_else()
+    public void Losses_fall_on_fund_stake_and_minted_tokens_before_depositors()
     {
         var bare = Crash(Deep);
         var backed = Crash(Deep.With(new
@@ -41,7 +41,7 @@ public class LoanPoolTests
             MintImpact = 0.1,
         }));
 
-        // At half the price the stake raises 0.3 10M 0.5 0.9, the mint 4M 0.5 0.9.
+        // At half the price, the stake raises 0.3 * 10M * 0.5 * 0.9 and minting raises 4M * 0.5 * 0.9.
         Assert.Equal(1e6 + 1.35e6, backed.LoanPool.Waterfall.InsuranceDraw.Span[0], 20_000.0);
         Assert.Equal(1.8e6, backed.LoanPool.Minted.Span[0], 20_000.0);
         Assert.Equal(4.15e6, bare.LoanPool.Uncovered.Span[0] - backed.LoanPool.Uncovered.Span[0], 40_000.0);
@@ -70,7 +70,7 @@ public class LoanPoolTests
     }
 
     [Fact]
-    public void A_year_at_a_fixed_rate_grows_as_the_exponential()
+    public void Debt_at_a_fixed_rate_grows_exponentially_over_a_year()
     {
         var rig = new LendingRig(
             Deep with { RateBase = new(0.05), RateSlope = new(0), RateSlopeHigh = new(0) }, seconds: 86_400);
@@ -79,29 +79,31 @@ public class LoanPoolTests
             rig.Step(_ => 400);
         }
 
-        // Exponential of the rate; a day of cubic binomial seconds differs from it by less than 1e-9.
+        // Over a day, the cubic binomial approximation differs from the exponential by less than 1e-9.
         Assert.Equal(Math.Exp(0.05) * Deep.Loans.Borrowers.Debt, rig.Lending.Debt.Span[0], 1e-8
             * Deep.Loans.Borrowers.Debt);
         Assert.Equal(0.1 * (Math.Exp(0.05) - 1) * Deep.Loans.Borrowers.Debt, rig.Lending.LoanPool.Reserve.Span[0], 1e-8
             * Deep.Loans.Borrowers.Debt);
     }
 
-    /// <summary>700 of 1000 are lent; who mints what he lends owes holders just what is lent.</summary>
+    /// <summary>
+    /// The pool lends 700 of 1000. A protocol that mints its token owes holders only the amount lent.
+    /// </summary>
     [Theory]
     [InlineData(false, 1000)]
     [InlineData(true, 700)]
-    public void Depositors_are_owed_cash_and_debt_and_holders_the_debt_alone(bool mints, double deposits)
+    public void Depositors_are_owed_cash_plus_debt_but_stablecoin_holders_only_the_debt(bool mints, double deposits)
     {
         var pool = Start(Rules with { Mints = mints });
         Assert.Equal(300, pool.Cash.Span[0], 1e-12);
         Assert.Equal(deposits, pool.Deposits.Span[0], 1e-12);
     }
 
-    /// <summary>0.7 of interest on 700; suppliers with a curve of their own get half a thousandth of 1000.</summary>
+    /// <summary>The interest on 700 is 0.7. With a separate supply curve, depositors earn 0.05 % on 1000.</summary>
     [Theory]
     [InlineData(false, 0.525, 0.175)]
     [InlineData(true, 0.5, 0.2)]
-    public void Interest_goes_to_depositors_and_the_reserve_and_to_nobody_else(
+    public void All_interest_goes_to_depositors_and_the_reserve(
         bool hasCurve, double deposits, double reserve)
     {
         var pool = Start(Rules with
@@ -113,9 +115,12 @@ public class LoanPoolTests
         Assert.Equal(reserve, pool.Reserve.Span[0], 1e-12);
     }
 
-    /// <summary>Fund 100, stake 50 and mint 30 at 0.9 each, and 828 that nobody has; tokens bring new money.</summary>
+    /// <summary>
+    /// The fund pays 100. The stake of 50 and the minted 30 sell at 0.9 and bring in new cash. This leaves 828
+    /// uncovered.
+    /// </summary>
     [Fact]
-    public void A_loss_is_paid_out_of_what_there_is_and_the_rest_stays_uncovered()
+    public void A_loss_beyond_the_available_funds_stays_uncovered()
     {
         var pool = Start(Rules);
         pool.Bear(1000, 1, 1, 0);

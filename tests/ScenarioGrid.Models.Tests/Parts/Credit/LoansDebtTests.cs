@@ -6,13 +6,13 @@ using ScenarioGrid.Models.Tests.Lending;
 
 namespace ScenarioGrid.Models.Tests.Parts.Credit;
 
-/// <summary>Markets that lend a token which is not always worth a dollar.</summary>
+/// <summary>Tests of markets whose borrowed token is not always worth one dollar.</summary>
 public class LoansDebtTests
 {
     [Theory]
     [InlineData("cdp-lending")]
     [InlineData("compound-lending")]
-    public void A_squeeze_of_the_borrowed_token_liquidates_as_a_fall_of_the_collateral_does(string kind)
+    public void A_rise_in_the_borrowed_token_has_the_same_effect_as_a_fall_in_the_collateral(string kind)
     {
         Loans squeezed = Run(kind, 1.7, 200), fallen = Run(kind, 1, 200 / 1.7);
         Assert.True(fallen.LiquidatedShare.Span[0] > 0.2);
@@ -28,15 +28,21 @@ public class LoansDebtTests
     [Theory]
     [InlineData("cdp-lending")]
     [InlineData("compound-lending")]
-    public void Amounts_in_dollars_mean_the_same_whatever_the_lent_token_costs(string kind)
+    public void Dollar_amounts_do_not_depend_on_the_initial_price_of_the_borrowed_token(string kind)
     {
         Loans dollars = Run(Backed(kind), 1, 110, 1), ether = Run(Backed(kind), 2000, 110, 2000);
         foreach (var measure in new Func<Loans, Lane>[]
         {
-            l => l.Debt, l => l.LoanPool.Waterfall.BadDebt, l => l.ShortfallShare, l => l.LiquidatedShare, l
-                => l.LoanPool.Insurance,
-            l => l.LoanPool.Waterfall.InsuranceDraw, l => l.LoanPool.Minted, l => l.LoanPool.Haircut, l
-                => l.Liquidators.KeeperProfit, l => l.LoanPool.Cash,
+            l => l.Debt,
+            l => l.LoanPool.Waterfall.BadDebt,
+            l => l.ShortfallShare,
+            l => l.LiquidatedShare,
+            l => l.LoanPool.Insurance,
+            l => l.LoanPool.Waterfall.InsuranceDraw,
+            l => l.LoanPool.Minted,
+            l => l.LoanPool.Haircut,
+            l => l.Liquidators.KeeperProfit,
+            l => l.LoanPool.Cash,
         })
         {
             var expected = measure(dollars).Span[0];
@@ -50,7 +56,7 @@ public class LoansDebtTests
     [Theory]
     [InlineData("maker-lending")]
     [InlineData("liquity-lending")]
-    public void A_token_that_the_protocol_mints_is_a_dollar_to_it_whatever_it_costs(string kind) =>
+    public void A_protocol_values_its_own_stablecoin_at_one_dollar_regardless_of_the_market(string kind) =>
         Assert.Equal(0, Run(kind, 1.7, 200).LiquidatedShare.Span[0]);
 
     private static Loans Run(string kind, double debtPrice, double price) => Run(

@@ -7,7 +7,7 @@ using static ScenarioGrid.Models.Tests.Lending.LendingCases;
 
 namespace ScenarioGrid.Models.Tests.Parts.Credit;
 
-/// <summary>Laws of the book, on every protocol that keeps one.</summary>
+/// <summary>Invariants of the loan book, tested on every lending protocol.</summary>
 public class LoansTests
 {
     public static TheoryData<string> Kinds =>
@@ -15,7 +15,7 @@ public class LoansTests
 
     [Theory]
     [MemberData(nameof(Kinds))]
-    public void Dollars_and_collateral_change_only_by_what_enters_and_leaves(string kind)
+    public void Dollars_and_collateral_are_conserved(string kind)
     {
         var rig = new LendingRig(Make(kind), count: 90);
         Books usd = new(rig.Lender, "usd", 8), tokens = new(rig.Lender, "base", 8);
@@ -71,9 +71,9 @@ public class LoansTests
 
     [Theory]
     [MemberData(nameof(Kinds))]
-    public void Bad_debt_rises_with_the_severity_of_the_fall_when_the_price_does_not_feed_back(string kind)
+    public void Bad_debt_rises_with_the_size_of_the_fall_when_there_is_no_price_impact(string kind)
     {
-        // Same random numbers, a pool so deep that sales do not move it.
+        // All runs use the same random numbers and a pool so deep that sales do not move its price.
         var losses = new[] { 0.0, 0.25, 0.5, 0.75, 1.0, 1.25 }.Select(severity =>
         {
             var rig = new LendingRig(Make(kind, BorrowerPolicy.Passive, bidders: 1000), poolQuote: 1e13, count: 60);
@@ -98,7 +98,7 @@ public class LoansTests
     [InlineData("compound-lending", 0.04)]
     [InlineData("maker-lending", 0.2)]
     [InlineData("liquity-lending", 0.03)]
-    public void A_gap_inside_the_buffer_leaves_no_bad_debt(string kind, double gap)
+    public void A_price_gap_within_the_collateral_buffer_leaves_no_bad_debt(string kind, double gap)
     {
         var rig = new LendingRig(Make(kind, BorrowerPolicy.Passive, latency: 0), poolQuote: 1e13, count: 60);
         rig.Set(rig.Lending.Liquidators.Keepers.Inclusion, 1);
@@ -132,7 +132,7 @@ public class LoansTests
     }
 
     [Fact]
-    public void What_waits_for_liquidation_at_the_end_is_borne_like_any_loss()
+    public void Unliquidated_bad_debt_at_the_end_goes_through_the_loss_waterfall()
     {
         var rig = new LendingRig(Deep.With(new { InsuranceStart = 1e6 }), poolQuote: 1e12, count: 3);
         rig.Set(rig.Lending.Liquidators.Keepers.ChainIsUp, 0);
@@ -154,7 +154,7 @@ public class LoansTests
     [InlineData("maker-lending", 2710066.481587966, 20095034.833720129, 32365478.95307561)]
     [InlineData("maker-flip", 1113128.4067604067, 13173143.92348369, 28365857.903801985)]
     [InlineData("liquity-lending", 0, 39905956.554621711, 7937746.2690725345)]
-    public void A_fixed_key_gives_a_fixed_result(string kind, double badDebt, double debt, double profit)
+    public void A_fixed_seed_gives_the_pinned_result(string kind, double badDebt, double debt, double profit)
     {
         var rig = new LendingRig(Make(kind), count: 60);
         for (var tick = 0; tick < 60; tick++)
@@ -177,7 +177,9 @@ public class LoansTests
         _ => 1 / 1.5,
     };
 
-    /// <summary>A market of a kind with a book of its own defaults; amounts may be told in another unit.</summary>
+    /// <summary>
+    /// Creates a market of a kind with its default loan book. The scale multiplies its fixed dollar amounts.
+    /// </summary>
     internal static Component Make(
         string kind, BorrowerPolicy policy = BorrowerPolicy.TopUp, double debt = 100e6, double scale = 1,
         double latency = 12, double bidders = 7.31, double capital = 50e6)

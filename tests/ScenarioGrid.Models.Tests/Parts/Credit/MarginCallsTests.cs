@@ -4,7 +4,7 @@ namespace ScenarioGrid.Models.Tests.Parts.Credit;
 
 public class MarginCallsTests
 {
-    /// <summary>The longs are bankrupt at 90, and have cash for a further fall of 5.</summary>
+    /// <summary>The longs are bankrupt at 90 and have enough cash for a further fall of 5.</summary>
     [Theory]
     [InlineData(95, 95, true)]
     [InlineData(95, 80, false)]

@@ -25,12 +25,12 @@ public class RateCurveTests
     public void Aave_volatile_rates_are_as_computed() =>
         ReferenceCases.Check("C2", VolatileOne.At(0.7)[0], VolatileOne.At(0.95)[0]);
 
-    // C3: seconds of a year, cubic binomial.
+    // C3: the cubic binomial approximation over the seconds of one year.
     [Fact]
     public void A_year_compounds_as_the_cubic_binomial() => ReferenceCases.Check("C3",
         [.. new[] { 0.05, 0.20, 0.79 }.Select(r => 1 + RateCurve.Growth(r, Tick.YearSeconds)[0])]);
 
-    // C4: the parameters of the test are from memory: supply 0/.04/.4, borrow .01/.05/.3, kink .8.
+    // C4: the parameters of Comet's test are unverified: supply 0/.04/.4, borrow .01/.05/.3, kink .8.
     [Fact]
     public void Comet_test_rates_are_as_published()
     {
@@ -38,7 +38,7 @@ public class RateCurveTests
         ReferenceCases.Check("C4", supply.At(0.1)[0], supply.At(0.9)[0], borrow.At(0.1)[0], borrow.At(0.9)[0]);
     }
 
-    // C5: Compound v3 USDC on mainnet, by the curves that the market uses.
+    // C5: the rate curves of Compound v3 USDC on mainnet.
     [Fact]
     public void Comet_dollar_rates_are_as_configured()
     {
@@ -47,7 +47,7 @@ public class RateCurveTests
     }
 
     [Fact]
-    public void The_stable_one_curve_kinks_at_nine_tenths()
+    public void The_stable_one_curve_has_its_kink_at_ninety_percent()
     {
         Assert.Equal(0.04, StableOne.At(0.9)[0], 1e-15);
         Assert.Equal(0.34, StableOne.At(0.95)[0], 1e-13);
@@ -77,8 +77,10 @@ public class RateCurveTests
         .Sample(utilisation => Assert.Equal(0.04, RateCurve.Flat(0.04).At(utilisation)[0], 1e-15));
 
     [Fact]
-    public void A_curve_with_slopes_per_unit_is_the_curve_of_Comet() =>
-        Gen.Select(Gen.Double[0.0, 1], Gen.Double[0.05, 0.95]).Sample((utilisation, kink) => Assert.Equal(
-            0.01 + 0.05 * Math.Min(utilisation, kink) + 0.3 * Math.Max(utilisation - kink, 0),
-            RateCurve.Comet(0.01, kink, 0.05, 0.3).At(utilisation)[0], 1e-15));
+    public void The_Comet_factory_uses_slopes_per_unit_of_utilisation() =>
+        Gen.Select(Gen.Double[0.0, 1], Gen.Double[0.05, 0.95]).Sample((utilisation, kink) =>
+        {
+            var expected = 0.01 + 0.05 * Math.Min(utilisation, kink) + 0.3 * Math.Max(utilisation - kink, 0);
+            Assert.Equal(expected, RateCurve.Comet(0.01, kink, 0.05, 0.3).At(utilisation)[0], 1e-15);
+        });
 }

@@ -6,7 +6,7 @@ namespace ScenarioGrid.Models.Tests.Parts.Credit;
 public class UnpaidLoanTests
 {
     [Fact]
-    public void He_asks_for_what_the_collateral_supports_and_shares_what_is_granted()
+    public void The_attacker_requests_the_maximum_loan_and_receives_a_pro_rata_share()
     {
         var loan = new UnpaidLoan();
         var harness = loan.Hold();
@@ -14,24 +14,24 @@ public class UnpaidLoanTests
             .Set(loan.Lender.SupplyRoom, 50);
         Assert.Equal((8, 50), (loan.Worth(0)[0], loan.Room(0)[0]));
 
-        loan.Post(0, 50, lasts: true);
+        loan.Post(0, 50, isActive: true);
         Assert.Equal((50, 400), (loan.Lender.AttackCollateral.Span[0], loan.Lender.AttackDebt.Span[0]));
-        loan.Post(0, 0, lasts: true);
+        loan.Post(0, 0, isActive: true);
         Assert.Equal((0, 0, 50),
             (loan.Lender.AttackCollateral.Span[0], loan.Lender.AttackDebt.Span[0], loan.Lender.Posted.Span[0]));
 
-        // Another asks for as much, and half of all is granted.
+        // Another attacker requests the same amount, and half of the total is granted.
         harness.Set(loan.Lender.Granted, 400).Set(loan.Lender.AllAsked, 800);
         Assert.Equal(200, loan.Receive(0)[0]);
         Assert.Equal(200, loan.Owed.Span[0]);
     }
 
     [Fact]
-    public void Nothing_is_posted_once_he_does_no_more()
+    public void Nothing_is_posted_after_the_attack_ends()
     {
         var loan = new UnpaidLoan();
         loan.Hold().Set(loan.OraclePrice, 10).Set(loan.Lender.BorrowLimit, 0.8).Set(loan.Lender.Lendable, 1000);
-        loan.Post(0, 50, lasts: false);
+        loan.Post(0, 50, isActive: false);
         Assert.Equal((0, 0), (loan.Lender.AttackCollateral.Span[0], loan.Lender.AttackDebt.Span[0]));
     }
 }

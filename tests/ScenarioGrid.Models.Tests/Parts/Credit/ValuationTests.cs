@@ -19,9 +19,10 @@ public class ValuationTests
 
     [Theory]
     [MemberData(nameof(LoansTests.Kinds), MemberType = typeof(LoansTests))]
-    public void What_is_open_while_the_venue_is_down_is_worth_what_the_market_pays(string kind)
+    public void Open_positions_are_valued_at_the_market_price_while_the_venue_is_down(string kind)
     {
-        // The venue and the oracle stand still at 200, the market is at 60: the venue names it, or the oracle does.
+        // The venue and the oracle are frozen at 200 while the market is at 60. The market price comes from the venue's
+        // market in one rig and from the oracle's error in the other.
         LendingRig byVenue = new(LoansTests.Make(kind), count: 3), byOracle = new(LoansTests.Make(kind), count: 3);
         byVenue.Set(byVenue.Lending.Valuation.NamedMarketPrice, 60);
         byOracle.Set(byOracle.Lending.Valuation.OracleError, Math.Log(200 / 60.0));

@@ -6,9 +6,9 @@ namespace ScenarioGrid.Models.Tests.Parts.Credit;
 
 public class WaterfallTests
 {
-    /// <summary>180 are lost, of which the reserve has 100 and the fund 50; a unit is worth two dollars.</summary>
+    /// <summary>The loss is 180, the reserve holds 100 and the fund 50. One unit is worth two dollars.</summary>
     [Fact]
-    public void The_reserve_pays_before_the_fund_and_the_rest_is_left()
+    public void The_reserve_pays_before_the_fund_and_the_remainder_is_returned()
     {
         var waterfall = new Waterfall();
         waterfall.Hold().Set(waterfall.Fund, 50);
@@ -19,7 +19,7 @@ public class WaterfallTests
     }
 
     [Fact]
-    public void Nobody_pays_more_than_he_has_and_what_is_paid_is_not_lost_any_more() =>
+    public void Payments_never_exceed_the_available_funds_and_reduce_the_loss_equally() =>
         Gen.Select(Gen.Double[0, 1e6], Gen.Double[-1e6, 1e6], Gen.Double[0, 1e6]).Sample((lost, earned, money) =>
         {
             var waterfall = new Waterfall();

@@ -7,62 +7,70 @@ namespace ScenarioGrid.Models.Tests.Parts.Options;
 
 public class MarginGridTests
 {
-    /// <summary>Root of the time to expiry of the straddle, 30 days.</summary>
-    private static readonly double Root = Math.Sqrt(30 / 365.0);
+    /// <summary>Square root of the straddle's time to expiry, which is 30 days.</summary>
+    private static readonly double SqrtYears = Math.Sqrt(30 / 365.0);
 
-    /// <summary>Deribit's grid on ten short calls at 2200, five long puts at 1800 and two perpetuals, the price at
-    /// 2000, 14 days from expiry: a rise of 500 % of which 3.2 % counts. Independent evaluation, also of the two
-    /// others.</summary>
+    /// <summary>
+    /// Deribit's grid on ten short calls at 2200, five long puts at 1800 and two perpetuals, with a price of 2000 and
+    /// 14 days to expiry. The worst scenario is a rise of 500 % with a weight of 3.2 %. This value and those of the
+    /// next two tests were computed independently.
+    /// </summary>
     [Fact]
-    public void Far_moves_bind_a_book_that_is_short_of_calls() => Assert.Equal(2488.9399127545,
+    public void Extreme_moves_set_the_margin_of_a_short_call_portfolio() => Assert.Equal(2488.9399127545,
         Margin(MarginGrid.Create35(0.16), ShortCalls, 14, 2000), 1e-6);
 
-    /// <summary>Aevo: price by 10 and 20 %, volatility up by 50 and down by 25 points.</summary>
+    /// <summary>
+    /// Aevo's grid moves the price by 10 and 20 %, and the volatility up by 50 and down by 25 points.
+    /// </summary>
     [Fact]
-    public void A_volatility_that_moves_by_points_is_a_grid_too()
+    public void A_grid_supports_absolute_volatility_shifts()
     {
         StressPoint[] up = [.. new[] { -0.2, -0.1, 0, 0.1, 0.2 }.Select(x => new StressPoint(x, 1))];
         Assert.Equal(2126.4501622119, Margin(new(up, new(0, 0, Added: 0.5)), ShortCalls, 14, 2000), 1e-6);
     }
 
-    /// <summary>SPAN with a range of 15 %; of the far moves a third counts.</summary>
+    /// <summary>SPAN with a range of 15 %. Its extreme moves have a weight of one third.</summary>
     [Fact]
-    public void Span_takes_the_end_of_its_range() =>
+    public void The_SPAN_margin_is_set_by_the_edge_of_its_price_range() =>
         Assert.Equal(1087.64750496, Margin(MarginGrid.Create16(0.15), ShortCalls, 14, 2000), 1e-6);
 
-    /// <summary>Deribit's grids of 10 %, 12.5 % and 16 % without the far moves, and a straddle of 30 days at a
-    /// volatility of 70 %: own calculation, in per cent of the underlying.</summary>
+    /// <summary>
+    /// Deribit's grids of 10 %, 12.5 % and 16 % without extreme moves, on a 30-day straddle at a volatility of 70 %.
+    /// The expected values were calculated separately, in per cent of the underlying.
+    /// </summary>
     [Theory]
     [InlineData(0.10, 9.6)]
     [InlineData(0.125, 10.3)]
     [InlineData(0.16, 11.6)]
-    public void A_short_straddle_needs_a_tenth_of_its_underlying(double range, double percent)
+    public void A_short_straddle_needs_about_a_tenth_of_its_notional_as_margin(double range, double percent)
     {
         (double, double, double, double)[] straddle = [(1, 100, 0.7, -1), (-1, 100, 0.7, -1)];
         var near = MarginGrid.Create35(range).Points.Take(27).ToArray();
         Assert.Equal(percent, Margin(new(near, new(0.5, 0.25, 0.5)), straddle, 30, 100, isHedged: true), 0.1);
     }
 
-    /// <summary>12 March 2020: bitcoin closed 37 % lower. The same straddle, hedged at the start and not again, loses
-    /// 24 % of the underlying at an unchanged volatility and 28 % at twice it: more than twice its margin.</summary>
+    /// <summary>
+    /// On 12 March 2020 bitcoin closed 37 % lower. The same straddle, hedged only at the start, loses 24 % of the
+    /// underlying at an unchanged volatility and 28 % at twice the volatility. Both losses exceed twice its margin.
+    /// </summary>
     [Theory]
     [InlineData(0.7, 24)]
     [InlineData(1.4, 28)]
-    public void A_day_can_cost_more_than_twice_the_margin(double volatility, double percent)
+    public void One_day_can_cost_more_than_twice_the_margin(double volatility, double percent)
     {
         double Straddle(double price, double sigma)
         {
             var log = Math.Log(price / 100);
-            return Black76.Price(price, 100, log, sigma * Root, 1, out _)[0]
-                + Black76.Price(price, 100, log, sigma * Root, -1, out _)[0];
+            return Black76.Price(price, 100, log, sigma * SqrtYears, 1, out _)[0]
+                + Black76.Price(price, 100, log, sigma * SqrtYears, -1, out _)[0];
         }
 
-        Black76.Price(100, 100, 0, 0.7 * Root, 1, out var delta);
+        Black76.Price(100, 100, 0, 0.7 * SqrtYears, 1, out var delta);
         var hedge = 2 * delta[0] - 1;
         Assert.Equal(percent, Straddle(63, volatility) - Straddle(100, 0.7) + hedge * 37, 1.0);
     }
 
-    /// <summary>Sign, strike, volatility and amount.</summary>
+    /// <summary>Positions as call or put sign, strike, volatility and amount.</summary>
     private static (double, double, double, double)[] ShortCalls => [(1, 2200, 0.7, -10), (-1, 1800, 0.75, 5)];
 
     private static double Margin(MarginGrid grid, (double Sign, double Strike, double Volatility, double Amount)[] held,

@@ -4,54 +4,57 @@ using ScenarioGrid.Models.Tests.Kernel;
 
 namespace ScenarioGrid.Models.Tests.Parts.Options;
 
-/// <summary>Two accounts of each kind of trader at an exchange whose price has fallen by a quarter since the
-/// start.</summary>
+/// <summary>
+/// Tests on an exchange with two accounts per kind of trader, after the price has fallen by a quarter.
+/// </summary>
 public class OptionAccountsTests
 {
     private const double Start = 2000, Now = 1500, Collateral = 50e6;
 
     [Fact]
-    public void What_everybody_has_is_what_was_put_in()
+    public void The_initial_equity_of_each_account_equals_its_collateral()
     {
         var accounts = Open(new() { TokenCollateral = new(0.5) }).Accounts;
         accounts.OraclePrice[0] = Start;
-        Assert.All(Equity(accounts), equity => Assert.Equal(Collateral, equity, 1e-3));
+        Assert.TotalEquity(Equity(accounts), equity => Assert.Equal(Collateral, equity, 1e-3));
         accounts.OraclePrice[0] = Now;
         accounts.Report(0);
         Assert.Equal(0.875 * 5e6, accounts.InsuranceFund[0][0], 1e-6);
     }
 
     [Fact]
-    public void All_bear_a_loss_by_what_they_have()
+    public void A_socialised_loss_is_shared_in_proportion_to_equity()
     {
         var accounts = Open(new()).Accounts;
-        var (before, all) = (Equity(accounts), All(accounts));
+        var (before, total) = (Equity(accounts), TotalEquity(accounts));
         Assert.Equal(0, accounts.Bear(0, 25e6, 100e6)[0]);
         Assert.Equal((20e6, 0), (accounts.SocialisedLoss[0][0], accounts.AdlLoss[0][0]));
         var haircuts = Equity(accounts).Zip(before, (now, then) => 1 - now / then).ToArray();
-        Assert.All(haircuts, haircut => Assert.Equal(haircuts[0], haircut, 1e-9));
-        Assert.Equal(all - 20e6, All(accounts), 1e-3);
+        Assert.TotalEquity(haircuts, haircut => Assert.Equal(haircuts[0], haircut, 1e-9));
+        Assert.Equal(total - 20e6, TotalEquity(accounts), 1e-3);
     }
 
-    /// <summary>A fall of a quarter has won who is short a quarter of their positions. Of what was taken over the fund
-    /// has paid a fifth: so many shorts less are closed, and the makers' hedge with them.</summary>
+    /// <summary>
+    /// After a fall of a quarter, shorts have gained a quarter of their notional. The fund pays a fifth of the loss, so
+    /// shorts worth four fifths of the liquidated notional are closed, including the market makers' hedge.
+    /// </summary>
     [Fact]
-    public void Winners_lose_what_they_won_and_what_they_held()
+    public void Deleveraging_takes_the_gains_of_profitable_perpetuals_and_closes_them()
     {
         var exchange = Open(new() { Shortfall = ShortfallRule.Deleveraged });
         var (accounts, traders) = (exchange.Accounts, exchange.Traders);
-        var (all, hedge) = (All(accounts), accounts.Perpetuals[0, 0][0]);
+        var (total, hedge) = (TotalEquity(accounts), accounts.Perpetuals[0, 0][0]);
         var shorts = 2 * (hedge + traders.Perpetuals[6]) * accounts.Unit[0][0];
         var tokens = accounts.Bear(0, 25e6, 100e6)[0];
         Assert.Equal((20e6, 0), (accounts.AdlLoss[0][0], accounts.SocialisedLoss[0][0]));
         Assert.Equal(80e6, accounts.AdlNotional[0][0], 1e-3);
         Assert.Equal(80e6 / Now, tokens, 1e-6);
         Assert.Equal(hedge * (1 + tokens / shorts), accounts.Perpetuals[0, 0][0], 1e-3);
-        Assert.Equal(all - 20e6, All(accounts), 1e-3);
+        Assert.Equal(total - 20e6, TotalEquity(accounts), 1e-3);
     }
 
     [Fact]
-    public void What_winners_cannot_pay_falls_on_all()
+    public void A_loss_beyond_the_gains_of_profitable_perpetuals_is_socialised()
     {
         var accounts = Open(new() { Shortfall = ShortfallRule.Deleveraged }).Accounts;
         accounts.Bear(0, 105e6, 1000e6);
@@ -62,16 +65,18 @@ public class OptionAccountsTests
     private static double[] Equity(OptionAccounts accounts) =>
         [.. Enumerable.Range(0, accounts.Balance.Rows).Select(a => accounts.Equity(0, a)[0])];
 
-    /// <summary>Money of the accounts; who is on the other side of their perpetuals is not among them.</summary>
-    private static double All(OptionAccounts accounts) => Equity(accounts).Sum();
+    /// <summary>
+    /// Returns the total equity of the accounts, excluding the external counterparties of their perpetuals.
+    /// </summary>
+    private static double TotalEquity(OptionAccounts accounts) => Equity(accounts).Sum();
 
     private static Exchange Open(OptionAccountParameters p)
     {
         var exchange = new Exchange(p);
         var (accounts, smile) = (exchange.Accounts, exchange.Book.Smile);
-        var harness = new Harness(exchange, seconds: 60, count: 1000).Set(accounts.OraclePrice, Start)
-            .Set(smile.Now, 0.64).Set(smile.Later, 0.64).Set(smile.Return, 1).Set(smile.Fading, 365)
-            .Set(smile.Curvature, 0.65).Set(smile.Skew, -0.37).Set(smile.Decay, 0.09);
+        var harness = new Harness(exchange, seconds: 60, count: 1000).Set(accounts.OraclePrice, Start);
+        harness.Set(smile.Now, 0.64).Set(smile.Later, 0.64).Set(smile.Return, 1).Set(smile.Fading, 365);
+        harness.Set(smile.Curvature, 0.65).Set(smile.Skew, -0.37).Set(smile.Decay, 0.09);
         exchange.Book.Open(harness.Tick, 0, Start);
         accounts.Start(0, exchange.Book);
         for (var a = 0; a < accounts.Balance.Rows; a++)

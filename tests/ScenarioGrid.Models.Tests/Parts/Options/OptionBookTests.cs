@@ -7,15 +7,15 @@ public class OptionBookTests
 {
     private const double Day = 86_400;
 
-    private static readonly OptionBookParameters Two = new()
+    private static readonly OptionBookParameters TwoExpiries = new()
     {
         Expiries = new(2), Strikes = new(4), Tenor = new(7 * Day), StrikeSpacing = new(0.1),
     };
 
     [Fact]
-    public void Strikes_stand_around_the_price_puts_below_and_calls_above()
+    public void Puts_are_listed_below_the_price_and_calls_above_it()
     {
-        var (book, harness) = Book(Two);
+        var (book, harness) = Book(TwoExpiries);
         book.Open(harness.Tick, 0, 2000);
         Assert.Equal(8, book.Contracts);
         Assert.Equal([-1, -1, 1, 1], Enumerable.Range(4, 4).Select(book.Sign));
@@ -23,12 +23,11 @@ public class OptionBookTests
         Assert.True(book.Strike[2, 0][0] > 2000 && book.Delta[2, 0][0] is > 0 and < 0.5 && book.Delta[1, 0][0] < 0);
     }
 
-    /// <summary>The first lives a week and the second two: after a week the first is paid out and listed
-    /// anew.</summary>
+    /// <summary>The tenors are one and two weeks. After a week, the first expiry is settled and relisted.</summary>
     [Fact]
-    public void An_expiry_pays_what_its_options_are_worth_and_begins_again()
+    public void An_expiry_settles_at_its_payoff_and_is_relisted()
     {
-        var (book, harness) = Book(Two);
+        var (book, harness) = Book(TwoExpiries);
         book.Open(harness.Tick, 0, 2000);
         for (var day = 0; day < 7; day++)
         {
@@ -45,9 +44,9 @@ public class OptionBookTests
     }
 
     [Fact]
-    public void Who_rolls_two_days_before_the_end_pays_the_market_value()
+    public void A_roll_two_days_before_expiry_pays_the_market_value()
     {
-        var (book, harness) = Book(Two with { RollTime = new(2 * Day) });
+        var (book, harness) = Book(TwoExpiries with { RollTime = new(2 * Day) });
         book.Open(harness.Tick, 0, 2000);
         book.Begin(new(4, 100, Day, 0, 8, default, default));
         Assert.True(book.Ends(0));
@@ -57,9 +56,9 @@ public class OptionBookTests
     }
 
     [Fact]
-    public void A_stress_of_nothing_gives_the_mark()
+    public void A_zero_shock_reproduces_the_mark()
     {
-        var (book, harness) = Book(Two);
+        var (book, harness) = Book(TwoExpiries);
         book.Open(harness.Tick, 0, 2000);
         Assert.Equal(book.Mark[5, 0][0], book.ValueAt(5, 0, 2000, 0, book.Deviation[5, 0])[0], 1e-12);
         Assert.True(book.ValueAt(6, 0, 2600, Math.Log(1.3), 0.3)[0] > 500);

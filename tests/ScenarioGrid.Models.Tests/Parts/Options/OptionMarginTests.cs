@@ -6,21 +6,25 @@ namespace ScenarioGrid.Models.Tests.Parts.Options;
 
 public class OptionMarginTests
 {
-    /// <summary>Derive's standard margin: for a perpetual 10 % of the price opens it and 6.5 % keep it; for a short
-    /// option 15 %, less what it is out of the money, and 9 %; who is long pays what the option is worth.</summary>
+    /// <summary>
+    /// Derive's standard margin. A perpetual needs 10 % initial and 6.5 % maintenance margin. A short option needs 15 %
+    /// less its out-of-the-money amount, and 9 %. A long option needs its value.
+    /// </summary>
     [Fact]
-    public void Legs_are_asked_one_by_one()
+    public void Standard_margin_is_the_sum_of_the_margins_of_the_legs()
     {
-        var (first, least) = Ask(MarginModel.Cross, [[-2, 0], [0, 3]], [1, 0], out var mark);
+        var (initial, maintenance) = Ask(MarginModel.Cross, [[-2, 0], [0, 3]], [1, 0], out var mark);
         var strike = 1000 * Math.Exp(-0.04 * Math.Sqrt(7 / 30.0));
-        Assert.Equal(2 * (150 - (1000 - strike)) + 100, first[0], 1e-9);
-        Assert.Equal(2 * 90 + 65, least[0], 1e-9);
-        Assert.Equal((3 * mark, 3 * mark), (first[1], least[1]));
+        Assert.Equal(2 * (150 - (1000 - strike)) + 100, initial[0], 1e-9);
+        Assert.Equal(2 * 90 + 65, maintenance[0], 1e-9);
+        Assert.Equal((3 * mark, 3 * mark), (initial[1], maintenance[1]));
     }
 
-    /// <summary>A long call against a short one: by legs it costs, by scenarios it protects.</summary>
+    /// <summary>
+    /// A long put and a long perpetual added to a short call increase the margin per leg, but reduce the scenario loss.
+    /// </summary>
     [Fact]
-    public void A_grid_sees_that_legs_protect_each_other()
+    public void Portfolio_margin_recognises_offsetting_legs()
     {
         double[][] held = [[1, -1]];
         var (alone, _) = Ask(MarginModel.Derive, [[0, -1]], [0], out _);
@@ -34,7 +38,7 @@ public class OptionMarginTests
     [InlineData(5, -10, 2)]
     [InlineData(-1, -1, 0)]
     [InlineData(-1, 1, -1)]
-    public void The_derive_model_asks_what_the_independent_rules_ask(double puts, double calls, double perpetuals)
+    public void The_Derive_model_matches_an_independent_implementation(double puts, double calls, double perpetuals)
     {
         const double Week = 7 * 86_400;
         var tails = new[] { 0.34, 0.67, 1.5, 2, 3, 4, 5, 6 }.Select(x => (x, 0.1386 / Math.Abs(x - 1))).ToArray();
@@ -50,7 +54,7 @@ public class OptionMarginTests
     }
 
     [Fact]
-    public void Who_has_no_options_pays_the_same_under_every_model()
+    public void An_account_without_options_has_the_same_margin_under_every_model()
     {
         var byLegs = Ask(MarginModel.Cross, [[0, 1]], [0, 1], out _);
         var byGrid = Ask(MarginModel.Grid35, [[0, 1]], [0, 1], out _);
@@ -58,7 +62,7 @@ public class OptionMarginTests
     }
 
     [Fact]
-    public void Only_makers_have_more_than_fits_into_an_account()
+    public void The_split_cost_applies_only_to_market_makers()
     {
         var (one, _) = Ask(MarginModel.Derive, [[-1, 0], [-1, 0]], [0, 0], out _);
         var (split, _) = Ask(MarginModel.Derive, [[-1, 0], [-1, 0]], [0, 0], out _, split: 2);
@@ -66,7 +70,7 @@ public class OptionMarginTests
     }
 
     [Fact]
-    public void Liquidators_stay_away_where_their_reward_does_not_pay()
+    public void Liquidators_do_not_act_when_the_reward_is_below_their_cost()
     {
         var margin = new OptionMargin(new());
         margin.Hold().Set(margin.Reach, 0.7).Set(margin.CostShare, 0.01);
@@ -75,18 +79,19 @@ public class OptionMarginTests
         Assert.Equal(25 / (25 + 80.0), Taken(90, 10), 1e-12);
     }
 
-    /// <summary>Derive's auctions (v2-core, liquidationTests.json): the worth of an account, its margin with a buffer
-    /// of a fifth, what of it is cash, and the discount by then: at once, after 30 seconds and after ten
-    /// minutes.</summary>
+    /// <summary>
+    /// Cases from Derive's auctions (v2-core, liquidationTests.json). The inputs are the account value, its margin with
+    /// a 20 % buffer, its cash, and the discount at the start, after 30 seconds and after ten minutes.
+    /// </summary>
     [Theory]
     [InlineData(119.306330180774724, -147.570009424790, 0, 0.98, 0.557941285425569, 65.2346086760595)]
     [InlineData(119.308718797352, -147.567185154113, 0, 0.926, 0.571861527362325, double.NaN)]
     [InlineData(137.373409208035, -82.8083162660419, 9.54862625958839, 0.8 * (1 - 500 / 14_400.0), 0.433401449711588,
         42.7806834845039)]
-    public void No_more_is_sold_than_mends_an_account(
-        double worth, double margin, double cash, double discount, double share, double paid)
+    public void A_liquidation_sells_only_enough_to_restore_the_margin(
+        double value, double margin, double cash, double discount, double share, double paid)
     {
-        var bid = (worth - cash) * discount;
+        var bid = (value - cash) * discount;
         var sold = OptionMargin.Mending(-margin, cash + bid)[0];
         Assert.Equal(share, sold, 1e-9);
         Assert.Equal(double.IsNaN(paid) ? sold * bid : paid, sold * bid, 1e-9);
@@ -103,8 +108,10 @@ public class OptionMarginTests
         var margin = new OptionMargin(new() { MarginModel = model });
         margin.Hold().Set(margin.SplitCost, split);
         margin.Begin(book);
-        Vec[] held = [.. tokens.Select(t => (Vec)t)], initial = new Vec[held.Length], least = new Vec[held.Length];
-        margin.Ask(book, 0, 1000, new MarginPositions(options, held, new Vec[held.Length]), initial, least);
-        return ([.. initial.Select(v => v[0])], [.. least.Select(v => v[0])]);
+        Vec[] held = [.. tokens.Select(t => (Vec)t)];
+        var initial = new Vec[held.Length];
+        var maintenance = new Vec[held.Length];
+        margin.Ask(book, 0, 1000, new MarginPositions(options, held, new Vec[held.Length]), initial, maintenance);
+        return ([.. initial.Select(v => v[0])], [.. maintenance.Select(v => v[0])]);
     }
 }

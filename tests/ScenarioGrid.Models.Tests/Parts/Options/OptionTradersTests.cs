@@ -4,12 +4,11 @@ namespace ScenarioGrid.Models.Tests.Parts.Options;
 
 public class OptionTradersTests
 {
-    /// <summary>Every option that somebody buys somebody has sold, and all long positions are the open
-    /// interest.</summary>
+    /// <summary>Every long option has a matching short, and the long positions sum to the open interest.</summary>
     [Theory]
     [InlineData(true)]
     [InlineData(false)]
-    public void What_all_hold_together_is_nothing(bool isIsolated)
+    public void Option_positions_net_to_zero_across_all_traders(bool isIsolated)
     {
         var p = new OptionTraderParameters();
         var traders = new OptionTraders(new(), p, isIsolated);

@@ -7,24 +7,25 @@ namespace ScenarioGrid.Models.Tests.Parts.Options;
 
 public class SmileTests
 {
-    /// <summary>Gatheral and Jacquier's formula: independent evaluation.</summary>
+    /// <summary>The expected values are an independent evaluation of Gatheral and Jacquier's formula.</summary>
     [Theory]
     [InlineData(-0.4, 0.06359270401116737)]
     [InlineData(0, 0.05)]
     [InlineData(0.4, 0.04553073374950289)]
-    public void Puts_are_dearer_than_calls(double x, double expected)
+    public void A_negative_skew_makes_puts_more_expensive_than_calls(double x, double expected)
     {
         var smile = Smile(variance: 0.05, skew: -0.3, curvature: 0.8, decay: 0.25);
         Assert.Equal(expected, smile.At(0, 1).Variance(x)[0], 1e-15);
     }
 
-    /// <summary>0.64 now, 0.7 later at a speed of 3 a year, over 30 days.</summary>
+    /// <summary>The variance reverts from 0.64 to 0.7 at a speed of 3 per year, over 30 days.</summary>
     [Fact]
-    public void Variance_at_the_money_is_what_the_market_will_have() => Assert.Equal(0.05316369620044814,
+    public void The_at_the_money_variance_is_the_expected_integrated_variance() => Assert.Equal(0.05316369620044814,
         Models.Parts.Options.Smile.AtTheMoney(0.64, 0.7, 3, 0, 1, 30.0 / 365)[0], 1e-15);
 
-    /// <summary>No butterfly pays without risk: Durrleman's function is positive wherever the parameters are
-    /// allowed.</summary>
+    /// <summary>
+    /// Durrleman's function is positive for all allowed parameters, so no butterfly spread gives a risk-free profit.
+    /// </summary>
     [Fact]
     public void No_smile_has_butterfly_arbitrage() => Gen.Select(
         Gen.Double[0.001, 4], Gen.Double[-0.95, 0.95], Gen.Double[0, 1], Gen.Double[0.01, 0.5], Gen.Double[-3, 3])
@@ -35,15 +36,17 @@ public class SmileTests
             Assert.True(density > -1e-5, $"{density}");
         }, iter: 2000);
 
-    /// <summary>The same look finds the arbitrage in the parameters of A. Vogt, by which Gatheral and Jacquier show it
-    /// (figure 1); digits by independent evaluation.</summary>
+    /// <summary>
+    /// The same check detects the arbitrage in A. Vogt's parameters, shown in figure 1 of Gatheral and Jacquier. The
+    /// expected values were computed independently.
+    /// </summary>
     [Theory]
     [InlineData(0, 1.038649731282)]
     [InlineData(0.8792625416221, -0.03286357345362)]
-    public void A_smile_with_arbitrage_is_found(double x, double expected) => Assert.Equal(expected, Density(
+    public void The_check_detects_a_smile_with_arbitrage(double x, double expected) => Assert.Equal(expected, Density(
         k => -0.0410 + 0.1331 * (0.3060 * (k - 0.3586) + Math.Sqrt(Squared(k - 0.3586) + Squared(0.4153))), x), 1e-6);
 
-    /// <summary>An option never loses by living longer: variance grows with the time to expiry.</summary>
+    /// <summary>Total variance grows with the time to expiry, so a longer-dated option is never worth less.</summary>
     [Fact]
     public void No_smile_has_calendar_arbitrage() => Gen.Select(Gen.Double[0.01, 3], Gen.Double[0.01, 3],
         Gen.Double[0.1, 50], Gen.Double[0, 20], Gen.Double[-1, 1]).Sample((now, later, speed, added, x) =>
@@ -58,14 +61,15 @@ public class SmileTests
             }
         });
 
-    /// <summary>Durrleman's function of a total variance: the density of the price, but for a positive
-    /// factor.</summary>
+    /// <summary>
+    /// Returns Durrleman's function of a total variance curve. It equals the price density up to a positive factor.
+    /// </summary>
     private static double Density(Func<double, double> variance, double x)
     {
         const double Step = 1e-4;
         double w = variance(x), up = variance(x + Step), down = variance(x - Step);
-        double slope = (up - down) / (2 * Step), bend = (up - 2 * w + down) / (Step * Step);
-        return Squared(1 - x * slope / (2 * w)) - slope * slope / 4 * (1 / w + 0.25) + bend / 2;
+        double slope = (up - down) / (2 * Step), convexity = (up - 2 * w + down) / (Step * Step);
+        return Squared(1 - x * slope / (2 * w)) - slope * slope / 4 * (1 / w + 0.25) + convexity / 2;
     }
 
     private static double Squared(double x) => x * x;

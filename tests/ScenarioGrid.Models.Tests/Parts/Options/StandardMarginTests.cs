@@ -5,8 +5,10 @@ using ScenarioGrid.Models.Tests.Kernel;
 
 namespace ScenarioGrid.Models.Tests.Parts.Options;
 
-/// <summary>Cases of Derive's standard manager (v2-core, test-cases.json): ether at 1500, forward 1500.83, 500,400
-/// seconds from expiry, with the percentages of its test suite.</summary>
+/// <summary>
+/// Test cases of Derive's standard manager (v2-core, test-cases.json), with ether at 1500, a forward of 1500.83,
+/// 500,400 seconds to expiry and the margin rates of its test suite.
+/// </summary>
 public class StandardMarginTests
 {
     private const double Price = 1500, Forward = 1500.8332793109938, Seconds = 500_400;
@@ -17,40 +19,42 @@ public class StandardMarginTests
     [InlineData(1, 1500, 1.0478844940849862, 191.871585189060, 304.371585189060, 1e-9)]
     [InlineData(1, 1900, 1.179993832279113, 118.508261835427, 156.008261835427, 1e-9)]
     [InlineData(-1, 1300, 1.083189, double.NaN, 164.322794294374, 1e-4)]
-    public void A_short_option_needs_so_much(
+    public void The_margin_of_a_short_option_matches_the_reference_values(
         double sign, double strike, double volatility, double maintenance, double initial, double error)
     {
-        var (first, kept) = Ask(true, (sign, strike, volatility, -1));
-        Assert.Equal(initial, first, error);
-        Assert.Equal(double.IsNaN(maintenance) ? kept : maintenance, kept, error);
+        var actual = ComputeCash(true, (sign, strike, volatility, -1));
+        Assert.Equal(initial, actual.Initial, error);
+        Assert.Equal(double.IsNaN(maintenance) ? actual.Maintenance : maintenance, actual.Maintenance, error);
     }
 
-    /// <summary>Sold at 1700 and bought at 1900: it can lose 200, more than the sold leg needs.</summary>
+    /// <summary>
+    /// A spread that is short at 1700 and long at 1900 can lose 200, which exceeds the margin of its short leg.
+    /// </summary>
     [Fact]
-    public void A_wide_spread_needs_what_its_short_leg_needs()
+    public void A_wide_spread_needs_the_margin_of_its_short_leg()
     {
-        var (first, kept) = Ask(true, (1, 1700, 1.116354, -1), (1, 1900, 1.179993832279113, 1));
-        Assert.Equal(173.104014466582, first, 1e-4);
-        Assert.Equal(135.604014466582, kept, 1e-4);
+        var (initial, maintenance) = ComputeCash(true, (1, 1700, 1.116354, -1), (1, 1900, 1.179993832279113, 1));
+        Assert.Equal(173.104014466582, initial, 1e-4);
+        Assert.Equal(135.604014466582, maintenance, 1e-4);
     }
 
     [Fact]
-    public void A_narrow_spread_needs_no_more_than_it_can_lose()
+    public void A_narrow_spread_needs_no_more_than_its_maximum_loss()
     {
         (double, double, double, double)[] held = [(1, 1700, 1.1, -1), (1, 1750, 1.1, 1)];
-        var (initial, maintenance) = Ask(true, held);
+        var (initial, maintenance) = ComputeCash(true, held);
         Assert.Equal(50, initial, 1e-9);
         Assert.Equal(50, maintenance, 1e-9);
-        Assert.True(Ask(false, held).Initial > 170);
+        Assert.True(ComputeCash(false, held).Initial > 170);
     }
 
-    /// <summary>What an account without anything else must have in cash.</summary>
-    private static (double Initial, double Maintenance) Ask(
-        bool seesSpreads, params (double Sign, double Strike, double Volatility, double Amount)[] held)
+    /// <summary>Returns the cash that an account with only these positions must hold.</summary>
+    private static (double Initial, double Maintenance) ComputeCash(
+        bool offsetsSpreads, params (double Sign, double Strike, double Volatility, double Amount)[] held)
     {
         var book = new OptionBook(new() { Expiries = new(1), Strikes = new(4) });
         book.Hold();
-        var (amounts, worth, root) = (new double[4], 0.0, Math.Sqrt(Seconds / Tick.YearSeconds));
+        var (amounts, value, root) = (new double[4], 0.0, Math.Sqrt(Seconds / Tick.YearSeconds));
         for (var c = 0; c < 4; c++)
         {
             book.Strike[c, 0] = Price;
@@ -63,11 +67,11 @@ public class StandardMarginTests
             book.Strike[c, 0] = strike;
             book.Mark[c, 0] =
                 Black76.Price(Forward, strike, Math.Log(Forward / strike), volatility * root, sign, out _);
-            worth += amount * book.Mark[c, 0][0];
+            value += amount * book.Mark[c, 0][0];
             amounts[c] = amount;
         }
 
-        var (first, kept) = Rules.Of(book, 0, Price, amounts, 0, seesSpreads);
-        return (first[0] - worth, kept[0] - worth);
+        var (initial, maintenance) = Rules.Of(book, 0, Price, amounts, 0, offsetsSpreads);
+        return (initial[0] - value, maintenance[0] - value);
     }
 }
