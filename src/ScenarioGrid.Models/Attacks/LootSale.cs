@@ -113,7 +113,7 @@ public sealed class LootSale(LootSale.Parameters p) : Attack
         Success[i] = (Profit[i] > 0).AsOne();
         if ((Held[i] > 0).None)
         {
-            UnpaidLoan.Post(i, 0, lasts: true);
+            UnpaidLoan.Post(i, 0, isActive: true);
             Sales.Order[i] = Sold[i] = Proceeds[i] = Shortfall[i] = Impact[i] = 0;
             return;
         }
@@ -133,7 +133,7 @@ public sealed class LootSale(LootSale.Parameters p) : Attack
 
         var needed = Vec.Max(UnpaidLoan.Lendable(i), 0) / UnpaidLoan.Worth(i);
         var pledged = Vec.Where(UnpaidLoan.Worth(i) > 0, Vec.Min(AtHand(i), Vec.Min(UnpaidLoan.Room(i), needed)));
-        Held[i] -= UnpaidLoan.Post(i, pledged, lasts: true);
+        Held[i] -= UnpaidLoan.Post(i, pledged, isActive: true);
 
         var lost = Vec.Where(TargetIsDraining[i] < 0.5, AtHand(i) * _frozenShare);
         Held[i] -= lost;

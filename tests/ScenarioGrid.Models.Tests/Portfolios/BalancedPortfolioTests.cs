@@ -94,8 +94,8 @@ public class BalancedPortfolioTests
     }
 
     /// <summary>
-    /// With a leverage of three, a fall of 30 % leaves a tenth of the equity and a slightly larger fall triggers
-    /// liquidation.
+    /// With a leverage of three, a fall of 31 % leaves 7 % of the equity, which is below the maintenance
+    /// margin.
     /// </summary>
     [Fact]
     public void A_leveraged_portfolio_is_liquidated_after_a_large_fall()

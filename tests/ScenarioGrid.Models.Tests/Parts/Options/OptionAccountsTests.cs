@@ -16,7 +16,7 @@ public class OptionAccountsTests
     {
         var accounts = Open(new() { TokenCollateral = new(0.5) }).Accounts;
         accounts.OraclePrice[0] = Start;
-        Assert.TotalEquity(Equity(accounts), equity => Assert.Equal(Collateral, equity, 1e-3));
+        Assert.All(Equity(accounts), equity => Assert.Equal(Collateral, equity, 1e-3));
         accounts.OraclePrice[0] = Now;
         accounts.Report(0);
         Assert.Equal(0.875 * 5e6, accounts.InsuranceFund[0][0], 1e-6);
@@ -30,7 +30,7 @@ public class OptionAccountsTests
         Assert.Equal(0, accounts.Bear(0, 25e6, 100e6)[0]);
         Assert.Equal((20e6, 0), (accounts.SocialisedLoss[0][0], accounts.AdlLoss[0][0]));
         var haircuts = Equity(accounts).Zip(before, (now, then) => 1 - now / then).ToArray();
-        Assert.TotalEquity(haircuts, haircut => Assert.Equal(haircuts[0], haircut, 1e-9));
+        Assert.All(haircuts, haircut => Assert.Equal(haircuts[0], haircut, 1e-9));
         Assert.Equal(total - 20e6, TotalEquity(accounts), 1e-3);
     }
 
