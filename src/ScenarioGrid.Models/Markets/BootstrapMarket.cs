@@ -2,36 +2,50 @@ using ScenarioGrid.Models.Parts.Prices;
 
 namespace ScenarioGrid.Models.Markets;
 
-/// <summary>Recorded bars drawn in blocks: every path is a new history with the tails, the clustering and the
-/// correlation of the record.</summary>
+/// <summary>
+/// Reference price of one asset, resampled from historical bars by a block bootstrap. Each path is a new history with
+/// the tails, volatility clustering and correlations of the data.
+/// </summary>
 /// <remarks>
-/// <para>Stationary block bootstrap, per path and bar, n bars in the series, l bars in a mean block:</para>
+/// <para>
+/// This is the stationary block bootstrap, applied per path and bar. The series has n bars, and the mean block length
+/// is l bars.
+/// </para>
 /// <code>
-/// b' = b + 1, after the last bar the first        with probability 1 - 1/l
-///    = uniform among all n                        otherwise; the same bar for all bootstrap markets of the scenario
-///    = 1 + uniform among the match n bars nearest to b in realised volatility           likewise, with match below 1
+/// b' = b + 1, wrapping around after the last bar  with probability 1 - 1/l
+///    = uniform among all n bars                   otherwise; all bootstrap markets draw the same bar
+///    = 1 + uniform among the (match n) bars nearest to b in realised volatility         instead, if match is below 1
 /// x += scale v r(b') - v m - v^2 (ln mean exp(scale r) - m),   m = mean scale r
 /// </code>
-/// <para>The last two terms with centre on: then a bar drawn at random moves no mean, whatever the volatility dial v
-/// says, but for the skewness of the record.</para>
-/// <para>Ticks inside a bar as in replay-market. The price files of all bootstrap markets are joined on their dates,
-/// so the markets keep their historical correlation. Built-in series have no dates and keep it only if they cover the
-/// same crisis. Autocorrelation within a block is kept, so only blocks of one bar leave the expected price exactly
-/// unchanged.</para>
-/// <para>Blocks joined at random put a calm hour beside a wild one, so beyond a block the clustering of volatility is
-/// lost. With match below 1 a block begins where the market had been about as wild as where the last one ended: the
-/// realised volatility is that of the day before, over all bootstrap markets with equally many bars of one length. All
-/// bars stay equally likely. Give these markets the same block and match, or they no longer draw the same bars.</para>
-/// <para>Assumes that what happened is all that can happen: no bar is worse than the worst of the record, unless scale
-/// makes it so.</para>
+/// <para>
+/// The last two terms apply only when centre is on. They ensure that a randomly drawn bar leaves the expected price
+/// unchanged for any volatility multiplier v, apart from an effect of the skewness of the data.
+/// </para>
+/// <para>
+/// Ticks within a bar are generated as in replay-market. The price files of all bootstrap markets are joined on their
+/// dates, so the markets keep their historical correlation. Built-in series have no dates, and keep their correlation
+/// only if they cover the same crisis. Autocorrelation within a block is preserved, so only blocks of one bar leave the
+/// expected price exactly unchanged.
+/// </para>
+/// <para>
+/// Joining blocks at random can put a calm hour next to a turbulent one, so volatility clustering is lost beyond one
+/// block. With match below 1, each block starts at a bar whose realised volatility is similar to that at the end of the
+/// previous block. Realised volatility is measured over the preceding day, across all bootstrap markets with the same
+/// number and length of bars. All bars remain equally likely. Give these markets the same block and match, or they will
+/// not draw the same bars.
+/// </para>
+/// <para>
+/// The model assumes that the data contain every possible move. No bar is worse than the worst historical bar, unless
+/// scale amplifies it.
+/// </para>
 /// <para>Source: D. N. Politis and J. P. Romano, "The Stationary Bootstrap", Journal of the American Statistical
 /// Association 89 (1994); match: E. Carlstein, K.-A. Do, P. Hall, T. Hesterberg and H. R. Kuensch, "Matched-block
-/// bootstrap for dependent data", Bernoulli 4 (1998), with the realised volatility as what is matched.</para>
+/// bootstrap for dependent data", Bernoulli 4 (1998), here matched on realised volatility.</para>
 /// </remarks>
 [Component("bootstrap-market")]
 public sealed class BootstrapMarket(BootstrapMarket.Parameters p) : Market(new(p.Market)), ISeriesReader
 {
-    // Shared by all bootstrap markets, which draw the same bars; two draws for each bar of a tick.
+    // All bootstrap markets share these random streams, so they draw the same bars. Each bar of a tick uses two.
     private const int BarDraws = 8100;
 
     private double? _growth;
@@ -39,25 +53,28 @@ public sealed class BootstrapMarket(BootstrapMarket.Parameters p) : Market(new(p
 
     public sealed record Parameters
     {
-        /// <summary>What all markets share.</summary>
+        /// <summary>Parameters that are common to all markets.</summary>
         public MarketParameters Market { get; init; } = new();
 
-        /// <summary>Multiple of every log-return.</summary>
+        /// <summary>Factor applied to every historical log return.</summary>
         [Bounds(0, 10)] public Quantity<Number> Scale { get; init; } = new(1);
 
-        /// <summary>Mean length of a block; longer keeps more of the clustering of volatility.</summary>
+        /// <summary>Mean length of a block. Longer blocks preserve more volatility clustering.</summary>
         [Bounds(1, 31_536_000)] public Quantity<Second> Block { get; init; } = new(86_400);
 
-        /// <summary>Share of the record, nearest in realised volatility to where a block ended, among which the next
-        /// block begins; 1 is all of it.</summary>
+        /// <summary>
+        /// Share of the historical bars from which the next block may start, chosen as those nearest in realised
+        /// volatility to the end of the previous block. A value of 1 allows all bars.
+        /// </summary>
         [Bounds(0, 1)] public Quantity<Fraction> Match { get; init; } = new(1);
 
-        /// <summary>Takes the mean out of the record, so that a bar drawn at random leaves the expected price to the
-        /// drift.</summary>
+        /// <summary>
+        /// Whether to remove the mean return from the data, so that only the drift changes the expected price.
+        /// </summary>
         public bool Centre { get; init; } = true;
     }
 
-    /// <summary>The bars, and where in them a path is.</summary>
+    /// <summary>The historical bars and each path's position in them.</summary>
     public RecordedBars RecordedBars { get; } = new(p.Scale);
 
     /// <inheritdoc/>
@@ -95,21 +112,21 @@ public sealed class BootstrapMarket(BootstrapMarket.Parameters p) : Market(new(p
 
     private Vec NextBar(in Tick tick, int i, Vec bar, int number)
     {
-        double count = Series.Count, leave = Math.Min(1, Series.BarSeconds / p.Block);
+        double count = Series.Count, restartProbability = Math.Min(1, Series.BarSeconds / p.Block);
         var next = Vec.Select(bar + 1 < count, bar + 1, 0);
-        var leaves = (bar < 0) | (tick.SharedUniform(BarDraws + 2 * number, i) < leave);
-        return leaves.None ? next : Vec.Select(leaves, FirstBar(tick, i, bar, number), next);
+        var restarts = (bar < 0) | (tick.SharedUniform(BarDraws + 2 * number, i) < restartProbability);
+        return restarts.None ? next : Vec.Select(restarts, FirstBar(tick, i, bar, number), next);
     }
 
-    /// <summary>The first bar of a block.</summary>
+    /// <summary>Draws the first bar of a new block.</summary>
     private Vec FirstBar(in Tick tick, int i, Vec bar, int number)
     {
         double count = Series.Count;
         var uniform = tick.SharedUniform(BarDraws + 2 * number + 1, i);
-        var anywhere = Vec.Floor(uniform * count);
+        var anyBar = Vec.Floor(uniform * count);
         return p.Match >= 1
-            ? anywhere
-            : Vec.Select(bar < 0, anywhere,
+            ? anyBar
+            : Vec.Select(bar < 0, anyBar,
                 Series.Order.After(Vec.Max(bar, 0), uniform, (int)(0.5 * p.Match * count)));
     }
 }

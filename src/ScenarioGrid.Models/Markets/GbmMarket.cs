@@ -2,38 +2,49 @@ using ScenarioGrid.Models.Parts.Prices;
 
 namespace ScenarioGrid.Models.Markets;
 
-/// <summary>Reference price of one asset by geometric Brownian motion: thin tails, to compare with.</summary>
+/// <summary>
+/// Reference price of one asset following geometric Brownian motion, a thin-tailed benchmark for the other market
+/// models.
+/// </summary>
 /// <remarks>
-/// <para>Per path, over a tick of D years; v, Z, the systemic jumps and the feedback are those of every market:</para>
+/// <para>
+/// The equation applies to each path over a tick of D years. The volatility multiplier v, the normal shock Z, the
+/// systemic jumps and the price feedback are common to all markets.
+/// </para>
 /// <code>
 /// x += mu D - v^2 sigma^2 D / 2 + v sigma sqrt(D) Z,   price = spot exp(x + logShift)
 /// </code>
-/// <para>Exact for any tick. Hourly returns of ETH have a tail index of 2.8, so without jumps or changing volatility
-/// this market knows no crisis: use it to see what the tail is worth.</para>
+/// <para>
+/// The step is exact for any tick length. Hourly ETH returns have a tail index of 2.8, so this model, which has no
+/// jumps and constant volatility, produces no crises. Compare it with another market model to measure the effect of fat
+/// tails.
+/// </para>
 /// <para>Source: L. Bachelier and M. F. M. Osborne; F. Black and M. Scholes, "The pricing of options and corporate
 /// liabilities", Journal of Political Economy 81 (1973), equation 1.</para>
 /// </remarks>
 [Component("gbm-market")]
 public sealed class GbmMarket(GbmMarket.Parameters p) : Market(new(p.Market))
 {
-    private readonly OwnRisk _own = new(p.Volatility * p.Volatility, p.Volatility * p.Volatility / 2);
+    private readonly OwnRisk _risk = new(p.Volatility * p.Volatility, p.Volatility * p.Volatility / 2);
 
     private double _deviation;
 
     public sealed record Parameters
     {
-        /// <summary>What all markets share.</summary>
+        /// <summary>Parameters that are common to all markets.</summary>
         public MarketParameters Market { get; init; } = new();
 
-        /// <summary>Volatility. Default: hourly ETH/USD closes 2020-01 to 2023-06.</summary>
+        /// <summary>
+        /// Annualised volatility of the price. The default is estimated from hourly ETH/USD closes, 2020-01 to 2023-06.
+        /// </summary>
         [Bounds(0, 10)] public Quantity<Volatility> Volatility { get; init; } = new(0.93);
     }
 
-    protected override void Start(in Tick tick, int i) => MarketPrice.Start(i, _own);
+    protected override void Start(in Tick tick, int i) => MarketPrice.Start(i, _risk);
 
     protected override void Begin(in Tick tick)
     {
-        MarketPrice.Begin(tick, _own);
+        MarketPrice.Begin(tick, _risk);
         _deviation = p.Volatility * Math.Sqrt(tick.Years);
     }
 

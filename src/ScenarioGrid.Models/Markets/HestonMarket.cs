@@ -3,33 +3,39 @@ using ScenarioGrid.Models.Parts.Prices;
 
 namespace ScenarioGrid.Models.Markets;
 
-/// <summary>Reference price of one asset whose variance is random: calm and wild times that last, and falls that come
-/// with more volatility.</summary>
+/// <summary>
+/// Reference price of one asset in the Heston stochastic volatility model. Calm and turbulent periods persist, and
+/// volatility tends to rise when the price falls.
+/// </summary>
 /// <remarks>
-/// <para>Per path; v, the systemic jumps and the feedback are those of every market:</para>
+/// <para>
+/// The equations apply to each path. The volatility multiplier v, the systemic jumps and the price feedback are common
+/// to all markets.
+/// </para>
 /// <code>
 /// dx = mu dt - v^2 V/2 dt + v sqrt(V) dWx
 /// dV = k (theta - V) dt + xi sqrt(V) dWv,   d[Wx, Wv] = rho dt
 /// </code>
 /// <para>One tick is one step of Andersen's quadratic-exponential scheme with martingale correction
-/// (<see cref="QuadraticExponential"/>). Variances of markets have the correlation of the campaign as well, and so
-/// returns have rho1 rho2 + sqrt((1 - rho1^2)(1 - rho2^2)) of it: all of it where the leverage is the same.</para>
+/// (<see cref="QuadraticExponential"/>). The campaign's correlation between two markets also applies to their
+/// variances. The correlation of their returns is therefore the campaign's correlation times rho1 rho2 + sqrt((1 -
+/// rho1^2)(1 - rho2^2)). This factor is 1 if both markets have the same leverage rho.</para>
 /// <para>Source: S. L. Heston, "A closed-form solution for options with stochastic volatility", Review of Financial
-/// Studies 6 (1993), equations 1 and 4. Defaults: own assumption for ETH.</para>
+/// Studies 6 (1993), equations 1 and 4. The defaults are for ETH and are assumed, not calibrated.</para>
 /// </remarks>
 [Component("heston-market")]
 public sealed class HestonMarket(HestonMarket.Parameters p) : Market(new(p.Market, factors: 2))
 {
     public sealed record Parameters
     {
-        /// <summary>What all markets share.</summary>
+        /// <summary>Parameters that are common to all markets.</summary>
         public MarketParameters Market { get; init; } = new();
 
-        /// <summary>How the variance moves.</summary>
+        /// <summary>Parameters of the stochastic variance.</summary>
         public VarianceParameters Variance { get; init; } = new();
     }
 
-    /// <summary>The variance, and what it does to the price.</summary>
+    /// <summary>The stochastic variance process, which drives the price.</summary>
     public RandomVariance RandomVariance { get; } = new(p.Variance);
 
     protected override void Start(in Tick tick, int i) => RandomVariance.Start(i, MarketPrice);

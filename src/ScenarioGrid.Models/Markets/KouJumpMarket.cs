@@ -3,59 +3,74 @@ using ScenarioGrid.Models.Parts.Prices;
 
 namespace ScenarioGrid.Models.Markets;
 
-/// <summary>Reference price of one asset: diffusion with jumps whose sizes have fat tails, falls fatter than
-/// rises.</summary>
+/// <summary>
+/// Reference price of one asset in Kou's double-exponential jump-diffusion model. Jump sizes are fat-tailed, by default
+/// more so downwards than upwards.
+/// </summary>
 /// <remarks>
-/// <para>Per path, over a tick of D years; v, Z, the systemic jumps and the feedback are those of every market:</para>
+/// <para>
+/// The equations apply to each path over a tick of D years. The volatility multiplier v, the normal shock Z, the
+/// systemic jumps and the price feedback are common to all markets.
+/// </para>
 /// <code>
 /// N  ~ Poisson(lambda v^2 D)
-/// Y  = E / eta1 with probability p, else -E / eta2,   E = -ln U, one uniform a jump
+/// Y  = E / eta1 with probability p, else -E / eta2,   E = -ln U, with one uniform variate per jump
 /// x += mu D - v^2 (sigma^2/2 + lambda k) D + v sigma sqrt(D) Z + Y1 + ... + YN
 /// k  = p eta1/(eta1 - 1) + q eta2/(eta2 + 1) - 1,     q = 1 - p
 /// </code>
-/// <para>Exact for any tick: each jump is drawn by itself, which is the sum of two Gamma variables of the binomial
-/// split. The first jump of a tick has the correlation of the markets, by a second factor; further ones are the
-/// market's own. The price halves by a jump of -0.69, which for the default eta2 of 15 is one fall in 30,000; for eta2
-/// of 5 it is one in 32.</para>
+/// <para>
+/// The step is exact for any tick length. Each jump is drawn separately, which is equivalent to splitting the count
+/// binomially and summing two gamma variables. The first jump of a tick is correlated with other markets through a
+/// second factor, and further jumps are independent. A jump of -0.69 halves the price. With the default eta2 of 15, one
+/// downward jump in 30,000 is that large. With an eta2 of 5, one in 32 is.
+/// </para>
 /// <para>Source: S. G. Kou, "A jump-diffusion model for option pricing", Management Science 48 (2002), equations 1 and
-/// 2. Defaults: own assumption near the daily fit of ETH 2020-2023 by normal jumps.</para>
+/// 2. The defaults are assumed, not calibrated, but are close to a fit of normal jumps to daily ETH returns,
+/// 2020-2023.</para>
 /// </remarks>
 [Component("kou-jump-market")]
 public sealed class KouJumpMarket(KouJumpMarket.Parameters p) : Market(new(p.Market, factors: 2))
 {
-    private const int FirstJump = 1000;
-    private const double Least = 1e-300;
+    private const int JumpStreams = 1000;
+    private const double Tiny = 1e-300;
 
-    private readonly OwnRisk _own = RiskOf(p);
+    private readonly OwnRisk _risk = ComputeRisk(p);
 
     private double _deviation, _count;
 
     public sealed record Parameters
     {
-        /// <summary>What all markets share.</summary>
+        /// <summary>Parameters that are common to all markets.</summary>
         public MarketParameters Market { get; init; } = new();
 
-        /// <summary>Volatility of the diffusion alone.</summary>
+        /// <summary>Annualised volatility of the diffusion, excluding jumps.</summary>
         [Bounds(0, 10)] public Quantity<Volatility> Volatility { get; init; } = new(0.70);
 
-        /// <summary>Expected own jumps per year; 0 leaves geometric Brownian motion.</summary>
+        /// <summary>
+        /// Expected number of asset-specific jumps per year. A value of 0 gives geometric Brownian motion.
+        /// </summary>
         [Bounds(0, 10_000)] public Quantity<PerYear> JumpIntensity { get; init; } = new(15);
 
-        /// <summary>Share of the jumps that go up.</summary>
+        /// <summary>Probability that a jump is upward.</summary>
         [Bounds(0, 1)] public Quantity<Fraction> UpShare { get; init; } = new(0.40);
 
-        /// <summary>One over the mean log of a jump up; above 1, or the expected price were infinite.</summary>
+        /// <summary>
+        /// Reciprocal of the mean log size of an upward jump. It must be above 1 for the expected price to be finite.
+        /// </summary>
         [Bounds(1.1, 10_000)] public Quantity<Number> UpRate { get; init; } = new(20);
 
-        /// <summary>One over the mean log of a jump down: 15 is a mean fall of 6.7 %.</summary>
+        /// <summary>
+        /// Reciprocal of the mean log size of a downward jump. A value of 15 gives a mean fall of 6.7 % in the log
+        /// price.
+        /// </summary>
         [Bounds(0.5, 10_000)] public Quantity<Number> DownRate { get; init; } = new(15);
     }
 
-    protected override void Start(in Tick tick, int i) => MarketPrice.Start(i, _own);
+    protected override void Start(in Tick tick, int i) => MarketPrice.Start(i, _risk);
 
     protected override void Begin(in Tick tick)
     {
-        MarketPrice.Begin(tick, _own);
+        MarketPrice.Begin(tick, _risk);
         (_deviation, _count) = (p.Volatility * Math.Sqrt(tick.Years), p.JumpIntensity * tick.Years);
     }
 
@@ -66,23 +81,24 @@ public sealed class KouJumpMarket(KouJumpMarket.Parameters p) : Market(new(p.Mar
         Vec jumps = 0;
         for (var jump = 0; (n > jump).Any; jump++)
         {
-            var share = jump == 0 ? Gaussian.Cdf(MarketPrice.Normal[1, i]) : tick.Uniform(FirstJump + jump, i);
-            jumps += Vec.Where(n > jump, Size(share));
+            var probability = jump == 0 ? Gaussian.Cdf(MarketPrice.Normal[1, i]) : tick.Uniform(JumpStreams + jump, i);
+            jumps += Vec.Where(n > jump, JumpQuantile(probability));
         }
 
         MarketPrice.Publish(tick, i, x + v * _deviation * z + jumps, z);
     }
 
-    /// <summary>The jump that a share of all jumps is below.</summary>
-    private Vec Size(Vec share)
+    /// <summary>Returns the quantile of the log jump size for a probability.</summary>
+    private Vec JumpQuantile(Vec probability)
     {
         var downShare = 1 - p.UpShare;
-        var isDown = share < downShare;
-        var beyond = Vec.Select(isDown, share / downShare, (1 - share) / Math.Max(1 - downShare, Least));
-        return Vec.Select(isDown, 1 / p.DownRate, -1 / p.UpRate) * LaneMath.Log(Vec.Max(beyond, Least));
+        var isDown = probability < downShare;
+        var upTail = (1 - probability) / Math.Max(1 - downShare, Tiny);
+        var tail = Vec.Select(isDown, probability / downShare, upTail);
+        return Vec.Select(isDown, 1 / p.DownRate, -1 / p.UpRate) * LaneMath.Log(Vec.Max(tail, Tiny));
     }
 
-    private static OwnRisk RiskOf(Parameters p)
+    private static OwnRisk ComputeRisk(Parameters p)
     {
         double q = 1 - p.UpShare, up = 1 / p.UpRate, down = 1 / p.DownRate, diffusion = p.Volatility * p.Volatility;
         return new(diffusion + 2 * p.JumpIntensity * (p.UpShare * up * up + q * down * down),

@@ -2,9 +2,12 @@ using ScenarioGrid.Models.Parts.Prices;
 
 namespace ScenarioGrid.Models.Markets;
 
-/// <summary>What an asset is worth: all that others read and turn is at its price.</summary>
+/// <summary>
+/// Base class of the models of an asset's reference price. All ports and stress inputs that markets have in common are
+/// on <see cref="MarketPrice"/>.
+/// </summary>
 public abstract class Market(MarketPrice price) : Component
 {
-    /// <summary>The price, and what moves it besides the asset's own process.</summary>
+    /// <summary>The price, and the influences on it other than the asset's own price process.</summary>
     public MarketPrice MarketPrice { get; } = price;
 }

@@ -4,146 +4,180 @@ using ScenarioGrid.Models.Parts.Prices;
 
 namespace ScenarioGrid.Models.Markets;
 
-/// <summary>What stands behind a pegged token.</summary>
+/// <summary>The type of backing of a pegged token.</summary>
 public enum PegSupport
 {
-    /// <summary>A reserve that pays par until it is empty.</summary>
+    /// <summary>A reserve that redeems tokens at par until it is empty.</summary>
     Reserve,
 
-    /// <summary>A sister token, minted and sold for every redemption.</summary>
+    /// <summary>A seigniorage (sister) token, such as LUNA, that is minted and sold for every redemption.</summary>
     Sister,
 }
 
-/// <summary>Price of a token that should be worth something else: a stablecoin, a staked or a bridged token, and the
-/// run on it.</summary>
+/// <summary>
+/// Price of a pegged token, such as a stablecoin or a staked or bridged token, including a run by its holders.
+/// </summary>
 /// <remarks>
-/// <para>Per path, over a tick of D years; H holders, R queue, B reserve in tokens at par, y log of price over par; v,
-/// Z, the systemic jumps and the feedback are those of every market:</para>
+/// <para>
+/// The equations apply to each path over a tick of D years. H is the amount that holders keep, R the redemption queue
+/// and B the reserve, all in tokens at par, and y is ln(price / par). P is the price of the seigniorage (sister) token.
+/// The volatility multiplier v, the normal shock Z, the systemic jumps and the price feedback are common to all
+/// markets.
+/// </para>
 /// <code>
-/// left   = H (1 - exp(-runSpeed max(0, 1 - ratio - threshold) D))          ratio = price/par of the last tick
-/// sold   = sellShare left                                  goes to venue.sell and stays outstanding
-/// paid   = min(R + left - sold, capacity supply0 D, what the support can pay)
+/// left   = H (1 - exp(-runSpeed max(0, 1 - ratio - threshold) D))          ratio = price/par in the previous tick
+/// sold   = sellShare left                                  sent to venue.sell; these tokens stay outstanding
+/// paid   = min(R + left - sold, capacity supply0 D, the amount that the backing can pay)
 /// H' = H - (left - sold),   R' = R + left - sold - paid,   run = R'/(H' + R')
 /// reserve: paid at most A = max(B - loss B0, 0),   B' = B - paid,   backing = min(1, A'/(H' + R')) bridge
 /// sister:  paid at most M/(e impact),   M = sister price x sister supply / par
 ///          z = -q exp(-z),  q = impact paid/M,   P' = P exp(z) exp(s sqrt(D) Z' - s^2 D/2)
 ///          minted = paid par/(P exp(z)),         backing = min(1, M'/(H' + R')) bridge
-/// bridge: 1 - bridgedShare (1 - backing of the bridge as the public knows it)
+/// bridge = 1 - bridgedShare (1 - publicly known backing of the bridge)
 /// k  = pegReversion (1 - run)
 /// y' = y + (ln backing - y)(1 - exp(-k D)) + v sigma sqrt((1 - exp(-2 k D))/(2 k)) Z + J - runImpact sold/(H + R)
 /// price = par exp(y') underlying/underlying0 exp(logShift)
 /// </code>
-/// <para>Who redeems gets par, whatever the backing, until nothing is left: that is what makes holders run. A run takes
-/// the arbitrage away too, as those who would buy below par cannot redeem. It feeds itself where sales push harder than
-/// arbitrage pulls: runSpeed sellShare runImpact above pegReversion (1 - run). With a sister token every redemption
-/// makes the next one dearer; there is no price at which the market takes more than M/(e impact) at once, and below a
-/// backing of a millionth nobody mints.</para>
-/// <para>Shapes: every lane is [paths]. The underlying is another market, of which the last tick is read; par is one
-/// token of it where the start of par is its price.</para>
+/// <para>
+/// Redemptions are paid at par, regardless of the backing, until the backing is exhausted. This gives holders the
+/// incentive to run. A run also weakens arbitrage, because traders who buy below par cannot redeem. The run becomes
+/// self-reinforcing when selling pressure exceeds arbitrage, that is, when runSpeed sellShare runImpact is above
+/// pegReversion (1 - run).
+/// </para>
+/// <para>
+/// With a seigniorage token, every redemption makes the next one more expensive. The market cannot absorb more than
+/// M/(e impact) at once at any price, and minting stops when the backing falls below one millionth.
+/// </para>
+/// <para>
+/// Shapes: every lane is [paths]. The underlying is another market, whose price is read from the previous tick. To peg
+/// the token to one unit of the underlying, set par to the underlying's initial price.
+/// </para>
 /// <para>Source: mean reversion: L. S. Ornstein and G. E. Uhlenbeck (1930); run: D. W. Diamond and P. H. Dybvig, "Bank
-/// runs, deposit insurance, and liquidity", Journal of Political Economy 91 (1983), in flow form; own derivation of the
-/// spiral. Defaults: USDC in March 2023.</para>
+/// runs, deposit insurance, and liquidity", Journal of Political Economy 91 (1983), in flow form. The feedback loop of
+/// minting was derived for this project. The defaults describe USDC in March 2023.</para>
 /// </remarks>
 [Component("peg-market")]
 public sealed class PegMarket(PegMarket.Parameters p) : Market(new(p.Market))
 {
     public sealed record Parameters
     {
-        /// <summary>What all markets share.</summary>
+        /// <summary>Parameters that are common to all markets.</summary>
         public MarketParameters Market { get; init; } = new() { Spot = new(1) };
 
-        /// <summary>Par at the start; it moves in proportion to the price of the underlying, if there is one.</summary>
+        /// <summary>
+        /// Initial par value. If there is an underlying market, par moves in proportion to its price.
+        /// </summary>
         [Bounds(1e-9, 1e9)] public Quantity<UsdPerToken> Par { get; init; } = new(1);
 
-        /// <summary>Speed at which arbitrage takes the price back when nobody runs: 30 hours for a half.</summary>
+        /// <summary>
+        /// Speed at which arbitrage restores the peg when there is no run. The default gives a half-life of 30 hours.
+        /// </summary>
         [Bounds(0, 1e6)] public Quantity<PerYear> PegReversion { get; init; } = new(200);
 
-        /// <summary>Volatility of the price over par.</summary>
+        /// <summary>Annualised volatility of the ratio of price to par.</summary>
         [Bounds(0, 10)] public Quantity<Volatility> PegVolatility { get; init; } = new(0.02);
 
-        /// <summary>Expected own jumps per year.</summary>
+        /// <summary>Expected number of asset-specific jumps per year.</summary>
         [Bounds(0, 10_000)] public Quantity<PerYear> JumpIntensity { get; init; } = new(0);
 
-        /// <summary>Mean of the log of an own jump.</summary>
+        /// <summary>Mean log size of an asset-specific jump.</summary>
         [Bounds(-5, 2)] public Quantity<Number> JumpMean { get; init; } = new(-0.02);
 
-        /// <summary>Standard deviation of the log of an own jump.</summary>
+        /// <summary>Standard deviation of the log size of an asset-specific jump.</summary>
         [Bounds(0, 1)] public Quantity<Number> JumpVolatility { get; init; } = new(0.01);
 
         /// <summary>Tokens outstanding at the start. Default: USDC in March 2023.</summary>
         [Bounds(1, 1e15)] public Quantity<Token> Supply { get; init; } = new(40e9);
 
-        /// <summary>Reserve at the start over the value of the supply at par.</summary>
+        /// <summary>Initial reserve divided by the value of the supply at par.</summary>
         [Bounds(0, 2)] public Quantity<Fraction> ReserveRatio { get; init; } = new(1);
 
-        /// <summary>Share of the holders that leaves per year and unit of gap below par: at 12 a day a gap of 5 %
-        /// drives out 2.5 % of the holders in an hour.</summary>
+        /// <summary>
+        /// Rate at which holders exit, per year and per unit of discount beyond the run threshold. At the default of 12
+        /// per day, an excess discount of 5 % makes 2.5 % of holders exit in an hour.
+        /// </summary>
         [Bounds(0, 1e6)] public Quantity<PerYear> RunSpeed { get; init; } = new(4380);
 
-        /// <summary>Gap below par that nobody minds (own assumption).</summary>
+        /// <summary>Discount to par that holders tolerate without running (assumed, not calibrated).</summary>
         [Bounds(0, 1)] public Quantity<Fraction> RunThreshold { get; init; } = new(0.01);
 
-        /// <summary>Share of those who leave that sells on the market; the others redeem (own assumption).</summary>
+        /// <summary>
+        /// Share of exiting holders who sell on the market instead of redeeming (assumed, not calibrated).
+        /// </summary>
         [Bounds(0, 1)] public Quantity<Fraction> SellShare { get; init; } = new(0.5);
 
-        /// <summary>Fall of the log-price when the whole supply is sold; 0 where a venue takes the sales and sends its
-        /// flow back. Default: own assumption; above 0.09, with the other defaults, a run feeds itself.</summary>
+        /// <summary>
+        /// Fall in the log price if the whole supply is sold. Use 0 if a venue executes the sales and feeds its flow
+        /// back to this market. The default is assumed, not calibrated. With the other defaults, a value above 0.09
+        /// makes a run self-reinforcing.
+        /// </summary>
         [Bounds(0, 100)] public Quantity<Number> RunImpact { get; init; } = new(0.05);
 
-        /// <summary>Share of the first supply that the issuer can redeem per year. Default: 2.34 of 40 billion USDC in
-        /// a day.</summary>
+        /// <summary>
+        /// Share of the initial supply that the issuer can redeem per year. The default corresponds to 2.34 billion of
+        /// 40 billion USDC in one day.
+        /// </summary>
         [Bounds(0, 1e6)] public Quantity<PerYear> RedemptionCapacity { get; init; } = new(21.4);
 
-        /// <summary>Share of the supply that is a claim on the bridge: all of a wrapped token, a part of one that
-        /// lives on several chains.</summary>
+        /// <summary>
+        /// Share of the supply that is a claim on the bridge. It is 1 for a wrapped token, and less for a token that is
+        /// issued on several chains.
+        /// </summary>
         [Bounds(0, 1)] public Quantity<Fraction> BridgedShare { get; init; } = new(1);
 
-        /// <summary>What stands behind the token.</summary>
+        /// <summary>Type of backing of the token.</summary>
         public PegSupport Support { get; init; } = PegSupport.Reserve;
 
-        /// <summary>Price of the sister token at the start. Default: LUNA on 7 May 2022, unverified.</summary>
+        /// <summary>Initial price of the seigniorage token. The default is LUNA on 7 May 2022 (unverified).</summary>
         [Bounds(1e-9, 1e9)] public Quantity<UsdPerToken> SisterPriceStart { get; init; } = new(77);
 
-        /// <summary>Sister tokens at the start. Default: LUNA on 7 May 2022, unverified.</summary>
+        /// <summary>Initial supply of the seigniorage token. The default is LUNA on 7 May 2022 (unverified).</summary>
         [Bounds(1, 1e15)] public Quantity<Token> SisterSupplyStart { get; init; } = new(345e6);
 
-        /// <summary>Volatility of the sister token without redemptions (own assumption).</summary>
+        /// <summary>
+        /// Annualised volatility of the seigniorage token, excluding redemptions (assumed, not calibrated).
+        /// </summary>
         [Bounds(0, 10)] public Quantity<Volatility> SisterVolatility { get; init; } = new(1.2);
 
-        /// <summary>Fall of the log of the sister's price per share of its supply minted and sold (own assumption: 0.3
-        /// per daily volume, at 7 % of the supply a day).</summary>
+        /// <summary>
+        /// Fall in the log price of the seigniorage token per share of its supply that is minted and sold. The default
+        /// is assumed, not calibrated: an impact of 0.3 per daily volume, with a daily volume of 7 % of the supply.
+        /// </summary>
         [Bounds(1, 100)] public Quantity<Number> SisterImpact { get; init; } = new(4.3);
     }
 
-    private const int OwnJumps = 0, SisterDraw = 1;
+    private const int JumpDraw = 0, SeigniorageDraw = 1;
 
-    /// <summary>Backing below which nobody mints sister tokens any more.</summary>
-    private const double MintingLeast = 1e-6;
+    /// <summary>Backing below which no more seigniorage tokens are minted.</summary>
+    private const double MinMintingBacking = 1e-6;
 
-    /// <summary>Prices and backing end here, so that no run makes them 0 or infinite.</summary>
-    private const double WorthLeast = 1e-30;
+    /// <summary>Lower bound on prices and backing, which keeps a run from making them 0 or infinite.</summary>
+    private const double MinValue = 1e-30;
 
     private readonly NormalJumps _jumps = new(p.JumpMean, p.JumpVolatility);
     private readonly double _logStart = LaneMath.Log(p.Market.Spot / p.Par);
 
-    private double _years, _root;
+    private double _years, _sqrtYears;
 
-    /// <summary>Price of what the token stands for, at the last tick; a dollar that is always worth one.</summary>
+    /// <summary>
+    /// Price of the asset to which the token is pegged, in the previous tick. Without an underlying market, it is one
+    /// dollar.
+    /// </summary>
     public Lane<UsdPerToken> UnderlyingPrice { get; } = Lane.Input<UsdPerToken>("underlying.price", absent: 1);
 
-    /// <summary>Share of the tokens that the bridge holds assets for.</summary>
+    /// <summary>Publicly known share of the bridged tokens for which the bridge holds assets.</summary>
     public Lane<Fraction> BridgeBacking { get; } = Lane.Input<Fraction>("bridge.knownBacking", absent: 1);
 
-    /// <summary>Share of the reserve of the start that cannot be reached.</summary>
+    /// <summary>Share of the initial reserve that is lost or inaccessible.</summary>
     public Lane<Fraction> ReserveLoss { get; } = Lane.Dial<Fraction>(0);
 
-    /// <summary>Tokens that run away by selling in the tick.</summary>
+    /// <summary>Tokens that exiting holders sell in this tick.</summary>
     public Lane<Token> Sell { get; } = Lane.Push<Token>("venue.sell", Over.Total);
 
-    /// <summary>Tokens of those who stay.</summary>
+    /// <summary>Tokens whose holders have not requested redemption.</summary>
     [Holds("base")] public Lane<Token> Holders { get; } = Lane.State<Token>(p.Supply);
 
-    /// <summary>Tokens that wait for redemption.</summary>
+    /// <summary>Tokens waiting for redemption.</summary>
     [Holds("base")] [Bounds(0)] public Lane<Token> Queue { get; } = Lane.Output<Token>(0, Over.Max);
 
     /// <summary>Tokens redeemed in the tick.</summary>
@@ -158,28 +192,28 @@ public sealed class PegMarket(PegMarket.Parameters p) : Market(new(p.Market))
     /// <summary>Price of the underlying at the start.</summary>
     public Lane<UsdPerToken> UnderlyingStart { get; } = Lane.State<UsdPerToken>();
 
-    /// <summary>Log of par over its start, at the last tick.</summary>
+    /// <summary>Log of the ratio of par to its initial value, in the previous tick.</summary>
     public Lane<Number> LogPar { get; } = Lane.State<Number>();
 
-    /// <summary>Price over par; its lowest is the depth of the depeg.</summary>
+    /// <summary>Price divided by par. Its minimum measures the depth of a depeg.</summary>
     [Bounds(0)] public Lane<Number> PegRatio { get; } = Lane.Output<Number>(1, Over.Min);
 
-    /// <summary>Share of the tokens outstanding that waits for redemption.</summary>
+    /// <summary>Share of the outstanding tokens that is waiting for redemption.</summary>
     [Bounds(0, 1)] public Lane<Fraction> Run { get; } = Lane.Output<Fraction>(0, Over.Max);
 
-    /// <summary>What stands behind a token outstanding, as a share of par, at most 1.</summary>
+    /// <summary>Backing per outstanding token, as a share of par; at most 1.</summary>
     [Bounds(0, 1)] public Lane<Fraction> Backing { get; } = Lane.Output<Fraction>(1, Over.Min);
 
-    /// <summary>Time of the tick that the price is below par by more than the threshold of the run.</summary>
+    /// <summary>Time during which the discount to par exceeds the run threshold.</summary>
     [Bounds(0)] public Lane<Second> DepegTime { get; } = Lane.Output<Second>(0, Over.Total);
 
-    /// <summary>Price of the sister token; what it starts at where there is none.</summary>
+    /// <summary>Price of the seigniorage token. With reserve backing, it stays at its initial value.</summary>
     [Bounds(0)] public Lane<UsdPerToken> SisterPrice { get; } = Lane.Output<UsdPerToken>(0, Over.Final);
 
-    /// <summary>Sister tokens outstanding.</summary>
+    /// <summary>Outstanding supply of the seigniorage token.</summary>
     [Holds("sister")] [Bounds(0)] public Lane<Token> SisterSupply { get; } = Lane.Output<Token>(0, Over.Final);
 
-    /// <summary>Sister tokens minted in the tick.</summary>
+    /// <summary>Seigniorage tokens minted in this tick.</summary>
     [Enters("sister")] public Lane<Token> Minted { get; } = Lane.State<Token>();
 
     private OwnRisk Risk => new(p.PegVolatility * p.PegVolatility + p.JumpIntensity * _jumps.Variance);
@@ -189,86 +223,93 @@ public sealed class PegMarket(PegMarket.Parameters p) : Market(new(p.Market))
         MarketPrice.Start(i, Risk);
         (Supply[i], SisterPrice[i], SisterSupply[i]) = (p.Supply, p.SisterPriceStart, p.SisterSupplyStart);
         (UnderlyingStart[i], PegRatio[i]) = (UnderlyingPrice[i], p.Market.Spot / p.Par);
-        Backing[i] = BackingOf(i, p.Par * UnderlyingPrice[i] / UnderlyingStart[i]);
+        Backing[i] = ComputeBacking(i, p.Par * UnderlyingPrice[i] / UnderlyingStart[i]);
     }
 
     protected override void Begin(in Tick tick)
     {
         MarketPrice.Begin(tick, Risk);
-        (_years, _root) = (tick.Years, Math.Sqrt(tick.Years));
+        (_years, _sqrtYears) = (tick.Years, Math.Sqrt(tick.Years));
     }
 
     protected override void Step(in Tick tick, int i)
     {
         var par = p.Par * UnderlyingPrice[i] / UnderlyingStart[i];
-        var pressure = Leave(tick, i, par);
-        var pull = p.PegReversion * _years * (1 - Run[i]);
-        var gone = -LaneMath.Expm1(-pull);
+        var pressure = ProcessExits(tick, i, par);
+        var reversion = p.PegReversion * _years * (1 - Run[i]);
+        var reverted = -LaneMath.Expm1(-reversion);
 
-        // (1 - exp(-2a))/(2a) is 1 - a where a is so small that the quotient is rounding.
-        var share = Vec.Select(pull < 1e-8, 1 - pull, gone * (2 - gone) / (2 * pull));
+        // For tiny a, the quotient (1 - exp(-2a))/(2a) loses precision, so use its approximation 1 - a.
+        var varianceShare = Vec.Select(reversion < 1e-8, 1 - reversion, reverted * (2 - reverted) / (2 * reversion));
         var (x, v, z) = MarketPrice.Before(tick, i);
         x += pressure;
-        var gap = LaneMath.Log(Vec.Max(Backing[i], WorthLeast)) - (x + _logStart - LogPar[i]);
-        x += gap * gone + v * (p.PegVolatility * _root) * Vec.Sqrt(share) * z;
-        x += p.JumpIntensity > 0 ? _jumps.Sum(tick.Words(OwnJumps, i), p.JumpIntensity * _years * v * v) : 0;
+        var gap = LaneMath.Log(Vec.Max(Backing[i], MinValue)) - (x + _logStart - LogPar[i]);
+        x += gap * reverted + v * (p.PegVolatility * _sqrtYears) * Vec.Sqrt(varianceShare) * z;
+        x += p.JumpIntensity > 0 ? _jumps.Sum(tick.Words(JumpDraw, i), p.JumpIntensity * _years * v * v) : 0;
         MarketPrice.Publish(tick, i, x, z);
         PegRatio[i] = MarketPrice.Price[i] / par;
         DepegTime[i] = Vec.Where(PegRatio[i] < 1.0 - p.RunThreshold, tick.Seconds);
     }
 
-    /// <summary>Who leaves and who is paid; returns what their sales and the change of par add to the
-    /// log-price.</summary>
-    private Vec Leave(in Tick tick, int i, Vec par)
+    /// <summary>
+    /// Processes exits and redemptions. Returns the change in the log price that results from the sales and from the
+    /// change in par.
+    /// </summary>
+    private Vec ProcessExits(in Tick tick, int i, Vec par)
     {
         var gap = Vec.Max(1 - PegRatio[i] - p.RunThreshold, 0);
-        var left = (gap > 0).Any ? -LaneMath.Expm1(-(p.RunSpeed * _years) * gap) * Holders[i] : 0;
-        var sold = Sell[i] = p.SellShare * left;
-        var asked = Queue[i] + (left - sold);
-        var paid = Redeemed[i] = Pay(tick, i, Vec.Min(asked, p.RedemptionCapacity * _years * p.Supply), par);
+        var exiting = (gap > 0).Any
+            ? -LaneMath.Expm1(-(p.RunSpeed * _years) * gap) * Holders[i]
+            : 0;
+        var sold = Sell[i] = p.SellShare * exiting;
+        var requested = Queue[i] + (exiting - sold);
+        var paid = Redeemed[i] = Redeem(tick, i, Vec.Min(requested, p.RedemptionCapacity * _years * p.Supply), par);
         var logPar = LaneMath.Log(UnderlyingPrice[i] / UnderlyingStart[i]);
         var pressure = logPar - LogPar[i] - p.RunImpact * sold / Vec.Max(Supply[i], 1e-9);
-        Holders[i] -= left - sold;
-        Queue[i] = Vec.Max(asked - paid, 0);
+        Holders[i] -= exiting - sold;
+        Queue[i] = Vec.Max(requested - paid, 0);
         (LogPar[i], Supply[i]) = (logPar, Holders[i] + Queue[i]);
         Run[i] = Vec.Min(Queue[i] / Vec.Max(Supply[i], 1e-9), 1);
-        Backing[i] = BackingOf(i, par);
+        Backing[i] = ComputeBacking(i, par);
         return pressure;
     }
 
-    /// <summary>Tokens that are paid of those due.</summary>
-    private Vec Pay(in Tick tick, int i, Vec due, Vec par)
+    /// <summary>Pays redemptions as far as the backing allows, and returns the number of tokens redeemed.</summary>
+    private Vec Redeem(in Tick tick, int i, Vec due, Vec par)
     {
         if (p.Support == PegSupport.Reserve)
         {
-            var paid = Vec.Min(due, Reachable(i));
+            var paid = Vec.Min(due, AvailableReserve(i));
             Reserve[i] = Vec.Max(Reserve[i] - paid, 0);
             return paid;
         }
 
-        var worth = SisterPrice[i] * SisterSupply[i] / par;
-        var isAlive = worth > MintingLeast * Supply[i];
-        var absorbed = Vec.Where(isAlive, Vec.Min(due, MintSpiral.Most / p.SisterImpact * worth));
-        var fall = MintSpiral.LogFall(Vec.Where(isAlive, p.SisterImpact * absorbed / worth));
-        var sold = SisterPrice[i] * LaneMath.Exp(fall);
-        var deviation = p.SisterVolatility * _root;
-        var move = LaneMath.Exp(deviation * tick.Normal(SisterDraw, i) - 0.5 * deviation * deviation);
-        Minted[i] = absorbed * par / sold;
+        var marketCap = SisterPrice[i] * SisterSupply[i] / par;
+        var canMint = marketCap > MinMintingBacking * Supply[i];
+        var absorbed = Vec.Where(canMint, Vec.Min(due, MintSpiral.Most / p.SisterImpact * marketCap));
+        var fall = MintSpiral.LogFall(Vec.Where(canMint, p.SisterImpact * absorbed / marketCap));
+        var salePrice = SisterPrice[i] * LaneMath.Exp(fall);
+        var deviation = p.SisterVolatility * _sqrtYears;
+        var move = LaneMath.Exp(deviation * tick.Normal(SeigniorageDraw, i) - 0.5 * deviation * deviation);
+        Minted[i] = absorbed * par / salePrice;
         SisterSupply[i] += Minted[i];
-        SisterPrice[i] = Vec.Clamp(sold * move, WorthLeast, 1 / WorthLeast);
+        SisterPrice[i] = Vec.Clamp(salePrice * move, MinValue, 1 / MinValue);
         return absorbed;
     }
 
-    /// <summary>Reserve that can be paid out: what is blocked stays blocked while the rest is paid.</summary>
-    private Vec Reachable(int i)
+    /// <summary>
+    /// Returns the reserve that is available for redemptions. The inaccessible amount stays fixed while the rest is
+    /// paid out.
+    /// </summary>
+    private Vec AvailableReserve(int i)
     {
         var blocked = Vec.Clamp(ReserveLoss[i], 0, 1) * (p.Supply * p.ReserveRatio);
         return Vec.Max(Reserve[i] - blocked, 0);
     }
 
-    private Vec BackingOf(int i, Vec par)
+    private Vec ComputeBacking(int i, Vec par)
     {
-        var support = p.Support == PegSupport.Reserve ? Reachable(i) : SisterPrice[i] * SisterSupply[i] / par;
+        var support = p.Support == PegSupport.Reserve ? AvailableReserve(i) : SisterPrice[i] * SisterSupply[i] / par;
         return Vec.Min(support / Vec.Max(Supply[i], 1e-9), 1)
             * (1 - p.BridgedShare * (1 - Vec.Clamp(BridgeBacking[i], 0, 1)));
     }

@@ -3,178 +3,207 @@ using ScenarioGrid.Models.Parts.Prices;
 
 namespace ScenarioGrid.Models.Markets;
 
-/// <summary>Reference price of one asset that is calm, busy or wild for hours on end, and says so to others.</summary>
+/// <summary>
+/// Reference price of one asset in a Markov regime-switching model with calm, elevated and turbulent regimes that last
+/// for hours. The regime also affects venues and chains.
+/// </summary>
 /// <remarks>
-/// <para>Per path, over a tick of D years, in state s drawn at its start; v, the systemic jumps and the feedback are
-/// those of every market:</para>
+/// <para>
+/// The equations apply to each path over a tick of D years, in the regime s drawn at the start of the tick. The
+/// volatility multiplier v, the systemic jumps and the price feedback are common to all markets.
+/// </para>
 /// <code>
-/// s  ~ row s of exp(Q D)                            Q: the six rates between the three states
-/// Z  = sqrt(1-w) Zown + sqrt(w) Zshared,            w = 1 - (1 - dial)(1 - stress(s))
+/// s  ~ row s of exp(Q D)                            Q: the six transition rates between the three regimes
+/// Z  = sqrt(1-w) Zown + sqrt(w) Zshared,            w = 1 - (1 - correlationStress)(1 - stress(s))
 /// N  ~ Poisson(lambda(s) v^2 D),   J = N m + sqrt(N) d Z'
 /// x += mu D - v^2 (sigma(s)^2/2 + lambda(s) k) D + v sigma(s) sqrt(D) Z + J,   k = exp(m + d^2/2) - 1
 /// liquidityScale = liquidity(s),   demandScale = demand(s)
 /// </code>
-/// <para>The start is drawn from the long run. A state lasts whole ticks, so ticks should be short against hours.
-/// Venues in this market multiply their depth by liquidityScale, chains the demand for blocks by demandScale.</para>
-/// <para>Each state has a correlation of its own: two markets with the same stress w correlate by (1-w) rho + w. With
-/// weights w and u, as in different states, it is sqrt((1-w)(1-u)) rho + sqrt(w u): less than rho where only one of the
-/// two is stressed, as is any market without regimes beside this one. Share the states of markets that should move
-/// together, and strike the others by a shock to the correlation.</para>
+/// <para>
+/// The initial regime is drawn from the stationary distribution. The regime changes only between ticks, so ticks should
+/// be much shorter than the hours that a regime lasts. Venues in this market multiply their depth by liquidityScale,
+/// and chains multiply their demand for block space by demandScale.
+/// </para>
+/// <para>
+/// Each regime has its own correlation. Two markets with the same stress weight w have the correlation (1-w) rho + w.
+/// With different weights w and u, for example in different regimes, it is sqrt((1-w)(1-u)) rho + sqrt(w u). This is
+/// below rho if only one of the two markets is stressed, as happens when the other market has no regimes. Let markets
+/// that should move together share their regime, and apply a correlation shock to the others.
+/// </para>
 /// <para>Source: J. D. Hamilton, "A new approach to the economic analysis of nonstationary time series", Econometrica
-/// 57 (1989). Defaults: hidden Markov model with three states on hourly ETH/USD 2020-01 to 2023-06: volatilities 0.294,
-/// 0.803, 2.242; mean stays of 9.9, 10.4, 6.4 hours; shares of time 0.370, 0.534, 0.096; the rates are the logarithm of
-/// its hourly matrix, whose one negative rate (wild to calm, -0.007 per hour) is 0. Jumps, liquidity, demand and
-/// stress by state: own assumptions.</para>
+/// 57 (1989). The defaults come from a three-state hidden Markov model of hourly ETH/USD returns, 2020-01 to 2023-06.
+/// It has volatilities of 0.294, 0.803 and 2.242, mean durations of 9.9, 10.4 and 6.4 hours, and shares of time of
+/// 0.370, 0.534 and 0.096. The rates are the logarithm of its hourly transition matrix, with the one negative rate
+/// (turbulent to calm, -0.007 per hour) set to 0. The jumps, liquidity, demand and stress of each regime are assumed,
+/// not calibrated.</para>
 /// </remarks>
 [Component("regime-market")]
 public sealed class RegimeMarket(RegimeMarket.Parameters p) : Market(new(p.Market))
 {
     private const int States = 3, StateDraw = 1, StartDraw = 2;
 
-    // Shared draws 8001 to 8003 are those of every market.
+    // The shared random streams 8001 to 8003 are used by every market.
     private const int SharedState = 8004, SharedStart = 8005;
 
     private readonly double[] _rates =
         [0, p.CalmToBusy, p.CalmToWild, p.BusyToCalm, 0, p.BusyToWild, p.WildToCalm, p.WildToBusy, 0];
 
-    private readonly double[] _share = new double[States], _transition = new double[States * States];
+    private readonly double[] _stationary = new double[States], _transition = new double[States * States];
     private readonly NormalJumps _jumps = new(p.JumpMean, p.JumpVolatility);
 
-    private OwnRisk _own;
-    private double _years, _root, _growth;
+    private OwnRisk _risk;
+    private double _years, _sqrtYears, _growth;
 
     public sealed record Parameters
     {
-        /// <summary>What all markets share.</summary>
+        /// <summary>Parameters that are common to all markets.</summary>
         public MarketParameters Market { get; init; } = new();
 
-        /// <summary>Rate at which calm turns busy.</summary>
+        /// <summary>Transition rate from the calm to the elevated regime.</summary>
         [Bounds(0.01, 1e6)] public Quantity<PerYear> CalmToBusy { get; init; } = new(958);
 
-        /// <summary>Rate at which calm turns wild.</summary>
+        /// <summary>Transition rate from the calm to the turbulent regime.</summary>
         [Bounds(0, 1e6)] public Quantity<PerYear> CalmToWild { get; init; } = new(6.4);
 
-        /// <summary>Rate at which busy turns calm.</summary>
+        /// <summary>Transition rate from the elevated to the calm regime.</summary>
         [Bounds(0.01, 1e6)] public Quantity<PerYear> BusyToCalm { get; init; } = new(681);
 
-        /// <summary>Rate at which busy turns wild.</summary>
+        /// <summary>Transition rate from the elevated to the turbulent regime.</summary>
         [Bounds(0, 1e6)] public Quantity<PerYear> BusyToWild { get; init; } = new(266);
 
-        /// <summary>Rate at which wild turns calm.</summary>
+        /// <summary>Transition rate from the turbulent to the calm regime.</summary>
         [Bounds(0, 1e6)] public Quantity<PerYear> WildToCalm { get; init; } = new(0);
 
-        /// <summary>Rate at which wild turns busy.</summary>
+        /// <summary>Transition rate from the turbulent to the elevated regime.</summary>
         [Bounds(0.01, 1e6)] public Quantity<PerYear> WildToBusy { get; init; } = new(1514);
 
-        /// <summary>True when all markets with the same rates are in the same state at all times; false for a state of
-        /// its own.</summary>
+        /// <summary>
+        /// Whether the regime is shared. If true, all markets with the same transition rates are always in the same
+        /// regime. If false, this market switches independently.
+        /// </summary>
         public bool IsShared { get; init; } = true;
 
-        /// <summary>Volatility while calm.</summary>
+        /// <summary>Annualised volatility in the calm regime.</summary>
         [Bounds(0, 20)] public Quantity<Volatility> CalmVolatility { get; init; } = new(0.294);
 
-        /// <summary>Volatility while busy.</summary>
+        /// <summary>Annualised volatility in the elevated regime.</summary>
         [Bounds(0, 20)] public Quantity<Volatility> BusyVolatility { get; init; } = new(0.803);
 
-        /// <summary>Volatility while wild.</summary>
+        /// <summary>Annualised volatility in the turbulent regime.</summary>
         [Bounds(0, 20)] public Quantity<Volatility> WildVolatility { get; init; } = new(2.242);
 
-        /// <summary>Expected own jumps per year of calm time.</summary>
+        /// <summary>Expected number of asset-specific jumps per year in the calm regime.</summary>
         [Bounds(0, 10_000)] public Quantity<PerYear> CalmJumpIntensity { get; init; } = new(0);
 
-        /// <summary>Expected own jumps per year of busy time.</summary>
+        /// <summary>Expected number of asset-specific jumps per year in the elevated regime.</summary>
         [Bounds(0, 10_000)] public Quantity<PerYear> BusyJumpIntensity { get; init; } = new(0);
 
-        /// <summary>Expected own jumps per year of wild time.</summary>
+        /// <summary>Expected number of asset-specific jumps per year in the turbulent regime.</summary>
         [Bounds(0, 10_000)] public Quantity<PerYear> WildJumpIntensity { get; init; } = new(0);
 
-        /// <summary>Mean of the log of an own jump.</summary>
+        /// <summary>Mean log size of an asset-specific jump.</summary>
         [Bounds(-5, 2)] public Quantity<Number> JumpMean { get; init; } = new(-0.05);
 
-        /// <summary>Standard deviation of the log of an own jump.</summary>
+        /// <summary>Standard deviation of the log size of an asset-specific jump.</summary>
         [Bounds(0, 1)] public Quantity<Number> JumpVolatility { get; init; } = new(0.08);
 
-        /// <summary>Multiple of the liquidity while calm.</summary>
+        /// <summary>Multiplier on venue liquidity in the calm regime.</summary>
         [Bounds(0.001, 100)] public Quantity<Number> CalmLiquidity { get; init; } = new(1);
 
-        /// <summary>Multiple of the liquidity while busy.</summary>
+        /// <summary>Multiplier on venue liquidity in the elevated regime.</summary>
         [Bounds(0.001, 100)] public Quantity<Number> BusyLiquidity { get; init; } = new(0.8);
 
-        /// <summary>Multiple of the liquidity while wild.</summary>
+        /// <summary>Multiplier on venue liquidity in the turbulent regime.</summary>
         [Bounds(0.001, 100)] public Quantity<Number> WildLiquidity { get; init; } = new(0.4);
 
-        /// <summary>Multiple of the demand for blocks while calm.</summary>
+        /// <summary>Multiplier on the demand for block space in the calm regime.</summary>
         [Bounds(0.001, 1000)] public Quantity<Number> CalmDemand { get; init; } = new(1);
 
-        /// <summary>Multiple of the demand for blocks while busy.</summary>
+        /// <summary>Multiplier on the demand for block space in the elevated regime.</summary>
         [Bounds(0.001, 1000)] public Quantity<Number> BusyDemand { get; init; } = new(1.3);
 
-        /// <summary>Multiple of the demand for blocks while wild.</summary>
+        /// <summary>Multiplier on the demand for block space in the turbulent regime.</summary>
         [Bounds(0.001, 1000)] public Quantity<Number> WildDemand { get; init; } = new(3);
 
-        /// <summary>Weight of full correlation while calm (own assumption: none).</summary>
+        /// <summary>
+        /// Weight that shifts correlations towards 1 in the calm regime. The default of 0 is assumed, not calibrated.
+        /// </summary>
         [Bounds(0, 1)] public Quantity<Fraction> CalmStress { get; init; } = new(0);
 
-        /// <summary>Weight of full correlation while busy (own assumption: none).</summary>
+        /// <summary>
+        /// Weight that shifts correlations towards 1 in the elevated regime. The default of 0 is assumed, not
+        /// calibrated.
+        /// </summary>
         [Bounds(0, 1)] public Quantity<Fraction> BusyStress { get; init; } = new(0);
 
-        /// <summary>Weight of full correlation while wild; 0.17 takes 0.84 to 0.865, the worst days of BTC.</summary>
+        /// <summary>
+        /// Weight that shifts correlations towards 1 in the turbulent regime. The default of 0.17 raises a correlation
+        /// of 0.84 to 0.865, as on the worst days of BTC.
+        /// </summary>
         [Bounds(0, 1)] public Quantity<Fraction> WildStress { get; init; } = new(0.17);
     }
 
-    /// <summary>State of the tick: 0 calm, 1 busy, 2 wild.</summary>
+    /// <summary>Regime in this tick: 0 for calm, 1 for elevated and 2 for turbulent.</summary>
     [Bounds(0, 2)] public Lane<Number> State { get; } = Lane.Output<Number>();
 
-    /// <summary>1 while wild; its mean is the share of time.</summary>
+    /// <summary>
+    /// Indicator that is 1 in the turbulent regime. Its mean is the share of time spent in that regime.
+    /// </summary>
     [Bounds(0, 1)]
-    [Called("share of time in turmoil")]
+    [Called("share of time in the turbulent regime")]
     public Lane<Fraction> IsWild { get; } = Lane.Output<Fraction>(0, Over.Mean);
 
     protected override void Start(in Tick tick, int i)
     {
         Prepare(tick);
-        MarketPrice.Start(i, _own);
+        MarketPrice.Start(i, _risk);
         var u = p.IsShared ? tick.SharedUniform(SharedStart, i) : tick.Uniform(StartDraw, i);
-        Enter(i, u, _share[0], _share[0] + _share[1]);
+        SetRegime(i, u, _stationary[0], _stationary[0] + _stationary[1]);
     }
 
     protected override void Begin(in Tick tick)
     {
         Prepare(tick);
-        MarketPrice.Begin(tick, _own);
+        MarketPrice.Begin(tick, _risk);
     }
 
     protected override void Step(in Tick tick, int i)
     {
-        var (t, u) = (_transition, p.IsShared ? tick.SharedUniform(SharedState, i) : tick.Uniform(StateDraw, i));
-        Enter(i, u, Pick(i, t[0], t[3], t[6]), Pick(i, t[0] + t[1], t[3] + t[4], t[6] + t[7]));
-        var stress = Pick(i, p.CalmStress, p.BusyStress, p.WildStress);
+        var t = _transition;
+        var u = p.IsShared ? tick.SharedUniform(SharedState, i) : tick.Uniform(StateDraw, i);
+        SetRegime(i, u, ByRegime(i, t[0], t[3], t[6]), ByRegime(i, t[0] + t[1], t[3] + t[4], t[6] + t[7]));
+        var stress = ByRegime(i, p.CalmStress, p.BusyStress, p.WildStress);
         var (x, v, z) = MarketPrice.Before(
             tick, i, 1 - (1 - Vec.Clamp(MarketPrice.CorrelationStress[i], 0, 1)) * (1 - stress));
-        var deviation = v * (Pick(i, p.CalmVolatility, p.BusyVolatility, p.WildVolatility) * _root);
-        var count = v * v * (Pick(i, p.CalmJumpIntensity, p.BusyJumpIntensity, p.WildJumpIntensity) * _years);
+        var deviation = v * (ByRegime(i, p.CalmVolatility, p.BusyVolatility, p.WildVolatility) * _sqrtYears);
+        var count = v * v * (ByRegime(i, p.CalmJumpIntensity, p.BusyJumpIntensity, p.WildJumpIntensity) * _years);
         var n = (count > 0).Any ? NormalJumps.Together(tick, i, count) : 0;
         MarketPrice.Publish(
             tick, i, x + _jumps.Return(deviation, n, z) - 0.5 * deviation * deviation - count * _growth, z);
     }
 
-    /// <summary>Goes to the state that a uniform falls on: calm up to the first share, busy up to the second.</summary>
-    private void Enter(int i, Vec u, Vec first, Vec second)
+    /// <summary>
+    /// Sets the regime from a uniform variate: calm up to the first cumulative probability, elevated up to the second,
+    /// and turbulent above it.
+    /// </summary>
+    private void SetRegime(int i, Vec u, Vec first, Vec second)
     {
         State[i] = (u > first).AsOne() + (u > second).AsOne();
         IsWild[i] = (State[i] >= 1.5).AsOne();
-        MarketPrice.LiquidityScale[i] = Pick(i, p.CalmLiquidity, p.BusyLiquidity, p.WildLiquidity);
-        MarketPrice.DemandScale[i] = Pick(i, p.CalmDemand, p.BusyDemand, p.WildDemand);
-        var volatility = Pick(i, p.CalmVolatility, p.BusyVolatility, p.WildVolatility);
+        MarketPrice.LiquidityScale[i] = ByRegime(i, p.CalmLiquidity, p.BusyLiquidity, p.WildLiquidity);
+        MarketPrice.DemandScale[i] = ByRegime(i, p.CalmDemand, p.BusyDemand, p.WildDemand);
+        var volatility = ByRegime(i, p.CalmVolatility, p.BusyVolatility, p.WildVolatility);
         MarketPrice.VarianceNow[i] = volatility * volatility
-            + Pick(i, p.CalmJumpIntensity, p.BusyJumpIntensity, p.WildJumpIntensity) * _jumps.Variance
+            + ByRegime(i, p.CalmJumpIntensity, p.BusyJumpIntensity, p.WildJumpIntensity) * _jumps.Variance
             + MarketPrice.SystemicVariance;
     }
 
-    private Vec Pick(int i, Vec calm, Vec busy, Vec wild) =>
-        Vec.Select(State[i] < 0.5, calm, Vec.Select(State[i] < 1.5, busy, wild));
+    private Vec ByRegime(int i, Vec calm, Vec elevated, Vec turbulent) =>
+        Vec.Select(State[i] < 0.5, calm, Vec.Select(State[i] < 1.5, elevated, turbulent));
 
-    /// <summary>Works out the long run and the changes of a tick, once.</summary>
+    /// <summary>
+    /// Computes the stationary distribution and the transition probabilities, once for each tick length.
+    /// </summary>
     private void Prepare(in Tick tick)
     {
         if (_years == tick.Years)
@@ -182,17 +211,20 @@ public sealed class RegimeMarket(RegimeMarket.Parameters p) : Market(new(p.Marke
             return;
         }
 
-        (_years, _root, _growth) = (tick.Years, Math.Sqrt(tick.Years), _jumps.Growth);
+        (_years, _sqrtYears, _growth) = (tick.Years, Math.Sqrt(tick.Years), _jumps.Growth);
         Generator.Transition(_rates, States, _years, _transition);
-        Generator.Stationary(_rates, States, _share);
-        double calm = p.CalmVolatility, busy = p.BusyVolatility, wild = p.WildVolatility;
-        var variance = Mean(calm * calm, busy * busy, wild * wild)
+        Generator.Stationary(_rates, States, _stationary);
+        var calm = (double)p.CalmVolatility;
+        var elevated = (double)p.BusyVolatility;
+        var turbulent = (double)p.WildVolatility;
+        var variance = Mean(calm * calm, elevated * elevated, turbulent * turbulent)
             + Mean(p.CalmJumpIntensity, p.BusyJumpIntensity, p.WildJumpIntensity) * _jumps.Variance;
 
-        // States are forgotten about as fast as they are left.
-        _own = new(variance, Return: Mean(_rates[1] + _rates[2], _rates[3] + _rates[5], _rates[6] + _rates[7]));
+        // The variance reverts to its mean at roughly the mean rate at which regimes end.
+        var exitRate = Mean(_rates[1] + _rates[2], _rates[3] + _rates[5], _rates[6] + _rates[7]);
+        _risk = new(variance, Return: exitRate);
     }
 
-    private double Mean(double calm, double busy, double wild) =>
-        _share[0] * calm + _share[1] * busy + _share[2] * wild;
+    private double Mean(double calm, double elevated, double turbulent) =>
+        _stationary[0] * calm + _stationary[1] * elevated + _stationary[2] * turbulent;
 }

@@ -2,59 +2,68 @@ using ScenarioGrid.Models.Parts.Prices;
 
 namespace ScenarioGrid.Models.Markets;
 
-/// <summary>The recorded price of an asset, played again bar by bar, with the movement inside the bars drawn
-/// anew.</summary>
+/// <summary>
+/// Reference price of one asset that replays historical bars in order, with random movement within each bar.
+/// </summary>
 /// <remarks>
-/// <para>Per path, bars b = start, start + 1, ... of the series, r the log-return of a bar:</para>
+/// <para>Each path replays the bars b = start, start + 1, ... of the series, where r is the log return of a bar.</para>
 /// <code>
-/// x += scale v (part of r that falls into the tick)     v: volatility dial; see below for ticks inside a bar
-/// start = 0, or uniform among those with enough bars left for the scenario (startAt: random)
-/// before begin and after the last bar the price stands still
+/// x += scale v (part of r that falls into the tick)     v: volatility multiplier; see below for ticks within a bar
+/// start = 0, or uniform among the bars that leave enough data for the scenario (startAt: random)
+/// the price is constant before begin and after the last bar
 /// </code>
-/// <para>Ticks inside a bar follow a Brownian bridge that touches the bar's high and low at random ticks, the nearer to
-/// the open first, and ends at its close; its deviation is that of the range, (high - low)/sqrt(4 ln 2). The normal of
-/// the bridge is the market's factor, so replayed markets keep the campaign's correlation inside the bars.</para>
-/// <para>The price files of all replay markets are joined on their dates, so the markets move together as they did.
-/// Scale multiplies every return: the shape of the fall is kept, 1.5 is half as bad again in the log.</para>
+/// <para>
+/// Ticks within a bar follow a Brownian bridge that ends at the bar's close. It touches the high and the low at random
+/// ticks, starting with whichever is nearer to the open. Its standard deviation is estimated from the range as (high -
+/// low)/sqrt(4 ln 2). The market's normal factor drives the bridge, so replayed markets have the campaign's correlation
+/// within bars.
+/// </para>
+/// <para>
+/// The price files of all replay markets are joined on their dates, so the markets move together as they did
+/// historically. Scale multiplies every log return and preserves the shape of the path. For example, 1.5 makes a fall
+/// in the log price 50 % larger.
+/// </para>
 /// <para>Source: M. Parkinson, "The Extreme Value Method for Estimating the Variance of the Rate of Return", Journal of
 /// Business 53 (1980).</para>
 /// </remarks>
 [Component("replay-market")]
 public sealed class ReplayMarket(ReplayMarket.Parameters p) : Market(new(p.Market)), ISeriesReader
 {
-    // Shared by all of them: series of the same hours start at one bar.
+    // All replay markets share this random stream, so series that cover the same period start at the same bar.
     private const int StartDraw = 8009;
 
-    // Minus one minus it is beyond every series, so that an ended replay stays ended.
+    // NextBar maps a negative index b to -1 - b. For this value that is beyond any series, so the replay stays ended.
     private const double Ended = -1e9;
 
-    /// <summary>Where the replay starts.</summary>
+    /// <summary>The bar at which a replay starts.</summary>
     public enum Place
     {
         /// <summary>At the first bar, on every path.</summary>
         First,
 
-        /// <summary>At a bar of each path's own, uniform among those with enough bars left; the same one for all
-        /// replayed markets with as many bars.</summary>
+        /// <summary>
+        /// At a random bar on each path, chosen uniformly among those that leave enough data. All replay markets with
+        /// the same number of bars start at the same one.
+        /// </summary>
         Random,
     }
 
     public sealed record Parameters
     {
-        /// <summary>What all markets share.</summary>
+        /// <summary>Parameters that are common to all markets.</summary>
         public MarketParameters Market { get; init; } = new();
 
-        /// <summary>Multiple of every log-return; the shape is kept.</summary>
+        /// <summary>Factor applied to every historical log return. It preserves the shape of the path.</summary>
         [Bounds(0, 10)] public Quantity<Number> Scale { get; init; } = new(1);
 
-        /// <summary>Time from the start of the scenario to the first bar; until then the price stands still.</summary>
+        /// <summary>Time from the start of the scenario to the first bar. The price is constant until then.</summary>
         [Bounds(0, 315_360_000)] public Quantity<Second> Begin { get; init; } = new(0);
 
-        /// <summary>At which bar the replay starts.</summary>
+        /// <summary>Bar at which the replay starts: the first one or a random one.</summary>
         public Place StartAt { get; init; } = Place.First;
     }
 
-    /// <summary>The bars, and where in them a path is.</summary>
+    /// <summary>The historical bars and each path's position in them.</summary>
     public RecordedBars RecordedBars { get; } = new(p.Scale);
 
     /// <inheritdoc/>
@@ -68,10 +77,10 @@ public sealed class ReplayMarket(ReplayMarket.Parameters p) : Market(new(p.Marke
     {
         MarketPrice.Start(i, RecordedBars.Risk);
         var needed = Math.Ceiling(Math.Max(0, tick.Count * tick.Seconds - p.Begin) / Series.BarSeconds);
-        var places = p.StartAt == Place.Random ? Math.Max(1, Series.Count - needed + 1) : 1;
+        var startCount = p.StartAt == Place.Random ? Math.Max(1, Series.Count - needed + 1) : 1;
 
-        // The number before the first bar, as one that does not move; the replay counts up from there.
-        RecordedBars.Bar[i] = -1.0 - Vec.Floor(tick.SharedUniform(StartDraw, i) * places);
+        // Store the starting bar b as -1 - b. A negative index keeps the price constant until NextBar decodes it.
+        RecordedBars.Bar[i] = -1.0 - Vec.Floor(tick.SharedUniform(StartDraw, i) * startCount);
     }
 
     protected override void Begin(in Tick tick)

@@ -1,28 +1,44 @@
 namespace ScenarioGrid.Models.Records;
 
-/// <summary>A crisis whose price path is recorded.</summary>
+/// <summary>A historical crisis with a built-in price path.</summary>
 public enum CrisisShape
 {
-    /// <summary>48 hours from 12 March 2020 06:00 UTC: ETH to 48 % of its price, then back to 72 %.</summary>
+    /// <summary>
+    /// The 48 hours from 12 March 2020 06:00 UTC. ETH falls to 48 % of its initial price and recovers to 72 %.
+    /// </summary>
     BlackThursday2020,
 
-    /// <summary>32 hours from 19 May 2021 00:00 UTC: ETH to 58 %, then back to 80 %.</summary>
+    /// <summary>
+    /// The 32 hours from 19 May 2021 00:00 UTC. ETH falls to 58 % of its initial price and recovers to 80 %.
+    /// </summary>
     May2021,
 
-    /// <summary>6 days from 7 May 2022 00:00 UTC, the fall of UST and LUNA: ETH to 63 %, then 73 %.</summary>
+    /// <summary>
+    /// The collapse of UST and LUNA, 6 days from 7 May 2022 00:00 UTC. ETH falls to 63 % of its initial price and
+    /// recovers to 73 %.
+    /// </summary>
     Luna2022,
 
-    /// <summary>9 days from 10 June 2022 00:00 UTC, Celsius and Three Arrows: ETH to 49 %, then 56 %.</summary>
+    /// <summary>
+    /// The failures of Celsius and Three Arrows Capital, 9 days from 10 June 2022 00:00 UTC. ETH falls to 49 % of its
+    /// initial price and recovers to 56 %.
+    /// </summary>
     June2022,
 
-    /// <summary>5 days from 6 November 2022 00:00 UTC, the fall of FTX: ETH to 66 %, then back to 80 %.</summary>
+    /// <summary>
+    /// The collapse of FTX, 5 days from 6 November 2022 00:00 UTC. ETH falls to 66 % of its initial price and recovers
+    /// to 80 %.
+    /// </summary>
     Ftx2022,
 
-    /// <summary>3 days from 10 March 2023 00:00 UTC, Silicon Valley Bank: ETH to 96 %, then up to 111 %.</summary>
+    /// <summary>
+    /// The failure of Silicon Valley Bank, 3 days from 10 March 2023 00:00 UTC. ETH falls to 96 % of its initial price
+    /// and then rises to 111 %.
+    /// </summary>
     Svb2023,
 }
 
-/// <summary>An asset whose price path is recorded.</summary>
+/// <summary>An asset with built-in crisis price paths.</summary>
 public enum CrisisAsset
 {
     /// <summary>Ether.</summary>
@@ -32,48 +48,56 @@ public enum CrisisAsset
     Btc,
 }
 
-/// <summary>Recorded price ratios of crises: close of each block over the price at the start, and the low inside one
-/// block.</summary>
+/// <summary>
+/// Historical price paths of crises. Each consists of the closes of equal time intervals, relative to the initial
+/// price, and optionally the low within one interval.
+/// </summary>
 /// <remarks>
-/// <para>Source: recomputed from hourly closes, ETH/USD of Gemini and BTC/USD of Bitfinex, 2020-01 to 2023-06. Where
-/// the price at the end of a block hides the low inside it, the low is kept with the number of its block, from
-/// 1.</para>
+/// <para>
+/// Source: recomputed from hourly closes of ETH/USD on Gemini and BTC/USD on Bitfinex, 2020-01 to 2023-06. If the
+/// lowest price falls between two closes, it is stored with the one-based number of its interval.
+/// </para>
 /// </remarks>
 public static class CrisisPaths
 {
     private const double Hour = 3600;
 
-    private sealed record Path(double Block, double[] Closes, double Low = 0, int LowBlock = 0);
+    private sealed record Path(double IntervalSeconds, double[] Closes, double Low = 0, int LowInterval = 0);
 
-    /// <summary>True when the path of the asset is recorded.</summary>
+    /// <summary>Returns true if there is a path for the asset in the crisis.</summary>
     public static bool Has(CrisisShape shape, CrisisAsset asset) =>
         (shape, asset) != (CrisisShape.Svb2023, CrisisAsset.Btc);
 
-    /// <summary>Seconds from the start, and log of the price over the price at the start: the start itself, each
-    /// close, and the low in the middle of its block.</summary>
+    /// <summary>
+    /// Returns the path as pairs of elapsed seconds and ln(price / initial price). It contains the start, every close,
+    /// and the low, which is placed in the middle of its interval.
+    /// </summary>
     /// <exception cref="ArgumentOutOfRangeException">There is no such crisis.</exception>
     public static (double Seconds, double Log)[] Points(CrisisShape shape, CrisisAsset asset)
     {
-        var path = Of(shape, asset);
+        var path = GetPath(shape, asset);
         var points = new List<(double, double)> { (0, 0) };
-        for (var block = 1; block <= path.Closes.Length; block++)
+        for (var interval = 1; interval <= path.Closes.Length; interval++)
         {
-            if (block == path.LowBlock)
+            if (interval == path.LowInterval)
             {
-                points.Add(((block - 0.5) * path.Block, LaneMath.Log(path.Low)));
+                points.Add(((interval - 0.5) * path.IntervalSeconds, LaneMath.Log(path.Low)));
             }
 
-            points.Add((block * path.Block, LaneMath.Log(path.Closes[block - 1])));
+            points.Add((interval * path.IntervalSeconds, LaneMath.Log(path.Closes[interval - 1])));
         }
 
         return [.. points];
     }
 
-    /// <summary>The record in bars: each opens at the close before, its range holds the low that is known.</summary>
+    /// <summary>
+    /// Returns the path as price bars. Each bar opens at the previous close, and its range includes the low if one is
+    /// stored for it.
+    /// </summary>
     /// <exception cref="ArgumentOutOfRangeException">There is no such crisis.</exception>
     public static PriceSeries Bars(CrisisShape shape, CrisisAsset asset)
     {
-        var path = Of(shape, asset);
+        var path = GetPath(shape, asset);
         var (count, open) = (path.Closes.Length, 0.0);
         double[] returns = new double[count], highs = new double[count], lows = new double[count];
         for (var bar = 0; bar < count; bar++)
@@ -82,7 +106,7 @@ public static class CrisisPaths
             returns[bar] = close - open;
             highs[bar] = Math.Max(0, returns[bar]);
             lows[bar] = Math.Min(0, returns[bar]);
-            if (bar + 1 == path.LowBlock)
+            if (bar + 1 == path.LowInterval)
             {
                 lows[bar] = Math.Min(lows[bar], LaneMath.Log(path.Low) - open);
             }
@@ -90,10 +114,11 @@ public static class CrisisPaths
             open = close;
         }
 
-        return new PriceSeries(path.Block, returns, highs, lows);
+        return new PriceSeries(path.IntervalSeconds, returns, highs, lows);
     }
 
-    private static Path Of(CrisisShape shape, CrisisAsset asset) => asset == CrisisAsset.Btc ? Btc(shape) : Eth(shape);
+    private static Path GetPath(CrisisShape shape, CrisisAsset asset) =>
+        asset == CrisisAsset.Btc ? Btc(shape) : Eth(shape);
 
     private static Path Eth(CrisisShape shape) => shape switch
     {
@@ -122,7 +147,7 @@ public static class CrisisPaths
         CrisisShape.Ftx2022 => new(12 * Hour,
             [.9980, .9820, .9737, .9668, .9250, .8707, .8369, .7470, .7679, .8250]),
 
-        // No BTC path is recorded: the check of the parameters refuses it before anything runs.
+        // There is no BTC path for this crisis. Parameter validation rejects the combination before a run starts.
         CrisisShape.Svb2023 => Eth(shape),
         _ => throw new ArgumentOutOfRangeException(nameof(shape), shape, "no path is recorded"),
     };

@@ -1,20 +1,22 @@
 namespace ScenarioGrid.Models.Records;
 
-/// <summary>Series that need no file: the recorded falls of <see cref="CrisisShape"/>, in bars of their own
-/// length.</summary>
+/// <summary>
+/// The built-in price series, which need no data file. They are the crises of <see cref="CrisisShape"/>, each with its
+/// own bar length.
+/// </summary>
 public static class RecordedSeries
 {
     private static readonly OrderedDictionary<string, PriceSeries> ByName = new(
         Enum.GetValues<CrisisAsset>().SelectMany(a => Enum.GetValues<CrisisShape>().Where(s => CrisisPaths.Has(s, a))
             .Select(s => KeyValuePair.Create(NameOf(s, a), CrisisPaths.Bars(s, a)))), StringComparer.Ordinal);
 
-    /// <summary>Names of all series: "ftx-2022" of ether, "ftx-2022-btc" of bitcoin.</summary>
+    /// <summary>Names of all series, such as "ftx-2022" for ether and "ftx-2022-btc" for bitcoin.</summary>
     public static IReadOnlyList<string> Names { get; } = [.. ByName.Keys];
 
-    /// <summary>The series of a market that names none: 12 March 2020.</summary>
+    /// <summary>The series used by a market that does not specify one: the crash of 12 March 2020.</summary>
     public static PriceSeries Default { get; } = ByName["black-thursday-2020"];
 
-    /// <summary>The series of a name, or null.</summary>
+    /// <summary>Returns the series with the given name, or null if there is none.</summary>
     public static PriceSeries? Find(string name) => ByName.GetValueOrDefault(name);
 
     private static string NameOf(CrisisShape shape, CrisisAsset asset) =>

@@ -3,7 +3,7 @@ using ScenarioGrid.Models.Tests.Kernel;
 
 namespace ScenarioGrid.Models.Tests.Markets;
 
-/// <summary>Feeds markets of recorded bars with normals.</summary>
+/// <summary>Supplies normal variates to markets that use historical bars.</summary>
 internal static class BarRuns
 {
     public static void Draw(Market market, Harness run)

@@ -8,23 +8,23 @@ public class BatesMarketTests
     private const double Quarter = 0.25 * 31_536_000;
 
     [Fact]
-    public void The_law_is_that_of_the_characteristic_function()
+    public void Log_returns_match_the_Bates_characteristic_function()
     {
         var (market, _) = MarketRig.Run(new BatesMarket(new()), 45, 60_000, Quarter / 45);
         double[] logs = [.. market.MarketPrice.Price.Span.ToArray().Select(s => Math.Log(s / 2000))];
         foreach (var u in new[] { 1.0, 3, 6 })
         {
-            var law = PriceCharacteristics.Heston(u, 0.25, 0.64, 3, 0.7, 1.5, -0.3)
+            var expected = PriceCharacteristics.Heston(u, 0.25, 0.64, 3, 0.7, 1.5, -0.3)
                 * PriceCharacteristics.Merton(u, 0.25, 0, 6, -0.05, 0.08);
-            MarketRig.AssertMean(law.Real, [.. logs.Select(x => Math.Cos(u * x))]);
-            MarketRig.AssertMean(law.Imaginary, [.. logs.Select(x => Math.Sin(u * x))]);
+            MarketRig.AssertMean(expected.Real, [.. logs.Select(x => Math.Cos(u * x))]);
+            MarketRig.AssertMean(expected.Imaginary, [.. logs.Select(x => Math.Sin(u * x))]);
         }
 
         MarketRig.AssertMean(2000, market.MarketPrice.Price.Span.ToArray());
     }
 
     [Fact]
-    public void Jumps_add_their_variance_to_the_calm_volatility()
+    public void The_initial_volatility_includes_the_jump_variance()
     {
         var (market, _) = MarketRig.Run(new BatesMarket(new()), 0, 8, 3600);
 
@@ -32,7 +32,7 @@ public class BatesMarketTests
     }
 
     [Fact]
-    public void A_fixed_key_gives_fixed_prices()
+    public void A_fixed_seed_gives_the_pinned_prices()
     {
         var (market, _) = MarketRig.Run(new BatesMarket(new() { JumpIntensity = new(500) }), 50, 4, 3600);
 

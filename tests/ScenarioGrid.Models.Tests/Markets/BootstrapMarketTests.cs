@@ -9,12 +9,12 @@ public class BootstrapMarketTests
     private static readonly double[] Returns = [.. Enumerable.Range(0, 50).Select(i => 0.03 * Math.Sin(i * i))];
     private static readonly PriceSeries Series = new(3600, Returns, null, null);
 
-    /// <summary>Calm bars, then wild ones.</summary>
-    private static readonly PriceSeries TwoTimes = new(
+    /// <summary>A series of 500 calm bars followed by 500 turbulent bars.</summary>
+    private static readonly PriceSeries TwoRegimes = new(
         3600, [.. Enumerable.Range(0, 1000).Select(i => (i < 500 ? 0.001 : 0.03) * Math.Sin(i * i))], null, null);
 
     [Fact]
-    public void In_blocks_of_one_bar_the_expected_price_stands_still()
+    public void Blocks_of_one_bar_keep_the_expected_price_constant()
     {
         var (market, run) = Market(new() { Block = new(3600), Scale = new(2) }, 40_000);
         run.Step(10);
@@ -24,9 +24,9 @@ public class BootstrapMarketTests
         Assert.Equal(2000, mean, 4 * error);
     }
 
-    /// <summary>A record that falls by half a deviation a bar, three times as wild.</summary>
+    /// <summary>The series falls by half a standard deviation per bar, and the shock triples the volatility.</summary>
     [Fact]
-    public void A_shock_of_volatility_leaves_the_expected_price_where_it_is()
+    public void A_volatility_shock_does_not_change_the_expected_price()
     {
         var falling = new PriceSeries(3600, [.. Returns.Select(r => r - 0.01)], null, null);
         var (market, run) = Market(new() { Block = new(3600) }, 40_000, falling);
@@ -35,7 +35,7 @@ public class BootstrapMarketTests
     }
 
     [Fact]
-    public void Uncentred_the_mean_return_is_that_of_the_record()
+    public void Without_centring_the_mean_return_equals_the_historical_mean()
     {
         var (market, run) = Market(new() { Centre = false, Block = new(1) }, 40_000);
         run.Step();
@@ -43,30 +43,30 @@ public class BootstrapMarketTests
         Assert.Equal(Returns.Average(), logs.Average(), 4 * Math.Sqrt(Series.MeanSquare / logs.Length));
     }
 
-    /// <summary>Politis and Romano: a block goes on with probability 1 - 1/l.</summary>
+    /// <summary>Politis and Romano: a block continues with probability 1 - 1/l.</summary>
     [Fact]
-    public void Blocks_have_the_mean_length_that_is_asked_for()
+    public void Blocks_have_the_configured_mean_length()
     {
         var (market, run) = Market(new() { Block = new(5 * 3600) }, 8000);
         run.Step();
-        var (going, all) = (0, 0);
+        var (continued, all) = (0, 0);
         var before = market.RecordedBars.Bar.Span.ToArray();
         for (var tick = 0; tick < 10; tick++)
         {
             run.Step();
             var now = market.RecordedBars.Bar.Span.ToArray();
-            going += now.Where((b, i) => b == (before[i] + 1) % 50).Count();
+            continued += now.Where((b, i) => b == (before[i] + 1) % 50).Count();
             all += now.Length;
             before = now;
         }
 
-        // One in fifty new blocks begins by chance where the old one would have gone on.
+        // By chance, one new block in fifty starts where the previous block would have continued.
         var expected = 0.8 + 0.2 / 50;
-        Assert.Equal(expected, (double)going / all, 4 * Math.Sqrt(expected * (1 - expected) / all));
+        Assert.Equal(expected, (double)continued / all, 4 * Math.Sqrt(expected * (1 - expected) / all));
     }
 
     [Fact]
-    public void Two_markets_draw_the_same_bars_and_so_keep_what_they_did_together()
+    public void Two_markets_draw_the_same_bars()
     {
         var (first, a) = Market(new(), 64);
         var second = new BootstrapMarket(new() { Market = new() { Spot = new(7) } })
@@ -80,22 +80,24 @@ public class BootstrapMarketTests
     }
 
     [Fact]
-    public void A_tick_of_many_bars_draws_them_all()
+    public void A_tick_that_spans_several_bars_draws_all_of_them()
     {
         var market = new BootstrapMarket(new() { Centre = false, Block = new(1) }) { Series = Series };
         new Harness(market, 20_000, 6 * 3600).Start().Step();
         var logs = market.MarketPrice.Price.Span.ToArray().Select(x => Math.Log(x / 2000)).ToArray();
         var mean = logs.Average();
-        var own = Series.MeanSquare - Returns.Average() * Returns.Average();
-        Assert.Equal(6 * own, logs.Average(x => (x - mean) * (x - mean)), 4 * 6 * own * Math.Sqrt(2.0 / logs.Length));
+        var barVariance = Series.MeanSquare - Returns.Average() * Returns.Average();
+        var tolerance = 4 * 6 * barVariance * Math.Sqrt(2.0 / logs.Length);
+        Assert.Equal(6 * barVariance, logs.Average(x => (x - mean) * (x - mean)), tolerance);
     }
 
     [Theory]
     [InlineData(0.1, 0.95, 1)]
     [InlineData(1, 0.45, 0.55)]
-    public void A_matched_block_begins_as_wild_as_the_last_one_ended(double match, double low, double high)
+    public void A_matched_block_starts_at_the_volatility_at_which_the_previous_one_ended(
+        double match, double low, double high)
     {
-        var (market, run) = Market(new() { Block = new(24 * 3600), Match = new(match) }, 2000, TwoTimes);
+        var (market, run) = Market(new() { Block = new(24 * 3600), Match = new(match) }, 2000, TwoRegimes);
         run.Step(10);
         var (same, all) = (0, 0);
         for (var tick = 0; tick < 50; tick++)
@@ -103,10 +105,10 @@ public class BootstrapMarketTests
             var before = market.RecordedBars.Bar.Span.ToArray();
             run.Step();
             var now = market.RecordedBars.Bar.Span.ToArray();
-            var joints = Enumerable.Range(0, now.Length).Where(i => now[i] != (before[i] + 1) % TwoTimes.Count
+            var blockStarts = Enumerable.Range(0, now.Length).Where(i => now[i] != (before[i] + 1) % TwoRegimes.Count
                 && before[i] % 500 >= 24 && now[i] % 500 >= 24).ToArray();
-            same += joints.Count(i => now[i] < 500 == before[i] < 500);
-            all += joints.Length;
+            same += blockStarts.Count(i => now[i] < 500 == before[i] < 500);
+            all += blockStarts.Length;
         }
 
         Assert.True(all > 1000);
@@ -114,9 +116,9 @@ public class BootstrapMarketTests
     }
 
     [Fact]
-    public void Clustering_of_volatility_outlives_the_blocks_when_they_are_matched()
+    public void Matching_preserves_volatility_clustering_across_blocks()
     {
-        // Two days apart, in blocks of a day: e^-2 of the pairs lie in one block.
+        // With a lag of two days and a mean block of one day, a share e^-2 of the pairs lies within one block.
         Assert.InRange(Persistence(new() { Match = new(1) }), 0, 0.25);
         Assert.InRange(Persistence(new() { Match = new(0.1) }), 0.4, 1);
     }
@@ -135,12 +137,12 @@ public class BootstrapMarketTests
             counts[(int)bar]++;
         }
 
-        // Four and a half standard deviations, fifty times over.
+        // The tolerance is 4.5 standard deviations, because fifty counts are tested.
         Assert.All(counts, n => Assert.Equal(800, n, 4.5 * Math.Sqrt(800)));
     }
 
     [Fact]
-    public void Matched_markets_that_are_recorded_together_draw_the_same_bars()
+    public void Matched_markets_with_joined_series_draw_the_same_bars()
     {
         var other = new PriceSeries(3600, [.. Returns.Select((r, i) => i < 25 ? 0.1 * r : r)], null, null);
         var p = new BootstrapMarket.Parameters { Block = new(4 * 3600), Match = new(0.2) };
@@ -150,10 +152,12 @@ public class BootstrapMarketTests
         Assert.Equal(Bars(p, together[0]), Bars(p, together[1]));
     }
 
-    /// <summary>Correlation of the variance of the time that a bar is from and of that two days later.</summary>
+    /// <summary>
+    /// Returns the correlation between the variance of a path's current bar and that of its bar two days later.
+    /// </summary>
     private static double Persistence(BootstrapMarket.Parameters p)
     {
-        var (market, run) = Market(p, 4000, TwoTimes);
+        var (market, run) = Market(p, 4000, TwoRegimes);
         run.Step(20);
         var first = Variances(market);
         run.Step(48);

@@ -17,7 +17,7 @@ public class GbmMarketTests
     }
 
     [Fact]
-    public void It_is_the_jump_market_without_jumps_to_the_bit()
+    public void Prices_are_bit_identical_to_the_Merton_market_without_jumps()
     {
         var gbm = new GbmMarket(new() { Volatility = new(0.8),
             Market = new() { SystemicIntensity = new(200), Feedback = new(0.5) } });
@@ -36,7 +36,7 @@ public class GbmMarketTests
     }
 
     [Fact]
-    public void A_fixed_key_gives_fixed_prices()
+    public void A_fixed_seed_gives_the_pinned_prices()
     {
         var (market, _) = MarketRig.Run(new GbmMarket(new()), 50, 4, 3600);
 

@@ -7,11 +7,11 @@ public class HestonMarketTests
 {
     private const double Quarter = 0.25 * 31_536_000;
 
-    /// <summary>Row E8 by simulation: 13 and 91 steps.</summary>
+    /// <summary>Reproduces reference case E8 by simulation, with 13 and 91 steps.</summary>
     [Theory]
     [InlineData(13, 400_000)]
     [InlineData(91, 400_000)]
-    public void A_call_has_the_price_of_the_closed_form(int ticks, int paths)
+    public void The_simulated_call_price_matches_the_closed_form(int ticks, int paths)
     {
         var (market, _) = MarketRig.Run(new HestonMarket(new()), ticks, paths, Quarter / ticks);
 
@@ -20,7 +20,7 @@ public class HestonMarketTests
         MarketRig.AssertMean(2000, prices);
     }
 
-    /// <summary>Row E9 by simulation.</summary>
+    /// <summary>Reproduces reference case E9 by simulation.</summary>
     [Fact]
     public void The_variance_after_a_quarter_has_the_moments_of_the_closed_form()
     {
@@ -35,9 +35,9 @@ public class HestonMarketTests
     [InlineData(2, -0.3)]
     [InlineData(0.5, -0.3)]
     [InlineData(1, 0.6)]
-    public void The_law_is_that_of_the_characteristic_function(double multiple, double leverage)
+    public void Log_returns_match_the_Heston_characteristic_function(double multiple, double leverage)
     {
-        // The multiple c makes c^2 V the variance, whose volatility is c xi.
+        // With the multiplier c, the variance is c^2 V and its volatility is c xi.
         var p = new HestonMarket.Parameters { Variance = new() { Leverage = new(leverage) } };
         var (market, _) = MarketRig.Run(
             new HestonMarket(p), 90, 40_000, Quarter / 90, (m, h) => h.Set(m.MarketPrice.VolatilityMultiple, multiple));
@@ -45,15 +45,15 @@ public class HestonMarketTests
         var square = multiple * multiple;
         foreach (var u in new[] { 1.0, 3, 6 })
         {
-            var law = PriceCharacteristics.Heston(
+            var expected = PriceCharacteristics.Heston(
                 u, 0.25, 0.64 * square, 3, 0.7 * square, 1.5 * multiple, leverage);
-            MarketRig.AssertMean(law.Real, [.. logs.Select(x => Math.Cos(u * x))]);
-            MarketRig.AssertMean(law.Imaginary, [.. logs.Select(x => Math.Sin(u * x))]);
+            MarketRig.AssertMean(expected.Real, [.. logs.Select(x => Math.Cos(u * x))]);
+            MarketRig.AssertMean(expected.Imaginary, [.. logs.Select(x => Math.Sin(u * x))]);
         }
     }
 
     [Fact]
-    public void Falls_come_with_more_volatility_when_the_leverage_is_below_0()
+    public void Negative_leverage_raises_the_variance_when_the_price_falls()
     {
         var p = new HestonMarket.Parameters { Variance = new() { Leverage = new(-0.8) } };
         var (market, _) = MarketRig.Run(new HestonMarket(p), 24, 4_000, 3600);
@@ -65,7 +65,7 @@ public class HestonMarketTests
     }
 
     [Fact]
-    public void A_fixed_key_gives_fixed_prices()
+    public void A_fixed_seed_gives_the_pinned_prices()
     {
         var p = new HestonMarket.Parameters { Variance = new() { VarianceStart = new(0.02),
             VolatilityOfVariance = new(8) } };

@@ -7,16 +7,16 @@ public class KouJumpMarketTests
 {
     private const double Day = 86_400;
 
-    private static readonly KouJumpMarket.Parameters Jumpy = new() { Market = new() { Spot = new(100) } };
+    private static readonly KouJumpMarket.Parameters WithJumps = new() { Market = new() { Spot = new(100) } };
 
-    /// <summary>Row E11.</summary>
+    /// <summary>Reference case E11.</summary>
     [Theory]
     [InlineData(1, 200_000, 1)]
     [InlineData(8, 50_000, 1)]
     [InlineData(2, 50_000, 5)]
-    public void Returns_of_a_day_have_the_cumulants_of_Kou(int ticks, int paths, double multiple)
+    public void Daily_returns_have_the_cumulants_of_the_Kou_model(int ticks, int paths, double multiple)
     {
-        var (market, _) = MarketRig.Run(new KouJumpMarket(Jumpy), ticks, paths, Day / ticks,
+        var (market, _) = MarketRig.Run(new KouJumpMarket(WithJumps), ticks, paths, Day / ticks,
             (m, h) => h.Set(m.MarketPrice.VolatilityMultiple, multiple));
 
         var c = KouCumulants.Of(multiple * multiple / 365, 0, 0.7, 15, 0.4, 20, 15);
@@ -24,9 +24,9 @@ public class KouJumpMarketTests
     }
 
     [Fact]
-    public void A_call_has_the_price_of_the_closed_form()
+    public void The_simulated_call_price_matches_the_closed_form()
     {
-        var p = Jumpy with { JumpIntensity = new(40), DownRate = new(8), UpRate = new(15) };
+        var p = WithJumps with { JumpIntensity = new(40), DownRate = new(8), UpRate = new(15) };
         var (market, _) = MarketRig.Run(new KouJumpMarket(p), 1, 300_000, 30 * Day);
         const double years = 30.0 / 365;
 
@@ -38,10 +38,10 @@ public class KouJumpMarketTests
     [Theory]
     [InlineData(0, -1)]
     [InlineData(1, 1)]
-    public void All_jumps_go_the_same_way_when_the_share_says_so(double upShare, int sign)
+    public void An_up_share_of_0_or_1_sends_all_jumps_in_one_direction(double upShare, int sign)
     {
-        // Without diffusion what is left after the compensation is jumps alone.
-        var p = Jumpy with { Volatility = new(0), UpShare = new(upShare), JumpIntensity = new(200) };
+        // Without diffusion, the return minus the compensating drift consists only of jumps.
+        var p = WithJumps with { Volatility = new(0), UpShare = new(upShare), JumpIntensity = new(200) };
         var (market, _) = MarketRig.Run(new KouJumpMarket(p), 1, 400, Day);
         var drift = -200 * KouCumulants.Growth(upShare, 20, 15) / 365;
         double[] jumps = [.. market.MarketPrice.Price.Span.ToArray().Select(s => sign * (Math.Log(s / 100) - drift))];
@@ -52,9 +52,10 @@ public class KouJumpMarketTests
     }
 
     [Fact]
-    public void A_fixed_key_gives_fixed_prices()
+    public void A_fixed_seed_gives_the_pinned_prices()
     {
-        var (market, _) = MarketRig.Run(new KouJumpMarket(Jumpy with { JumpIntensity = new(500) }), 50, 4, 3600);
+        var p = WithJumps with { JumpIntensity = new(500) };
+        var (market, _) = MarketRig.Run(new KouJumpMarket(p), 50, 4, 3600);
 
         Assert.Equal(Pinned, market.MarketPrice.Price.Span[..4].ToArray());
     }

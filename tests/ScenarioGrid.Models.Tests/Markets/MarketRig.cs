@@ -4,10 +4,10 @@ using ScenarioGrid.Models.Tests.Kernel;
 
 namespace ScenarioGrid.Models.Tests.Markets;
 
-/// <summary>Runs a market by itself and holds samples against what they should be.</summary>
+/// <summary>Runs a market in isolation and compares samples with their expected values.</summary>
 internal static class MarketRig
 {
-    /// <summary>A market after so many ticks of a factor of its own.</summary>
+    /// <summary>Runs a market for a number of ticks, driven by an independent normal factor.</summary>
     public static (TMarket Market, Harness Harness) Run<TMarket>(
         TMarket market, int ticks, int paths, double seconds, Action<TMarket, Harness>? set = null)
         where TMarket : Market
@@ -18,21 +18,21 @@ internal static class MarketRig
         return (market, harness);
     }
 
-    /// <summary>What the engine does for a factor: a standard normal of its own a tick.</summary>
+    /// <summary>Fills a factor with standard normal variates for one tick, as the engine does.</summary>
     public static void Draw(Lane factor, Harness harness, int tick, int stream = 1)
     {
         var key = PhiloxKey.Of((ulong)stream, "factor");
-        var own = new Tick(tick, int.MaxValue, 1, harness.Tick.FirstPath, harness.Paths, key, key);
+        var factorTick = new Tick(tick, int.MaxValue, 1, harness.Tick.FirstPath, harness.Paths, key, key);
         for (var row = 0; row < factor.Rows; row++)
         {
-            for (var i = 0; i < own.Vectors; i++)
+            for (var i = 0; i < factorTick.Vectors; i++)
             {
-                factor[row, i] = own.Normal(row, i);
+                factor[row, i] = factorTick.Normal(row, i);
             }
         }
     }
 
-    /// <summary>The mean of a sample is what it should be within 4 standard errors.</summary>
+    /// <summary>Asserts that the sample mean is within 4 standard errors of the expected value.</summary>
     public static void AssertMean(double expected, double[] values)
     {
         var mean = values.Average();
@@ -42,7 +42,8 @@ internal static class MarketRig
     }
 
     /// <summary>
-    /// The log-returns have these cumulants; k-statistics of 50 batches, so that their error is measured, not assumed.
+    /// Asserts that the log returns have the expected cumulants. The standard errors are estimated from the
+    /// k-statistics of 50 batches.
     /// </summary>
     public static void AssertCumulants(Market market, double spot, double[] expected)
     {
@@ -57,7 +58,7 @@ internal static class MarketRig
         }
     }
 
-    /// <summary>Unbiased estimates of the first four cumulants (Fisher's k-statistics).</summary>
+    /// <summary>Returns unbiased estimates of the first four cumulants (Fisher's k-statistics).</summary>
     private static double[] KStatistics(ReadOnlySpan<double> values)
     {
         double n = values.Length, mean = 0, m2 = 0, m3 = 0, m4 = 0;

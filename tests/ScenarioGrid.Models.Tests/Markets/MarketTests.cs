@@ -6,22 +6,22 @@ using ScenarioGrid.Models.Venues;
 
 namespace ScenarioGrid.Models.Tests.Markets;
 
-/// <summary>What holds for every market, whatever its price process.</summary>
+/// <summary>Properties that hold for every market, whatever its price process.</summary>
 public class MarketTests
 {
     private const double Day = 86_400;
 
-    /// <summary>Markets whose price is a fair game; a peg is pulled to par and is none.</summary>
-    public static TheoryData<string> FairGames { get; } =
+    /// <summary>Markets whose price is a martingale. The peg market is excluded because it reverts to par.</summary>
+    public static TheoryData<string> Martingales { get; } =
         ["gbm-market", "merton-jump-market", "kou-jump-market", "heston-market", "bates-market", "regime-market"];
 
     [Theory]
-    [MemberData(nameof(FairGames))]
+    [MemberData(nameof(Martingales))]
     public void The_price_is_a_martingale(string kind)
     {
         foreach (var (multiple, stress, systemic) in new[] { (1.0, 0.0, 0.0), (1.5, 0.4, 30) })
         {
-            var market = Make(kind, ("systemicIntensity", systemic), ("systemicLoading", -0.7));
+            var market = Create(kind, ("systemicIntensity", systemic), ("systemicLoading", -0.7));
             MarketRig.Run(market, 20, 20_000, Day / 4,
                 (m, h) => h.Set(m.MarketPrice.VolatilityMultiple, multiple)
                     .Set(m.MarketPrice.CorrelationStress, stress));
@@ -30,20 +30,20 @@ public class MarketTests
     }
 
     [Theory]
-    [MemberData(nameof(FairGames))]
+    [MemberData(nameof(Martingales))]
     public void The_expected_price_grows_at_the_drift(string kind)
     {
-        var market = Make(kind, ("drift", 3));
+        var market = Create(kind, ("drift", 3));
         MarketRig.Run(market, 10, 20_000, Day);
 
         MarketRig.AssertMean(2000 * Math.Exp(30.0 / 365), market.MarketPrice.Price.Span.ToArray());
     }
 
     [Theory]
-    [MemberData(nameof(FairGames))]
-    public void Another_numeraire_multiplies_every_price(string kind)
+    [MemberData(nameof(Martingales))]
+    public void Scaling_the_spot_price_scales_every_price(string kind)
     {
-        var (one, other) = (Make(kind), Make(kind, ("spot", 2000 * 1024)));
+        var (one, other) = (Create(kind), Create(kind, ("spot", 2000 * 1024)));
         MarketRig.Run(one, 30, 16, 3600);
         MarketRig.Run(other, 30, 16, 3600);
 
@@ -53,10 +53,10 @@ public class MarketTests
     }
 
     [Theory]
-    [MemberData(nameof(FairGames))]
-    public void Paths_of_a_small_run_are_those_of_a_large_one(string kind)
+    [MemberData(nameof(Martingales))]
+    public void A_small_run_reproduces_the_first_paths_of_a_large_run(string kind)
     {
-        var (large, small) = (Make(kind, ("systemicIntensity", 300)), Make(kind, ("systemicIntensity", 300)));
+        var (large, small) = (Create(kind, ("systemicIntensity", 300)), Create(kind, ("systemicIntensity", 300)));
         MarketRig.Run(large, 30, 1024, 3600);
         MarketRig.Run(small, 30, 256, 3600);
 
@@ -64,11 +64,11 @@ public class MarketTests
     }
 
     [Theory]
-    [MemberData(nameof(FairGames))]
-    public void Realised_volatility_starts_at_that_of_the_parameters_and_stays_near(string kind)
+    [MemberData(nameof(Martingales))]
+    public void Realised_volatility_starts_at_the_model_volatility_and_stays_near_it(string kind)
     {
-        // Regimes and variances of their own start anywhere: their mean is compared, over many paths.
-        var market = Make(kind, ("volatilityHalfLife", 12 * 3600));
+        // Regimes and stochastic variances differ between paths, so compare the mean over many paths.
+        var market = Create(kind, ("volatilityHalfLife", 12 * 3600));
         var harness = new Harness(market, 20_000, 3600).Start();
         var start = market.MarketPrice.Variance.Span[0];
         harness.Step(96, t => MarketRig.Draw(market.MarketPrice.Normal, harness, t));
@@ -77,11 +77,14 @@ public class MarketTests
         Assert.InRange(mean, 0.85 * start, 1.15 * start);
     }
 
-    /// <summary>Swings of 400 % a year beside 93 %: seen in the volatility, not in where the price stands.</summary>
+    /// <summary>
+    /// The whipsaw has an annualised volatility of 400 %, against a normal level of 93 %. It raises the realised
+    /// volatility but has no lasting effect on the price.
+    /// </summary>
     [Fact]
-    public void A_whipsaw_is_seen_in_the_volatility_and_taken_back()
+    public void A_whipsaw_raises_realised_volatility_and_reverts()
     {
-        var still = Make("gbm-market", ("volatility", 0));
+        var still = Create("gbm-market", ("volatility", 0));
         MarketRig.Run(still, 24 * 60, 2000, 60, (m, h) => h.Set(m.MarketPrice.Whipsaw, 4));
         double[] logs = [.. still.MarketPrice.Price.Span.ToArray().Select(p => Math.Log(p / 2000))];
 
@@ -92,10 +95,10 @@ public class MarketTests
     }
 
     [Theory]
-    [MemberData(nameof(FairGames))]
-    public void Liquidity_and_demand_stay_as_they_are_unless_a_regime_says_otherwise(string kind)
+    [MemberData(nameof(Martingales))]
+    public void Only_the_regime_market_scales_liquidity_and_demand(string kind)
     {
-        var market = Make(kind);
+        var market = Create(kind);
         MarketRig.Run(market, 5, 64, 3600);
 
         Assert.Equal(kind != "regime-market", market.MarketPrice.LiquidityScale.Span.ToArray().All(x => x == 1));
@@ -103,34 +106,38 @@ public class MarketTests
     }
 
     [Fact]
-    public void The_demand_of_a_market_acts_on_a_chain_like_the_dial()
+    public void Market_demand_affects_a_chain_like_the_stress_input()
     {
-        var (byMarket, byDial) = (new ProofOfStakeChain(new()), new ProofOfStakeChain(new()));
+        var (byMarket, byStress) = (new ProofOfStakeChain(new()), new ProofOfStakeChain(new()));
         new Harness(byMarket).Set(byMarket.GasMarket.MarketDemand, 3).Start().Step(50);
-        new Harness(byDial).Set(byDial.GasMarket.DemandMultiple, 3).Start().Step(50);
+        new Harness(byStress).Set(byStress.GasMarket.DemandMultiple, 3).Start().Step(50);
 
-        Assert.Equal(byDial.GasMarket.BaseFee.Span.ToArray(), byMarket.GasMarket.BaseFee.Span.ToArray());
-        Assert.True(byDial.GasMarket.BaseFee.Span[0] > 0);
+        Assert.Equal(byStress.GasMarket.BaseFee.Span.ToArray(), byMarket.GasMarket.BaseFee.Span.ToArray());
+        Assert.True(byStress.GasMarket.BaseFee.Span[0] > 0);
     }
 
     [Fact]
-    public void The_liquidity_of_a_market_acts_on_a_venue_like_the_dial()
+    public void Market_liquidity_affects_a_venue_like_the_stress_input()
     {
         Assert.Equal(Reserve(0.4, 1), Reserve(1, 0.4));
         Assert.NotEqual(Reserve(1, 1), Reserve(1, 0.4));
 
-        static double Reserve(double dial, double market)
+        static double Reserve(double stress, double market)
         {
             var venue = new ConstantProductVenue(new());
-            new Harness(venue).Set(venue.Exchange.MarketPrice, 2000).Set(venue.Exchange.MarketVolatility,
-                0.8).Set(venue.Exchange.ChainIsUp, 1)
-                .Start().Set(venue.Exchange.LiquidityMultiple, dial).Set(venue.Exchange.MarketLiquidity,
-                market).Step(5);
+            new Harness(venue)
+                .Set(venue.Exchange.MarketPrice, 2000)
+                .Set(venue.Exchange.MarketVolatility, 0.8)
+                .Set(venue.Exchange.ChainIsUp, 1)
+                .Start()
+                .Set(venue.Exchange.LiquidityMultiple, stress)
+                .Set(venue.Exchange.MarketLiquidity, market)
+                .Step(5);
             return venue.Exchange.ReserveQuote.Span[0];
         }
     }
 
-    private static Market Make(string kind, params (string Name, double Value)[] set)
+    private static Market Create(string kind, params (string Name, double Value)[] set)
     {
         var info = ComponentCatalog.Default.Components[kind];
         double[] values = [.. info.Parameters.Select(p => p.Default)];

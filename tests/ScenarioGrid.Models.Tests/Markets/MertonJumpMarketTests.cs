@@ -25,11 +25,11 @@ public class MertonJumpMarketTests
         JumpVolatility = new(0.07),
     };
 
-    /// <summary>Row E10; k-statistics of 50 batches, so that their error is measured, not assumed.</summary>
+    /// <summary>Reference case E10. The standard errors are estimated from the k-statistics of 50 batches.</summary>
     [Theory]
     [InlineData(1, 200_000)]
     [InlineData(8, 50_000)]
-    public void Returns_of_a_day_have_the_cumulants_of_Merton(int ticks, int paths)
+    public void Daily_returns_have_the_cumulants_of_the_Merton_model(int ticks, int paths)
     {
         var (market, _) = Run(Jumpy, ticks, paths, Day / ticks);
 
@@ -50,7 +50,7 @@ public class MertonJumpMarketTests
     [InlineData(1, 1)]
     [InlineData(-0.5, 1)]
     [InlineData(1.7, 2)]
-    public void The_price_is_a_martingale_also_with_systemic_jumps_and_stress(double loading, double multiple)
+    public void The_price_remains_a_martingale_with_systemic_jumps_and_stress(double loading, double multiple)
     {
         var p =
             Jumpy with { Market = Jumpy.Market with { SystemicIntensity = new(30), SystemicLoading = new(loading) } };
@@ -70,11 +70,13 @@ public class MertonJumpMarketTests
         AssertMean(100 * Math.Exp(2.0 * 50 / 365), Prices(market));
     }
 
-    /// <summary>Rows E18 and E19 with the correction of Broadie, Glasserman and Kou for looking once a tick.</summary>
+    /// <summary>
+    /// Reference cases E18 and E19, with the Broadie-Glasserman-Kou correction for monitoring once per tick.
+    /// </summary>
     [Theory]
     [InlineData(2000, 1500, 0, 0.8, 7, 6)]
     [InlineData(100, 75, 0.05, 0.6, 91.25, 1)]
-    public void A_barrier_is_hit_as_often_as_the_first_passage_formula_says(
+    public void The_barrier_hit_rate_matches_the_first_passage_formula(
         double spot, double barrier, double drift, double volatility, double days, int ticksPerDay)
     {
         var p = Still with { Market = Still.Market with { Spot = new(spot), Drift = new(drift) },
@@ -96,13 +98,13 @@ public class MertonJumpMarketTests
         var share = hit.Count(h => h) / (double)hit.Length;
         var error = Math.Sqrt(expected * (1 - expected) / hit.Length);
 
-        // The correction leaves an error of the order of the step; it stays below 2 % of the probability here.
+        // The correction leaves an error of the order of the step, which is below 2 % of the probability here.
         Assert.True(Math.Abs(share - expected) < 4 * error + 0.02 * expected,
             $"share {share}, formula {expected}, standard error {error}");
     }
 
     [Fact]
-    public void Realised_variance_loses_half_of_a_return_in_a_half_life()
+    public void The_weight_of_a_return_in_realised_variance_halves_in_one_half_life()
     {
         var market = new MertonJumpMarket(Still with { Market = Still.Market with { VolatilityHalfLife = new(600) } });
         var harness = new Harness(market, seconds: 60).Start().Set(market.MarketPrice.LogShift, -0.1).Step();
@@ -114,7 +116,7 @@ public class MertonJumpMarketTests
     }
 
     [Fact]
-    public void Realised_volatility_is_the_volatility_of_the_parameters()
+    public void Realised_volatility_matches_the_volatility_parameter()
     {
         var p = Still with { Volatility = new(0.8), Market = Still.Market with { VolatilityHalfLife = new(6 * 3600) } };
         var (market, _) = Run(p, 360, 2_000, 240);
@@ -124,7 +126,7 @@ public class MertonJumpMarketTests
     }
 
     [Fact]
-    public void Systemic_jumps_come_at_once_and_in_proportion_to_the_loading()
+    public void Systemic_jumps_are_simultaneous_and_proportional_to_the_loading()
     {
         double[] whole = Systemic(1), half = Systemic(0.5);
 
@@ -148,10 +150,11 @@ public class MertonJumpMarketTests
     [InlineData(0, 5e8, 0)]
     [InlineData(0.25, 5e8, 0.25 * 0.5 * 0.05)]
     [InlineData(1, -1e9, -0.05)]
-    public void On_chain_flow_moves_the_price_for_good_in_proportion_to_the_feedback(
+    public void On_chain_flow_moves_the_price_permanently_in_proportion_to_the_feedback(
         double feedback, double flow, double expected)
     {
-        // Impact 1 and a daily volatility of 5 %: one daily volume sold takes 5 %. The factor is left at 0.
+        // With an impact of 1 and a daily volatility of 5 %, trading one daily volume moves the price by 5 %. The
+        // normal factor stays at 0.
         var p = Still with
         {
             Volatility = new(0.05 * Math.Sqrt(365)),
@@ -167,7 +170,7 @@ public class MertonJumpMarketTests
     }
 
     [Fact]
-    public void The_start_is_the_spot_at_the_calm_volatility()
+    public void The_market_starts_at_the_spot_price_and_the_unstressed_volatility()
     {
         var (market, _) = Run(Jumpy, 0, 4, 12);
 
@@ -177,7 +180,7 @@ public class MertonJumpMarketTests
     }
 
     [Fact]
-    public void A_path_does_not_depend_on_the_block_it_is_in()
+    public void A_path_does_not_depend_on_its_block_of_paths()
     {
         var (whole, _) = Run(Jumpy with { Market = Jumpy.Market with { SystemicIntensity = new(300) } }, 20, 16, 3600);
         var part = new MertonJumpMarket(Jumpy with { Market = Jumpy.Market with { SystemicIntensity = new(300) } });
@@ -188,7 +191,7 @@ public class MertonJumpMarketTests
     }
 
     [Fact]
-    public void A_fixed_key_gives_fixed_prices()
+    public void A_fixed_seed_gives_the_pinned_prices()
     {
         var (market, _) = Run(Jumpy with { Market = Jumpy.Market with { SystemicIntensity = new(300) } }, 50, 4, 3600);
 

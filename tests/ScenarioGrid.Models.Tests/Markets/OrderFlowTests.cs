@@ -11,7 +11,7 @@ public class OrderFlowTests
     private static readonly OrderFlow.Parameters Calm = new() { Volume = new(20e6 / Day), Panic = new(0) };
 
     [Fact]
-    public void A_calm_day_brings_the_volume_on_both_sides_alike()
+    public void A_calm_day_splits_the_volume_equally_between_buys_and_sells()
     {
         var (buys, sells) = Traded(Calm, 0);
         Assert.Equal(10e6, buys, 0.01 * 10e6);
@@ -19,7 +19,7 @@ public class OrderFlowTests
     }
 
     [Fact]
-    public void A_fall_makes_sellers_of_buyers()
+    public void A_drawdown_shifts_volume_from_buys_to_sells()
     {
         var (buys, sells) = Traded(Calm with { Panic = new(0.5) }, drawdown: 0.4);
         Assert.Equal(0.8 * 10e6, buys, 0.01 * 10e6);
@@ -28,7 +28,7 @@ public class OrderFlowTests
     }
 
     [Fact]
-    public void The_cost_is_what_was_given_less_what_came_back_at_the_market_price()
+    public void The_cost_is_the_value_paid_minus_the_value_received_at_the_market_price()
     {
         var flow = new OrderFlow(Calm);
         Run(flow, 8).Set(flow.SoldBase, 10).Set(flow.Proceeds, 19_800).Set(flow.SpentQuote, 10_000)
@@ -37,9 +37,9 @@ public class OrderFlowTests
         Assert.Equal(200 + 200, flow.Cost.Span[0], 1e-9);
     }
 
-    /// <summary>A router tells of a trade two ticks after the order.</summary>
+    /// <summary>A router reports a fill two ticks after the order was sent.</summary>
     [Fact]
-    public void Trades_are_valued_at_the_price_of_their_own_tick()
+    public void Fills_are_valued_at_the_price_when_the_order_was_sent()
     {
         var flow = new OrderFlow(Calm);
         var harness = Run(flow, 8).Step().Set(flow.MarketPrice, 1700).Step();
@@ -49,9 +49,9 @@ public class OrderFlowTests
         Assert.Equal(50, flow.Cost.Span[0], 1e-9);
     }
 
-    /// <summary>A trade of a median of 100 USD is one of 100 exp(1.5^2 / 2) USD in the mean.</summary>
+    /// <summary>Trades with a median size of 100 USD have a mean size of 100 exp(1.5^2 / 2) USD.</summary>
     [Fact]
-    public void Every_trade_bids_for_its_gas()
+    public void Every_trade_adds_its_gas_to_the_demand_on_the_chain()
     {
         var flow = new OrderFlow(Calm with { Users = new() { TradeSize = new(100) } });
         Run(flow, Paths).Step();

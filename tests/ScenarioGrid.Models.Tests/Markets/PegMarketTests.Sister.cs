@@ -4,18 +4,20 @@ using ScenarioGrid.Models.Tests.Kernel;
 
 namespace ScenarioGrid.Models.Tests.Markets;
 
-/// <content>A peg that a sister token stands behind.</content>
+/// <content>Tests of a peg that is backed by a seigniorage token.</content>
 public partial class PegMarketTests
 {
-    /// <summary>TerraUSD and LUNA in May 2022, all leavers redeeming as fast as they like.</summary>
-    private static readonly PegMarket.Parameters Terra = Still with
+    /// <summary>
+    /// TerraUSD and LUNA in May 2022. All exiting holders redeem, and the redemption capacity is effectively unlimited.
+    /// </summary>
+    private static readonly PegMarket.Parameters Terra = NoNoise with
     {
         Supply = new(18.5e9), Support = PegSupport.Sister, SisterVolatility = new(0), SellShare = new(0),
         RedemptionCapacity = new(1e6),
     };
 
     [Fact]
-    public void Every_redemption_is_paid_in_sister_tokens_at_the_price_that_clears()
+    public void Redemptions_are_paid_in_seigniorage_tokens_at_the_clearing_price()
     {
         var (market, harness) = Run(Terra, 1, 8, Hour, (m, h) => h.Set(m.MarketPrice.LogShift, Math.Log(0.9)));
         var (price, supply) = (market.SisterPrice.Span[0], market.SisterSupply.Span[0]);
@@ -30,17 +32,17 @@ public partial class PegMarketTests
     }
 
     [Fact]
-    public void A_small_sister_is_pulled_into_the_spiral_and_a_large_one_is_not()
+    public void A_small_seigniorage_token_collapses_and_a_large_one_does_not()
     {
-        // The same blow of 5 % for half a day; the sister is worth 1.4 and 100 times the stablecoin.
-        var (small, large) = (Blow(77), Blow(77 * 70));
+        // Both get a 5 % shock for half a day. The seigniorage token is worth 1.4 and 100 times the stablecoin.
+        var (small, large) = (ApplyShock(77), ApplyShock(77 * 70));
 
         Assert.InRange(small.Price / 77, 0, 0.01);
         Assert.InRange(small.Ratio, 0, 0.3);
         Assert.InRange(large.Price / 77 / 70, 0.7, 1);
         Assert.InRange(large.Ratio, 0.98, 1.01);
 
-        static (double Price, double Ratio) Blow(double price)
+        static (double Price, double Ratio) ApplyShock(double price)
         {
             var market = new PegMarket(Terra with { SisterPriceStart = new(price) });
             var harness = new Harness(market, 8, 600).Set(market.UnderlyingPrice, 1).Set(market.BridgeBacking, 1)
@@ -51,7 +53,7 @@ public partial class PegMarketTests
     }
 
     [Fact]
-    public void Without_redemptions_the_sister_is_a_martingale()
+    public void Without_redemptions_the_seigniorage_token_is_a_martingale()
     {
         var p = Terra with { RunThreshold = new(1), SisterVolatility = new(1.2) };
         var (market, _) = Run(p, 20, 20_000, 86_400);

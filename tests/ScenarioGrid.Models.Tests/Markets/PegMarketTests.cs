@@ -8,11 +8,11 @@ public partial class PegMarketTests
 {
     private const double Hour = 3600;
 
-    /// <summary>Nobody runs, whatever the price.</summary>
+    /// <summary>Parameters with which holders never run, whatever the price.</summary>
     private static readonly PegMarket.Parameters Calm = new() { RunThreshold = new(1) };
 
-    /// <summary>No noise: what happens is the run alone.</summary>
-    private static readonly PegMarket.Parameters Still = new() { PegVolatility = new(0), Supply = new(1e6) };
+    /// <summary>Parameters without price noise, so that only the run moves the price.</summary>
+    private static readonly PegMarket.Parameters NoNoise = new() { PegVolatility = new(0), Supply = new(1e6) };
 
     [Theory]
     [InlineData(3600, 400)]
@@ -27,7 +27,7 @@ public partial class PegMarketTests
     }
 
     [Fact]
-    public void Half_of_a_gap_closes_in_30_hours()
+    public void A_gap_to_par_halves_in_30_hours()
     {
         var p = Calm with { PegVolatility = new(0), Market = Calm.Market with { Spot = new(0.9) },
             PegReversion = new(200.2) };
@@ -37,28 +37,29 @@ public partial class PegMarketTests
     }
 
     [Fact]
-    public void Holders_leave_at_the_speed_of_the_run_times_the_gap()
+    public void Holders_exit_at_the_run_speed_times_the_excess_discount()
     {
-        // A shift holds the price at 0.95: 4 % of gap, less the threshold, drives holders out from the second tick on.
-        var p = Still with
+        // A shift holds the price at 0.95. The discount beyond the threshold is 4 %, and exits start in the second
+        // tick.
+        var p = NoNoise with
         {
             SellShare = new(0.25), RedemptionCapacity = new(0), PegReversion = new(0), RunImpact = new(0),
         };
         var (market, _) = Run(p, 11, 8, Hour, (m, h) => h.Set(m.MarketPrice.LogShift, Math.Log(0.95)));
 
-        // Those who sell stay outstanding, so holders shrink by what asks for redemption alone.
-        var left = 1 - Math.Exp(-12 * 0.04 / 24);
-        var holders = 1e6 * Math.Pow(1 - 0.75 * left, 10);
+        // Sold tokens stay outstanding, so only redemption requests reduce the holders' balance.
+        var exitShare = 1 - Math.Exp(-12 * 0.04 / 24);
+        var holders = 1e6 * Math.Pow(1 - 0.75 * exitShare, 10);
         Assert.Equal(holders, market.Holders.Span[0], 1e-4);
         Assert.Equal(1e6 - holders, market.Queue.Span[0], 1e-4);
         Assert.Equal(1 - holders / 1e6, market.Run.Span[0], 1e-12);
-        Assert.Equal(0.25 * left * holders / (1 - 0.75 * left), market.Sell.Span[0], 1e-4);
+        Assert.Equal(0.25 * exitShare * holders / (1 - 0.75 * exitShare), market.Sell.Span[0], 1e-4);
     }
 
     [Fact]
-    public void Nobody_leaves_at_par()
+    public void No_holder_exits_at_par()
     {
-        var (market, _) = Run(Still, 100, 8, Hour);
+        var (market, _) = Run(NoNoise, 100, 8, Hour);
 
         Assert.Equal((1e6, 0.0, 1.0), (market.Supply.Span[0], market.Sell.Span[0], market.PegRatio.Span[0]));
     }
@@ -66,9 +67,11 @@ public partial class PegMarketTests
     [Theory]
     [InlineData(0.05, 0.95, 1.01)]
     [InlineData(0.25, 0, 0.9)]
-    public void A_found_reserve_mends_the_peg_unless_the_run_feeds_itself(double impact, double low, double high)
+    public void A_recovered_reserve_restores_the_peg_unless_the_run_is_self_reinforcing(
+        double impact, double low, double high)
     {
-        // USDC in March 2023: 8.25 % of the reserve out of reach for 60 hours, 5.85 % of the supply redeemed in a day.
+        // USDC in March 2023: 8.25 % of the reserve was inaccessible for 60 hours, and 5.85 % of the supply was
+        // redeemed in one day.
         var market = new PegMarket(new() { RunImpact = new(impact) });
         var harness = new Harness(market, 64, 600).Set(market.UnderlyingPrice, 1).Set(market.BridgeBacking, 1)
             .Start().Set(market.ReserveLoss, 0.0825);
@@ -81,7 +84,7 @@ public partial class PegMarketTests
     }
 
     [Fact]
-    public void The_more_is_lost_the_lower_the_peg_and_the_longer_the_queue()
+    public void A_larger_reserve_loss_lowers_the_peg_ratio_and_the_supply()
     {
         double[] losses = [0, 0.02, 0.05, 0.1, 0.3];
         var ends = losses
@@ -94,9 +97,9 @@ public partial class PegMarketTests
     }
 
     [Fact]
-    public void Who_comes_first_gets_par_until_the_reserve_is_empty()
+    public void Redemptions_are_paid_at_par_until_the_reserve_is_empty()
     {
-        var p = Still with
+        var p = NoNoise with
         {
             ReserveRatio = new(0.5), SellShare = new(0), RedemptionCapacity = new(1e6), PegReversion = new(2000),
         };
@@ -115,9 +118,9 @@ public partial class PegMarketTests
     }
 
     [Fact]
-    public void What_cannot_be_reached_is_never_paid_however_long_the_run()
+    public void An_inaccessible_reserve_is_never_paid_out()
     {
-        var p = Still with { SellShare = new(0), RedemptionCapacity = new(1e6), PegReversion = new(2000) };
+        var p = NoNoise with { SellShare = new(0), RedemptionCapacity = new(1e6), PegReversion = new(2000) };
         var (market, harness) = Run(p, 0, 8, Hour, (m, h) => h.Set(m.ReserveLoss, 0.3));
         harness.Step(300);
 
@@ -129,13 +132,13 @@ public partial class PegMarketTests
     }
 
     [Fact]
-    public void Tokens_are_with_holders_in_the_queue_or_redeemed() =>
+    public void Every_token_is_held_queued_or_redeemed() =>
         Gen.Select(Gen.Double[0.6, 1.1], Gen.Double[0, 1], Gen.Double[0, 100], Gen.Double[0.3, 1.2])
             .Sample((spot, share, capacity, reserve) =>
             {
-                var p = Still with
+                var p = NoNoise with
                 {
-                    Market = Still.Market with { Spot = new(spot) }, SellShare = new(share),
+                    Market = NoNoise.Market with { Spot = new(spot) }, SellShare = new(share),
                     RedemptionCapacity = new(capacity), ReserveRatio = new(reserve),
                 };
                 var (market, harness) = Run(p, 0, 8, Hour);
@@ -153,7 +156,8 @@ public partial class PegMarketTests
     [InlineData(0.6, 1, 0.6)]
     [InlineData(0.95, 1, 0.95)]
     [InlineData(0.6, 0.1, 0.96)]
-    public void A_bridged_token_falls_by_what_is_missing_of_the_whole_supply(double backing, double share, double ratio)
+    public void A_bridged_token_falls_by_the_unbacked_share_of_its_total_supply(
+        double backing, double share, double ratio)
     {
         var p = Calm with { PegVolatility = new(0), BridgedShare = new(share) };
         var (market, _) = Run(p, 60, 8, 86_400 / 2, (m, h) => h.Set(m.BridgeBacking, backing));
@@ -162,17 +166,17 @@ public partial class PegMarketTests
     }
 
     [Fact]
-    public void Par_follows_the_underlying_and_the_ratio_does_not()
+    public void Par_follows_the_underlying_and_the_peg_ratio_is_unaffected()
     {
         var p = new PegMarket.Parameters { Market = new() { Spot = new(1960) }, Par = new(2000), Supply = new(1e6) };
         var (one, other) = (new PegMarket(p), new PegMarket(p));
-        var walk = new Harness(one, 16, Hour).Set(one.UnderlyingPrice, 2000).Start();
-        var rest = new Harness(other, 16, Hour).Set(other.UnderlyingPrice, 2000).Start();
+        var falling = new Harness(one, 16, Hour).Set(one.UnderlyingPrice, 2000).Start();
+        var flat = new Harness(other, 16, Hour).Set(other.UnderlyingPrice, 2000).Start();
         for (var tick = 0; tick < 40; tick++)
         {
-            walk.Set(one.UnderlyingPrice, 2000 * Math.Exp(-0.02 * tick));
-            walk.Step(1, t => MarketRig.Draw(one.MarketPrice.Normal, walk, t));
-            rest.Step(1, t => MarketRig.Draw(other.MarketPrice.Normal, rest, t));
+            falling.Set(one.UnderlyingPrice, 2000 * Math.Exp(-0.02 * tick));
+            falling.Step(1, t => MarketRig.Draw(one.MarketPrice.Normal, falling, t));
+            flat.Step(1, t => MarketRig.Draw(other.MarketPrice.Normal, flat, t));
         }
 
         for (var path = 0; path < 16; path++)
@@ -183,7 +187,7 @@ public partial class PegMarketTests
     }
 
     [Fact]
-    public void A_fixed_key_gives_fixed_prices()
+    public void A_fixed_seed_gives_the_pinned_prices()
     {
         var p = new PegMarket.Parameters { JumpIntensity = new(500), PegVolatility = new(0.1) };
         var (market, _) = Run(p, 50, 4, Hour, (m, h) => h.Set(m.ReserveLoss, 0.1));

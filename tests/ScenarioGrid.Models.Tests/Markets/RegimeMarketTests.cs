@@ -9,18 +9,18 @@ public class RegimeMarketTests
 {
     private const double Hour = 3600;
 
-    private static readonly RegimeMarket.Parameters Own = new() { IsShared = false };
+    private static readonly RegimeMarket.Parameters Independent = new() { IsShared = false };
 
     private static double[] Rates => [0, 958, 6.4, 681, 0, 266, 0, 1514, 0];
 
     [Fact]
-    public void States_start_and_stay_in_the_shares_of_the_long_run()
+    public void Regimes_start_and_stay_in_the_stationary_distribution()
     {
         double[] share = new double[3];
         Generator.Stationary(Rates, 3, share);
         foreach (var ticks in new[] { 0, 30 })
         {
-            var (market, _) = MarketRig.Run(new RegimeMarket(Own), ticks, 20_000, Hour);
+            var (market, _) = MarketRig.Run(new RegimeMarket(Independent), ticks, 20_000, Hour);
             for (var state = 0; state < 3; state++)
             {
                 MarketRig.AssertMean(
@@ -32,11 +32,11 @@ public class RegimeMarketTests
     [Theory]
     [InlineData(600)]
     [InlineData(14_400)]
-    public void States_change_as_often_as_the_generator_says(double seconds)
+    public void Transition_frequencies_match_the_generator_matrix(double seconds)
     {
         var transition = new double[9];
         Generator.Transition(Rates, 3, seconds / Tick.YearSeconds, transition);
-        var market = new RegimeMarket(Own);
+        var market = new RegimeMarket(Independent);
         var harness = new Harness(market, 60_000, seconds).Start();
         var before = market.State.Span.ToArray();
         harness.Step();
@@ -49,9 +49,9 @@ public class RegimeMarketTests
     }
 
     [Fact]
-    public void Each_state_has_its_volatility_liquidity_and_demand()
+    public void Each_regime_has_its_own_volatility_liquidity_and_demand()
     {
-        var market = new RegimeMarket(Own);
+        var market = new RegimeMarket(Independent);
         var harness = new Harness(market, 30_000, Hour).Start();
         harness.Step(1, t => MarketRig.Draw(market.MarketPrice.Normal, harness, t));
         double[] volatility = [0.294, 0.803, 2.242], liquidity = [1, 0.8, 0.4], demand = [1, 1.3, 3];
@@ -70,9 +70,9 @@ public class RegimeMarketTests
     }
 
     [Fact]
-    public void Jumps_come_in_their_state_and_leave_the_price_a_martingale()
+    public void Jumps_occur_only_in_their_regime_and_the_price_remains_a_martingale()
     {
-        var p = Own with
+        var p = Independent with
         {
             WildJumpIntensity = new(2000), CalmVolatility = new(0), BusyVolatility = new(0), WildVolatility = new(0),
         };
@@ -86,14 +86,14 @@ public class RegimeMarketTests
     }
 
     [Fact]
-    public void Markets_share_the_state_or_not()
+    public void Markets_have_the_same_regime_only_if_it_is_shared()
     {
         Assert.Equal(States(true, "a"), States(true, "b"));
         Assert.NotEqual(States(false, "a"), States(false, "b"));
 
         static double[] States(bool isShared, string name)
         {
-            // The instances differ in their own stream of random numbers; what is shared has one key.
+            // Each instance has its own random stream, and the shared stream has the same key in both.
             var market = new RegimeMarket(new() { IsShared = isShared });
             var harness = new Harness(market, 64, Hour).Start();
             var key = PhiloxKey.Of(1, name);
@@ -107,9 +107,9 @@ public class RegimeMarketTests
     }
 
     [Fact]
-    public void Wild_times_are_correlated_times()
+    public void The_turbulent_regime_raises_the_correlation()
     {
-        // With full weight in the wild state two independent markets move as one there, and apart elsewhere.
+        // With a weight of 1 in the turbulent regime, two independent markets move identically in that regime only.
         var p = new RegimeMarket.Parameters { WildStress = new(1) };
         double[] a = Returns(p, 1, out var state), b = Returns(p, 2, out _);
         for (var i = 0; i < a.Length; i++)
@@ -128,9 +128,10 @@ public class RegimeMarketTests
     }
 
     [Fact]
-    public void A_fixed_key_gives_fixed_prices()
+    public void A_fixed_seed_gives_the_pinned_prices()
     {
-        var (market, _) = MarketRig.Run(new RegimeMarket(Own with { WildJumpIntensity = new(500) }), 50, 4, Hour);
+        var p = Independent with { WildJumpIntensity = new(500) };
+        var (market, _) = MarketRig.Run(new RegimeMarket(p), 50, 4, Hour);
 
         Assert.Equal(Pinned, market.MarketPrice.Price.Span[..4].ToArray());
         Assert.Equal([0, 0, 1, 1], market.State.Span[..4].ToArray());

@@ -13,7 +13,7 @@ public class ReplayMarketTests
     [InlineData(3600)]
     [InlineData(1800)]
     [InlineData(300)]
-    public void Every_bar_ends_at_its_close_whatever_the_tick(double seconds)
+    public void Every_bar_ends_at_its_close_for_any_tick_length(double seconds)
     {
         var ticks = (int)(3600 / seconds);
         var (market, run) = Market(new(), seconds);
@@ -27,7 +27,7 @@ public class ReplayMarketTests
     }
 
     [Fact]
-    public void Inside_a_bar_the_price_touches_high_and_low_and_never_leaves_them()
+    public void Within_a_bar_the_price_touches_the_high_and_the_low_and_stays_between_them()
     {
         var (market, run) = Market(new(), 300);
         double[] high = new double[run.Paths], low = new double[run.Paths];
@@ -56,7 +56,7 @@ public class ReplayMarketTests
     }
 
     [Fact]
-    public void The_price_stands_still_before_the_first_bar_and_after_the_last()
+    public void The_price_is_constant_before_the_first_bar_and_after_the_last()
     {
         var (market, run) = Market(new() { Begin = new(7200) }, 3600);
         run.Step(2);
@@ -72,7 +72,7 @@ public class ReplayMarketTests
     [InlineData(900)]
     [InlineData(1800)]
     [InlineData(5400)]
-    public void A_replay_begins_when_it_is_told_to(double begin)
+    public void A_replay_starts_at_the_configured_time(double begin)
     {
         var (market, run) = Market(new() { Begin = new(begin) }, 900);
         run.Step((int)(begin / 900));
@@ -83,9 +83,9 @@ public class ReplayMarketTests
         Assert.Equal(2000 * Math.Exp(-0.19), market.MarketPrice.Price.Span[0], 1e-8);
     }
 
-    /// <summary>What was recorded together stays together: one start, and highs and lows at one time.</summary>
+    /// <summary>Both replays start at the same bar and reach their highs and lows at the same ticks.</summary>
     [Fact]
-    public void Two_replays_play_the_same_hours()
+    public void Two_replays_stay_synchronised()
     {
         double[][] Run(string name)
         {
@@ -106,7 +106,7 @@ public class ReplayMarketTests
     }
 
     [Fact]
-    public void Scale_keeps_the_shape_of_the_fall()
+    public void Scale_multiplies_the_log_returns()
     {
         var (market, run) = Market(new() { Scale = new(1.5) }, 3600);
         run.Step(2);
@@ -114,7 +114,7 @@ public class ReplayMarketTests
     }
 
     [Fact]
-    public void Random_starts_are_spread_over_the_bars_that_leave_room()
+    public void Random_starts_are_uniform_over_the_bars_that_leave_enough_data()
     {
         var (market, run) = Market(new() { StartAt = ReplayMarket.Place.Random }, 3600, 4000, count: 2);
         run.Step();

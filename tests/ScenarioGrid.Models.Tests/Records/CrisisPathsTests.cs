@@ -14,7 +14,7 @@ public class CrisisPathsTests
     ];
 
     [Fact]
-    public void All_but_one_path_are_recorded()
+    public void Every_combination_of_crisis_and_asset_except_one_has_a_path()
     {
         Assert.Equal(11, Recorded.Length);
         Assert.False(CrisisPaths.Has(CrisisShape.Svb2023, CrisisAsset.Btc));
@@ -23,7 +23,7 @@ public class CrisisPathsTests
     }
 
     [Fact]
-    public void Points_begin_at_the_price_of_the_moment_and_never_go_back_in_time() => Assert.All(Recorded, r =>
+    public void Points_start_at_the_initial_price_and_increase_in_time() => Assert.All(Recorded, r =>
     {
         var points = CrisisPaths.Points(r.Shape, r.Asset);
 
@@ -31,7 +31,7 @@ public class CrisisPathsTests
         Assert.All(points.Zip(points.Skip(1)), pair => Assert.True(pair.First.Seconds < pair.Second.Seconds));
     });
 
-    /// <summary>Lengths as the record of each crisis tells them, in hours.</summary>
+    /// <summary>The lengths, in hours, are those documented for each crisis.</summary>
     [Theory]
     [InlineData(CrisisShape.BlackThursday2020, 48)]
     [InlineData(CrisisShape.May2021, 32)]
@@ -39,7 +39,7 @@ public class CrisisPathsTests
     [InlineData(CrisisShape.June2022, 216)]
     [InlineData(CrisisShape.Ftx2022, 120)]
     [InlineData(CrisisShape.Svb2023, 72)]
-    public void A_record_is_as_long_as_its_crisis(CrisisShape shape, double hours) => Assert.All(
+    public void A_path_is_as_long_as_its_crisis(CrisisShape shape, double hours) => Assert.All(
         Recorded.Where(r => r.Shape == shape), r =>
         {
             var bars = CrisisPaths.Bars(r.Shape, r.Asset);
@@ -48,10 +48,9 @@ public class CrisisPathsTests
             Assert.Equal(hours * 3600, bars.Count * bars.BarSeconds);
         });
 
-    /// <summary>Bars and points are one record: the closes add up to the same end, the lowest of the bars is the lowest
-    /// point.</summary>
+    /// <summary>Bars and points describe the same path, so they have the same final price and the same low.</summary>
     [Fact]
-    public void Bars_reach_the_prices_of_the_points() => Assert.All(Recorded, r =>
+    public void Bars_and_points_have_the_same_final_price_and_low() => Assert.All(Recorded, r =>
     {
         var points = CrisisPaths.Points(r.Shape, r.Asset);
         var bars = CrisisPaths.Bars(r.Shape, r.Asset);

@@ -8,7 +8,7 @@ namespace ScenarioGrid.Models.Tests.Records;
 public class RecordedSeriesTests
 {
     [Fact]
-    public void Every_recorded_series_ends_where_the_crisis_did() =>
+    public void Every_built_in_series_ends_within_the_range_of_the_historical_final_prices() =>
         Assert.All(RecordedSeries.Names, name =>
         {
             var series = RecordedSeries.Find(name)!;
@@ -17,7 +17,7 @@ public class RecordedSeriesTests
         });
 
     [Fact]
-    public void The_recorded_low_of_black_thursday_is_touched()
+    public void A_replay_of_Black_Thursday_touches_its_historical_low()
     {
         var market = new ReplayMarket(new());
         var run = new Harness(market, 64, 600, 288).Start();
@@ -32,5 +32,5 @@ public class RecordedSeriesTests
     }
 
     [Fact]
-    public void A_name_that_nobody_recorded_is_none() => Assert.Null(RecordedSeries.Find("ftx-2023"));
+    public void An_unknown_name_returns_null() => Assert.Null(RecordedSeries.Find("ftx-2023"));
 }

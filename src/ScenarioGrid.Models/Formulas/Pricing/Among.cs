@@ -2,10 +2,10 @@ using System.Runtime.CompilerServices;
 
 namespace ScenarioGrid.Models.Formulas.Pricing;
 
-/// <summary>What each path finds among its own venues, accounts or tokens, one vector for each of them.</summary>
+/// <summary>Per-path reductions over a list of vectors, such as one vector per venue, account or token.</summary>
 public static class Among
 {
-    /// <summary>Their sum, added in their order.</summary>
+    /// <summary>Returns the sum of the values, added in list order.</summary>
     public static Vec Total(ReadOnlySpan<Vec> values)
     {
         var total = Vec.Zero;
@@ -17,12 +17,14 @@ public static class Among
         return total;
     }
 
-    /// <summary>The largest of what it is shown, the first of equals.</summary>
+    /// <summary>
+    /// A running per-path search for the index of the largest positive value. The first index wins a tie.
+    /// </summary>
     public struct Largest()
     {
         private Vec _value;
 
-        /// <summary>Whose it is; -1 where none is above 0.</summary>
+        /// <summary>Index of the largest value so far, or -1 on paths where no value is above 0.</summary>
         public Vec Index { get; private set; } = -1.0;
 
         [MethodImpl(MethodImplOptions.AggressiveInlining)]

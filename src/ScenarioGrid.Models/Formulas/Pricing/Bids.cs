@@ -1,20 +1,29 @@
 namespace ScenarioGrid.Models.Formulas.Pricing;
 
-/// <summary>Who gets in when many bid for something scarce, such as room in a block or a lot of collateral.</summary>
+/// <summary>
+/// Formulas for competitive bidding on a scarce resource, such as block space or a lot of collateral.
+/// </summary>
 /// <remarks>
 /// <para>Bids for block space are lognormal around the price of a standard bid, as before EIP-1559. The number of
 /// bidders in a sealed auction is Poisson.</para>
-/// <para>Source: own derivation, of inclusion the specification's model of March 2020; the share of Maker auctions won
-/// by bids of nothing on 12 March 2020 was 36 % (whiterabbit, "Black Thursday for MakerDAO").</para>
+/// <para>
+/// Source: derived for this project; the inclusion probability follows the specification's model of March 2020. On 12
+/// March 2020, 36 % of Maker auctions were won by zero bids (whiterabbit, "Black Thursday for MakerDAO").
+/// </para>
 /// </remarks>
 public static class Bids
 {
-    /// <summary>Probability that a bid for block space is high enough: Phi(ln(bid / price) / spread). Blocks differ:
-    /// the log of the last bid included has the deviation spread, above 0.</summary>
+    /// <summary>
+    /// Returns the probability that a bid for block space is included: Phi(ln(bid / price) / spread).
+    /// </summary>
+    /// <param name="logOverPrice">ln(bid / price).</param>
+    /// <param name="spread">Standard deviation across blocks of the log of the lowest included bid; above 0.</param>
     public static Vec Included(Vec logOverPrice, double spread) => Gaussian.Cdf(logOverPrice * (1 / spread));
 
-    /// <summary>Fall of the share of bids that get in, in percent, when the price rises by one percent.</summary>
-    /// <param name="share">The share now.</param>
+    /// <summary>
+    /// Returns the percentage fall in the share of included bids when the price rises by one percent.
+    /// </summary>
+    /// <param name="share">Current share of bids that are included.</param>
     /// <param name="spread">Standard deviation of the log of the bids.</param>
     public static Vec Elasticity(Vec share, double spread)
     {
@@ -23,15 +32,17 @@ public static class Bids
         return LaneMath.Exp(-0.5 * z * z) * (0.3989422804014327 / spread) / included;
     }
 
-    /// <summary>Mean of 2/(n + 1) over Poisson numbers n of at least two bidders: where the second-lowest of n uniform
-    /// margins lies in the mean.</summary>
+    /// <summary>
+    /// Returns the expected second-lowest of n uniform margins, 2/(n + 1), averaged over a Poisson number n of bidders,
+    /// given that there are at least two.
+    /// </summary>
     /// <remarks><code>
-    /// sum over n >= 2 of e^-l l^n/n! 2/(n+1) = (2/l) (1 - e^-l (1 + l + l^2/2)), over 1 - e^-l (1 + l)
+    /// sum over n >= 2 of e^-l l^n/n! 2/(n+1) = (2/l) (1 - e^-l (1 + l + l^2/2)), divided by 1 - e^-l (1 + l)
     /// </code></remarks>
     public static Vec SecondMargin(Vec bidders)
     {
         var l = Vec.Max(bidders, 0.01);
-        var none = LaneMath.Exp(-l);
-        return Vec.Min(2 / l * (1 - none * (1 + l + 0.5 * l * l)) / (1 - none * (1 + l)), 2.0 / 3);
+        var noBidders = LaneMath.Exp(-l);
+        return Vec.Min(2 / l * (1 - noBidders * (1 + l + 0.5 * l * l)) / (1 - noBidders * (1 + l)), 2.0 / 3);
     }
 }

@@ -1,20 +1,23 @@
 namespace ScenarioGrid.Models.Formulas.Pricing;
 
-/// <summary>Correlation matrices: whether prices can have them, and the root that mixes independent normals.</summary>
+/// <summary>Validation and Cholesky factorisation of correlation matrices.</summary>
 /// <remarks>
 /// <code>
-/// L L' = rho                                          Z = L G has the correlations rho
-/// smallest eigenvalue below -1e-10: refused
-/// below 1e-8:  rho = V diag(max(e, 1e-8)) V', rescaled to a unit diagonal, then the root
+/// L L' = rho                                          for independent normals G, Z = L G has correlations rho
+/// smallest eigenvalue below -1e-10: the matrix is rejected
+/// below 1e-8:  rho = V diag(max(e, 1e-8)) V', rescaled to a unit diagonal and then factorised
 /// </code>
-/// <para>Assets that move as one are so told apart by 1e-4 of a normal, and the root needs no pivots.</para>
+/// <para>
+/// With this clipping, perfectly correlated assets differ by 1e-4 standard deviations, and the factorisation needs no
+/// pivoting.
+/// </para>
 /// <para>Source: N. J. Higham, "Computing the nearest correlation matrix - a problem from finance", IMA Journal of
 /// Numerical Analysis 22 (2002), introduction; eigenvalues by cyclic Jacobi: G. H. Golub and C. F. Van Loan, "Matrix
 /// Computations", section 8.5.</para>
 /// </remarks>
 public static class CorrelationMatrix
 {
-    /// <summary>Eigenvalues below this are no rounding: no prices have such correlations.</summary>
+    /// <summary>Eigenvalue below which a matrix is rejected, because rounding error cannot explain it.</summary>
     public const double Refused = -1e-10;
 
     /// <summary>Eigenvalues below this are raised to it.</summary>
@@ -22,35 +25,43 @@ public static class CorrelationMatrix
 
     private const int Sweeps = 60;
 
-    /// <summary>Lower triangular L with L L' = the matrix, clipped where it has to be.</summary>
+    /// <summary>
+    /// Computes the lower triangular Cholesky factor L, with L L' equal to the matrix. Very small eigenvalues are
+    /// clipped first.
+    /// </summary>
     /// <param name="matrix">Symmetric, unit diagonal, [n][n].</param>
-    /// <returns>The root, or null when the matrix is not positive semidefinite.</returns>
+    /// <returns>The factor, or null when the matrix is not positive semidefinite.</returns>
     public static double[][]? Root(double[][] matrix)
     {
         ArgumentNullException.ThrowIfNull(matrix);
-        var (values, vectors) = Eigen(matrix);
+        var (values, vectors) = Decompose(matrix);
         var smallest = values.DefaultIfEmpty(1).Min();
-        return smallest < Refused ? null : Cholesky(smallest < Least ? Clipped(values, vectors) : matrix);
+        if (smallest < Refused)
+        {
+            return null;
+        }
+
+        return Cholesky(smallest < Least ? ClipEigenvalues(values, vectors) : matrix);
     }
 
-    /// <summary>Smallest eigenvalue of a symmetric matrix.</summary>
+    /// <summary>Returns the smallest eigenvalue of a symmetric matrix.</summary>
     /// <param name="matrix">Symmetric, [n][n], n at least 1.</param>
-    public static double SmallestEigenvalue(double[][] matrix) => Eigen(matrix).Values.Min();
+    public static double SmallestEigenvalue(double[][] matrix) => Decompose(matrix).Values.Min();
 
-    /// <summary>The pairs that make a matrix impossible, the worst first.</summary>
+    /// <summary>Returns the pairs whose correlations make a matrix invalid, largest contribution first.</summary>
     /// <remarks>
-    /// The smallest eigenvalue is the sum of rho_ij w_i w_j over its eigenvector w. A pair counts when its term is
-    /// below 0 by a tenth of the lowest: a correlation nearer to 0 would raise the eigenvalue.
+    /// The smallest eigenvalue is the sum of rho_ij w_i w_j over its eigenvector w. A pair is reported when its term is
+    /// below one tenth of the most negative term. Moving its correlation towards 0 would raise the eigenvalue.
     /// </remarks>
     /// <param name="matrix">Symmetric, unit diagonal, [n][n].</param>
     public static IReadOnlyList<(int First, int Second)> Culprits(double[][] matrix)
     {
         ArgumentNullException.ThrowIfNull(matrix);
-        var (values, vectors) = Eigen(matrix);
-        var n = Enumerable.Range(0, matrix.Length).ToArray();
-        var least = Array.IndexOf(values, values.Min());
-        double Term(int i, int j) => matrix[i][j] * vectors[i][least] * vectors[j][least];
-        var pairs = n.SelectMany(i => n.Where(j => j > i).Select(j => (i, j)))
+        var (values, vectors) = Decompose(matrix);
+        var indices = Enumerable.Range(0, matrix.Length).ToArray();
+        var smallest = Array.IndexOf(values, values.Min());
+        double Term(int i, int j) => matrix[i][j] * vectors[i][smallest] * vectors[j][smallest];
+        var pairs = indices.SelectMany(i => indices.Where(j => j > i).Select(j => (i, j)))
             .OrderBy(p => Math.Round(Term(p.i, p.j), 9)).ToArray();
         return pairs.Length == 0 ? [] : [.. pairs.Where(p => Term(p.i, p.j) < 0.1 * Term(pairs[0].i, pairs[0].j))];
     }
@@ -77,7 +88,7 @@ public static class CorrelationMatrix
         return root;
     }
 
-    private static double[][] Clipped(double[] values, double[][] vectors)
+    private static double[][] ClipEigenvalues(double[] values, double[][] vectors)
     {
         var n = values.Length;
         var raised = new double[n][];
@@ -105,8 +116,8 @@ public static class CorrelationMatrix
         return raised;
     }
 
-    /// <summary>Eigenvalues, and eigenvectors as columns.</summary>
-    private static (double[] Values, double[][] Vectors) Eigen(double[][] matrix)
+    /// <summary>Computes the eigenvalues and the eigenvectors (as columns) by the cyclic Jacobi method.</summary>
+    private static (double[] Values, double[][] Vectors) Decompose(double[][] matrix)
     {
         ArgumentNullException.ThrowIfNull(matrix);
         var n = matrix.Length;
@@ -141,8 +152,10 @@ public static class CorrelationMatrix
         for (var k = 0; k < a.Length; k++)
         {
             (a[k][p], a[k][q]) = (c * a[k][p] - s * a[k][q], s * a[k][p] + c * a[k][q]);
-            (vectors[k][p], vectors[k][q]) =
-                (c * vectors[k][p] - s * vectors[k][q], s * vectors[k][p] + c * vectors[k][q]);
+            var atP = vectors[k][p];
+            var atQ = vectors[k][q];
+            vectors[k][p] = c * atP - s * atQ;
+            vectors[k][q] = s * atP + c * atQ;
         }
 
         for (var k = 0; k < a.Length; k++)

@@ -69,7 +69,7 @@ public sealed class DeriveMargin(DeriveMarginRules rules)
 {
     private const double SettlementYears = 1800 / Tick.YearSeconds;
 
-    /// <summary>Stands for a volatility of 0, at which an option has its intrinsic value.</summary>
+    /// <summary>Replaces a standard deviation of 0, at which an option has its intrinsic value.</summary>
     private const double MinStdDev = 1e-12;
 
     private readonly DeriveScenario[] _scenarios = [.. rules.Scenarios];
@@ -186,12 +186,13 @@ public sealed class DeriveMargin(DeriveMarginRules rules)
         var discount = LaneMath.Exp(-expiry.Rate * years);
         var longRate = expiry.Rate * rules.LongDiscount.RateMultiple + rules.LongDiscount.RateAddOn;
         var shortRate = expiry.Rate * rules.ShortDiscount.RateMultiple + rules.ShortDiscount.RateAddOn;
+        var shortFactor = Math.Min(1 / discount, rules.ShortDiscount.Base * LaneMath.Exp(shortRate * years));
         return new ExpiryTerms(
             SqrtYears: Math.Sqrt(years),
             Discount: discount,
             ShockScale: LaneMath.Pow(30 / Math.Max(days, rules.MinDays), power),
             LongFactor: rules.LongDiscount.Base * LaneMath.Exp(-longRate * years),
-            ShortFactor: Math.Min(1 / discount, rules.ShortDiscount.Base * LaneMath.Exp(shortRate * years)));
+            ShortFactor: shortFactor);
     }
 
     /// <summary>Computes the discounted value of each portfolio's options of one expiry in a scenario.</summary>

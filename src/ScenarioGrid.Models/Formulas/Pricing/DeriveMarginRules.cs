@@ -63,10 +63,10 @@ public sealed record DeriveMarginRules
     /// <summary>Exponent of 30 days / time to expiry, up to 30 days.</summary>
     public double ShortTermPower { get; init; } = 0.3;
 
-    /// <summary>The same exponent beyond 30 days.</summary>
+    /// <summary>Exponent of 30 days / time to expiry, beyond 30 days.</summary>
     public double LongTermPower { get; init; } = 0.13;
 
-    /// <summary>Shortest time to expiry in that ratio, in days.</summary>
+    /// <summary>Lower bound on the time to expiry in the ratio 30 days / time to expiry, in days.</summary>
     public double MinDays { get; init; } = 1;
 
     /// <summary>Largest relative change of the volatility when the smile tilts.</summary>
@@ -99,7 +99,7 @@ public sealed record DeriveMarginRules
     /// <summary>Weight of an expiry's basis loss at expiry.</summary>
     public double BasisWeight { get; init; } = 0.5;
 
-    /// <summary>Increase of that weight per year to expiry.</summary>
+    /// <summary>Increase of the basis weight per year to expiry.</summary>
     public double BasisWeightPerYear { get; init; } = 2;
 
     /// <summary>Share of the worst loss in the maintenance margin.</summary>
@@ -111,7 +111,7 @@ public sealed record DeriveMarginRules
     /// <summary>Price of the settlement coin, in USD, below which the initial factor rises.</summary>
     public double PegThreshold { get; init; } = 0.98;
 
-    /// <summary>Rise of the initial factor per dollar below that price.</summary>
+    /// <summary>Rise of the initial factor per dollar below the peg threshold.</summary>
     public double PegFactor { get; init; } = 2;
 
     /// <summary>Confidence of a feed below which the initial margin rises.</summary>

@@ -2,25 +2,30 @@ using ScenarioGrid.Models.Formulas.Probability;
 
 namespace ScenarioGrid.Models.Formulas.Pricing;
 
-/// <summary>How the variance of a price moves: back to a mean, by its own noise.</summary>
-/// <param name="Speed">Speed k of its return, per year.</param>
-/// <param name="Mean">Variance m per year that it returns to.</param>
-/// <param name="Volatility">Volatility x of the variance; 0 for one that is known.</param>
-/// <param name="Correlation">Correlation r of the noises of price and variance.</param>
+/// <summary>Parameters of the mean-reverting variance process in the Heston model.</summary>
+/// <param name="Speed">Speed k of mean reversion, per year.</param>
+/// <param name="Mean">Long-run variance m, per year.</param>
+/// <param name="Volatility">Volatility x of the variance; 0 makes the variance deterministic.</param>
+/// <param name="Correlation">Correlation r between the shocks to the price and to the variance.</param>
 public readonly record struct VarianceLaw(double Speed, double Mean, double Volatility, double Correlation);
 
-/// <summary>European options on a price whose variance is random, and which may jump.</summary>
+/// <summary>
+/// European option prices in the Heston stochastic volatility model, with optional jumps (the Bates model).
+/// </summary>
 /// <remarks>
 /// <code>
 /// call  = F - sqrt(F K) / pi  integral over u from 0 of  Re(e^(i u ln(F/K)) phi(u - i/2)) / (u^2 + 1/4)
 /// u     = sinh(y) / 2, in steps of 0.08 of y
-/// phi   = exp(A + B v + l T (E e^(i u J) - 1 - i u (E e^J - 1)))               v: variance per year now
+/// phi   = exp(A + B v + l T (E e^(i u J) - 1 - i u (E e^J - 1)))               v: current variance per year
 /// B     = -n / (b + d) (1 - e^(-dT)) / (1 - g e^(-dT)),   n = i u + u^2,  b = k - r x i u,  d = sqrt(b^2 + x^2 n)
 /// A     = -k m (n T / (b + d) + 2 / x^2 ln((1 - g e^(-dT)) / (1 - g))),                  g = (b - d) / (b + d)
 /// </code>
-/// <para>What depends on u alone is worked out once, so that a price costs an exponential and a cosine a node. The
-/// substitution makes the integrand fall doubly exponentially, and the rule of equal steps nearly exact: errors are
-/// below 1e-13 of the forward, and 1e-8 where the variance is wildest or the strike 8 deviations away.</para>
+/// <para>
+/// Terms that depend only on u are precomputed, so a price costs one exponential and one cosine per node. After the
+/// substitution the integrand decays double-exponentially, which makes the trapezoidal rule nearly exact. Errors are
+/// below 1e-13 of the forward, and below 1e-8 for the most volatile variance or for strikes 8 standard deviations from
+/// the forward.
+/// </para>
 /// <para>Sources: S. Heston, "A closed-form solution for options with stochastic volatility", Review of Financial
 /// Studies 6 (1993), in the form of H. Albrecher and others, "The little Heston trap" (2007), here without its
 /// cancellation at a small x; A. Lewis, "Option valuation under stochastic volatility" (2000); D. Bates, "Jumps and
@@ -29,38 +34,41 @@ public readonly record struct VarianceLaw(double Speed, double Mean, double Vola
 public sealed class HestonOption
 {
     private const double Step = 0.08;
-    private const int NodesMax = 250;
+    private const int MaxNodes = 250;
 
     private readonly List<Node> _nodes = [];
 
     /// <param name="years">Time to expiry, positive.</param>
-    /// <param name="variance">How the variance moves.</param>
+    /// <param name="variance">Parameters of the variance process.</param>
     /// <param name="intensity">Expected jumps per year.</param>
-    /// <param name="jumps">Their sizes.</param>
-    /// <param name="least">Least variance per year that will be asked for; less of it makes the integral
-    /// longer.</param>
-    public HestonOption(double years, VarianceLaw variance, double intensity, NormalJumps jumps, double least)
+    /// <param name="jumps">Distribution of the jump sizes.</param>
+    /// <param name="minVariance">
+    /// Smallest variance per year at which options will be priced. A smaller value needs more integration nodes.
+    /// </param>
+    public HestonOption(double years, VarianceLaw variance, double intensity, NormalJumps jumps, double minVariance)
     {
-        for (var n = 0; n < NodesMax; n++)
+        for (var n = 0; n < MaxNodes; n++)
         {
-            var grown = LaneMath.Exp(n * Step);
-            var (u, cosine) = (0.25 * (grown - 1 / grown), 0.5 * (grown + 1 / grown));
+            var expY = LaneMath.Exp(n * Step);
+            var (u, coshY) = (0.25 * (expY - 1 / expY), 0.5 * (expY + 1 / expY));
 
-            // i (u - i/2), and what the price gains by jumps in the mean.
+            // z = i (u - i/2). The jump term is compensated by the mean relative jump size.
             var z = new ComplexNumber(0.5, u);
             var (constant, slope) = Exponent(years, z, variance);
             var jump = ComplexNumber.Exp(z * jumps.Mean + z * z * (0.5 * jumps.Deviation * jumps.Deviation));
             constant += intensity * years * (jump - 1 - z * jumps.Growth);
-            var weight = (n == 0 ? 1 : 2) * Step / (Math.PI * cosine);
+            var weight = (n == 0 ? 1 : 2) * Step / (Math.PI * coshY);
             _nodes.Add(new Node(u, weight, constant, slope));
-            if (constant.Real + slope.Real * least + LaneMath.Log(weight) < -40)
+            if (constant.Real + slope.Real * minVariance + LaneMath.Log(weight) < -40)
             {
                 break;
             }
         }
     }
 
-    /// <summary>What calls (sign 1) or puts (-1) are worth at a variance per year now, undiscounted.</summary>
+    /// <summary>
+    /// Returns the undiscounted price of a call (sign 1) or a put (sign -1) at the current variance per year.
+    /// </summary>
     public Vec Price(Vec forward, Vec strike, Vec variance, Vec sign)
     {
         Vec log = LaneMath.Log(forward / strike), sum = 0;
@@ -75,18 +83,18 @@ public sealed class HestonOption
         return Vec.Max(Vec.Select(sign > 0, call, call - forward + strike), 0);
     }
 
-    /// <summary>Log of the characteristic function: constant + slope v.</summary>
+    /// <summary>Returns the log of the characteristic function in the form constant + slope v.</summary>
     private static (ComplexNumber Constant, ComplexNumber Slope) Exponent(double years, ComplexNumber z, VarianceLaw p)
     {
         var square = p.Volatility * p.Volatility;
         ComplexNumber n = z - z * z, b = p.Speed - p.Correlation * p.Volatility * z;
         ComplexNumber d = ComplexNumber.Sqrt(b * b + square * n), sum = b + d;
-        ComplexNumber g = -square * n / (sum * sum), fading = ComplexNumber.Exp(-d * years);
+        ComplexNumber g = -square * n / (sum * sum), decay = ComplexNumber.Exp(-d * years);
 
-        // ln(1 + x^2 y) / x^2, which is y where the variance has no noise.
-        var y = -n / (sum * sum) * (1 - fading) / (1 - g);
+        // ln(1 + x^2 y) / x^2, which tends to y as the volatility of the variance tends to 0.
+        var y = -n / (sum * sum) * (1 - decay) / (1 - g);
         var log = square > 0 ? ComplexNumber.Log1p(square * y) / square : y;
-        return (-p.Speed * p.Mean * (n * years / sum + 2 * log), -n / sum * (1 - fading) / (1 - g * fading));
+        return (-p.Speed * p.Mean * (n * years / sum + 2 * log), -n / sum * (1 - decay) / (1 - g * decay));
     }
 
     private readonly record struct Node(double Frequency, double Weight, ComplexNumber Constant, ComplexNumber Slope);

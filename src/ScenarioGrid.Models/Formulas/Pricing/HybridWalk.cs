@@ -1,81 +1,94 @@
 namespace ScenarioGrid.Models.Formulas.Pricing;
 
-/// <summary>One order walks down a book and along a constant-product curve, some paths at once.</summary>
+/// <summary>
+/// The execution of one order against an order book and a constant-product curve together, for a vector of paths.
+/// </summary>
 /// <remarks>
-/// <para>The order gives one asset (the input) for the other: base for quote at bids, or quote for base at asks. A
-/// level takes up to its capacity of input at a rate, output per input; the curve has reserves R of input and Q of
-/// output, g = 1 - fee, and its marginal rate is g Q/R:</para>
+/// <para>
+/// The order swaps an input asset for an output asset: base for quote against bids, or quote for base against asks.
+/// Each book level accepts input up to its capacity at a fixed rate (output per input). The curve has an input reserve
+/// R and an output reserve Q. With g = 1 - fee, its marginal rate is g Q/R.
+/// </para>
 /// <code>
 /// at each level, best rate first:
 ///   curve   takes input until R reaches sqrt(g R Q / rate), where its marginal rate is that of the level
-///   level   takes what is left, up to its capacity
-/// rest      what is left after the last level goes to the curve, until it has nothing left to give
+///   level   takes the remaining input, up to its capacity
+/// finally   input that remains after the last level goes to the curve, until the curve has no output left
 /// </code>
-/// <para>The fee is kept aside, so R Q is constant. Reserves may be virtual (concentrated liquidity): the curve then
-/// ends where R reaches the limit given. A curve of zeros is none.</para>
-/// <para>Source: own derivation by convexity: both supplies rise with the price, so the cheapest split ends all legs at
-/// one marginal price (Karush, Kuhn and Tucker); held against brute force in the tests.</para>
+/// <para>
+/// Fees are held outside the reserves, so R Q is constant. The reserves may be virtual (concentrated liquidity), in
+/// which case the curve ends when R reaches the given maximum. Zero reserves mean that there is no curve.
+/// </para>
+/// <para>
+/// Source: derived for this project. Both supply curves rise with the price, so the cheapest split ends both legs at
+/// the same marginal price (Karush-Kuhn-Tucker conditions). The tests compare the result with a brute-force search.
+/// </para>
 /// </remarks>
 public struct HybridWalk
 {
-    private const double Hair = 1e-9, Bare = 1e-6;
+    private const double RateTolerance = 1e-9, DrainedShare = 1e-6;
 
     private readonly Vec _gamma;
-    private readonly Vec _perGamma;
-    private readonly Vec _inputMost;
+    private readonly Vec _inverseGamma;
+    private readonly Vec _maxReserveIn;
     private readonly PostedOrders _orders;
     private readonly bool _isPosted;
-    private Vec _worst;
-    private Vec _waiting;
+    private Vec _worstBookRate;
+    private Vec _restingBookRate;
 
-    /// <param name="amount">Input to give, at least 0.</param>
-    /// <param name="reserveIn">Input reserve of the curve; 0 is no curve.</param>
+    /// <param name="amount">Input amount of the order, at least 0.</param>
+    /// <param name="reserveIn">Input reserve of the curve, or 0 if there is no curve.</param>
     /// <param name="reserveOut">Output reserve of the curve.</param>
     /// <param name="gamma">1 - fee, positive.</param>
-    /// <param name="reserveInMost">Input reserve at which the curve has no output left.</param>
-    public HybridWalk(Vec amount, Vec reserveIn, Vec reserveOut, Vec gamma, Vec reserveInMost)
+    /// <param name="maxReserveIn">Input reserve at which the curve has no output left.</param>
+    public HybridWalk(Vec amount, Vec reserveIn, Vec reserveOut, Vec gamma, Vec maxReserveIn)
     {
-        (Left, ReserveIn, ReserveOut, _gamma, _inputMost) = (amount, reserveIn, reserveOut, gamma, reserveInMost);
-        _perGamma = 1 / gamma;
+        (Left, ReserveIn, ReserveOut, _gamma, _maxReserveIn) = (amount, reserveIn, reserveOut, gamma, maxReserveIn);
+        _inverseGamma = 1 / gamma;
     }
 
-    /// <summary>The order meets the orders of a pool instead of its curve, from the input reserve that their fills have
-    /// come to.</summary>
+    /// <summary>
+    /// Starts an order that trades against a pool's posted limit orders instead of its curve, from the input reserve
+    /// that earlier fills have reached.
+    /// </summary>
     public HybridWalk(Vec amount, in PostedOrders orders, Vec reserveIn, Vec gamma)
         : this(amount, reserveIn, Vec.Zero, gamma, orders.Most) => (_orders, _isPosted) = (orders, true);
 
     /// <summary>Input that is not filled yet.</summary>
     public Vec Left { get; private set; }
 
-    /// <summary>Input reserve of the curve now, fees aside.</summary>
+    /// <summary>Current input reserve of the curve, excluding fees.</summary>
     public Vec ReserveIn { get; private set; }
 
-    /// <summary>Output reserve of the curve now.</summary>
+    /// <summary>Current output reserve of the curve.</summary>
     public Vec ReserveOut { get; private set; }
 
-    /// <summary>Input that the curve took, fee included.</summary>
+    /// <summary>Input paid to the curve, including the fee.</summary>
     public Vec CurveIn { get; private set; }
 
-    /// <summary>The same without the fee.</summary>
+    /// <summary>Input paid to the curve, excluding the fee.</summary>
     public Vec CurveNet { get; private set; }
 
-    /// <summary>Output that the curve gave.</summary>
+    /// <summary>Output received from the curve.</summary>
     public Vec CurveOut { get; private set; }
 
-    /// <summary>Input that the book took.</summary>
+    /// <summary>Input paid to the book.</summary>
     public Vec BookIn { get; private set; }
 
-    /// <summary>Output that the book gave.</summary>
+    /// <summary>Output received from the book.</summary>
     public Vec BookOut { get; private set; }
 
-    /// <summary>Output per input of the last unit filled: the lowest rate of both legs; 0 where nothing was.</summary>
+    /// <summary>
+    /// Output per input of the last unit filled, which is the lower rate of the two legs. It is 0 if nothing was
+    /// filled.
+    /// </summary>
     public readonly Vec Marginal
     {
         get
         {
-            var curve = Vec.Where(CurveIn > 0, CurveLast);
+            var curve = Vec.Where(CurveIn > 0, LastCurveRate);
             return Vec.Select(BookIn > 0,
-                Vec.Select(CurveIn > 0, Vec.Min(_worst, curve), _worst), curve);
+                Vec.Select(CurveIn > 0, Vec.Min(_worstBookRate, curve), _worstBookRate), curve);
         }
     }
 
@@ -84,39 +97,41 @@ public struct HybridWalk
     {
         get
         {
-            var next = _isPosted ? _orders.NextRate(ReserveIn) : CurveLast;
-            var pastBook = (CurveIn > 0) & (CurveLast * (1 + Hair) < _waiting);
-            var pastCurve = (BookIn > 0) & (_worst < next * (1 - Hair)) & (ReserveIn < _inputMost);
+            var next = _isPosted ? _orders.NextRate(ReserveIn) : LastCurveRate;
+            var pastBook = (CurveIn > 0) & (LastCurveRate * (1 + RateTolerance) < _restingBookRate);
+            var pastCurve = (BookIn > 0) & (_worstBookRate < next * (1 - RateTolerance)) & (ReserveIn < _maxReserveIn);
             return pastBook | pastCurve;
         }
     }
 
     /// <summary>Output per input of the last unit that the curve or its orders filled.</summary>
-    private readonly Vec CurveLast => _isPosted ? _orders.LastRate(ReserveIn) : _gamma * ReserveOut / ReserveIn;
+    private readonly Vec LastCurveRate => _isPosted ? _orders.LastRate(ReserveIn) : _gamma * ReserveOut / ReserveIn;
 
-    /// <summary>Comes to a level.</summary>
+    /// <summary>
+    /// Trades along the curve until it reaches the rate of a book level, and then fills against that level.
+    /// </summary>
     /// <param name="reserveTarget">Input reserve at which the curve's marginal rate is that of the level.</param>
     /// <param name="rate">Output per input at the level.</param>
-    /// <param name="capacity">Input that the level takes.</param>
-    /// <returns>Input that the level took.</returns>
+    /// <param name="capacity">Maximum input that the level accepts.</param>
+    /// <returns>Input paid to the level.</returns>
     public Vec Level(Vec reserveTarget, Vec rate, Vec capacity)
     {
-        Along(Vec.Min(reserveTarget, _inputMost) - ReserveIn);
+        TradeOnCurve(Vec.Min(reserveTarget, _maxReserveIn) - ReserveIn);
         var fill = Vec.Min(Left, capacity);
         Left -= fill;
         BookIn += fill;
         BookOut += fill * rate;
         var isFilled = fill > 0;
-        _worst = Vec.Select(isFilled, rate, _worst);
-        _waiting = Vec.Select(isFilled & (fill < capacity), rate, _waiting);
+        _worstBookRate = Vec.Select(isFilled, rate, _worstBookRate);
+        _restingBookRate = Vec.Select(isFilled & (fill < capacity), rate, _restingBookRate);
         return fill;
     }
 
-    /// <summary>Gives what is left to the curve.</summary>
-    public void Rest() => Along(_inputMost - ReserveIn);
+    /// <summary>Sends the remaining input to the curve.</summary>
+    public void Rest() => TradeOnCurve(_maxReserveIn - ReserveIn);
 
-    /// <summary>Gives input to the curve until it has taken so much, fee aside.</summary>
-    private void Along(Vec room)
+    /// <summary>Sends input to the curve, up to the given amount net of fees.</summary>
+    private void TradeOnCurve(Vec room)
     {
         var trades = (room > 0) & (Left > 0);
         if (trades.None)
@@ -127,54 +142,56 @@ public struct HybridWalk
         var wanted = Left * _gamma;
         var isAll = wanted <= room;
         var net = Vec.Where(trades, Vec.Select(isAll, wanted, room));
-        var gross = Vec.Where(trades, Vec.Select(isAll, Left, Vec.Min(room * _perGamma, Left)));
-        var given = Vec.Where(
+        var gross = Vec.Where(trades, Vec.Select(isAll, Left, Vec.Min(room * _inverseGamma, Left)));
+        var output = Vec.Where(
             trades, _isPosted ? _orders.Output(ReserveIn, net) : ReserveOut * net / (ReserveIn + net));
 
-        // Where nearly all went out the difference has few digits left, and the curve tells.
-        var rest = Vec.Max(ReserveOut - given, 0);
-        var isBare = (given > 0) & (rest <= Bare * ReserveOut);
-        ReserveOut = isBare.None ? rest : Vec.Select(isBare, ReserveOut * (ReserveIn / (ReserveIn + net)), rest);
+        // If the output reserve is almost drained, the subtraction loses precision, so use the invariant instead.
+        var rest = Vec.Max(ReserveOut - output, 0);
+        var isDrained = (output > 0) & (rest <= DrainedShare * ReserveOut);
+        ReserveOut = isDrained.None ? rest : Vec.Select(isDrained, ReserveOut * (ReserveIn / (ReserveIn + net)), rest);
         ReserveIn += net;
         Left -= gross;
         CurveIn += gross;
         CurveNet += net;
-        CurveOut += given;
+        CurveOut += output;
     }
 
-    /// <summary>Comes to a whole side of a book in its shape.</summary>
+    /// <summary>Fills against the curve and one side of a book with a continuous depth profile.</summary>
     /// <remarks>
-    /// The least share u of the reach with curve(price(u)) + book(u) at least what is left, by 60 bisections on every
-    /// path. What rounding leaves of it goes to the leg whose price it moves less. What is left where the book is used
-    /// up is for the curve: see <see cref="Rest"/>.
+    /// Sixty bisection steps on every path find the smallest share u of the reach at which curve(price(u)) + book(u)
+    /// covers the remaining input. The rounding remainder goes to the leg whose price it moves less. If the book is
+    /// exhausted, <see cref="Rest"/> sends the remaining input to the curve.
     /// </remarks>
-    /// <param name="side">Bids for an order that gives base, asks for one that gives quote.</param>
-    /// <returns>Base that the book traded.</returns>
+    /// <param name="side">The bids for an order that pays base, or the asks for an order that pays quote.</param>
+    /// <returns>Base amount traded against the book.</returns>
     public Vec Shape(in ShapedSide side)
     {
-        var u = Clear(side, out var isCurveAlone);
+        var u = FindClearingDistance(side, out var isCurveAlone);
         var price = side.PriceAt(u);
         var target = TargetAt(side, price);
-        Vec here = InputTo(side, u), all = InputTo(side, 1);
+        Vec inputToU = InputTo(side, u), all = InputTo(side, 1);
         var perUnit = side.IsAsk ? price : new Vec(1.0);
-        var isBookSteep = (side.Slope(u) * perUnit > 0.5 * side.Reach * u * target * _perGamma)
-            | (target >= _inputMost);
-        Along(Vec.Where(isBookSteep, target - ReserveIn));
-        var fill = Vec.Min(Left, Vec.Select(isBookSteep, all, Vec.Where(!isCurveAlone, here)));
+        var isBookSteep = (side.Slope(u) * perUnit > 0.5 * side.Reach * u * target * _inverseGamma)
+            | (target >= _maxReserveIn);
+        TradeOnCurve(Vec.Where(isBookSteep, target - ReserveIn));
+        var fill = Vec.Min(Left, Vec.Select(isBookSteep, all, Vec.Where(!isCurveAlone, inputToU)));
         var mean = side.MeanPrice(u);
         var traded = side.IsAsk ? Vec.Min(fill / mean, side.Base) : fill;
         Left -= fill;
         BookIn += fill;
         BookOut += side.IsAsk ? traded : fill * mean;
         var rate = side.IsAsk ? 1 / price : price;
-        _worst = Vec.Select(fill > 0, rate, _worst);
-        _waiting = Vec.Where(fill < all, rate);
+        _worstBookRate = Vec.Select(fill > 0, rate, _worstBookRate);
+        _restingBookRate = Vec.Where(fill < all, rate);
         return traded;
     }
 
-    /// <summary>Share of the reach at which curve and book take the order together, and where the curve needs no
-    /// book.</summary>
-    private readonly Vec Clear(in ShapedSide side, out Mask isCurveAlone)
+    /// <summary>
+    /// Returns the share of the reach at which the curve and the book together absorb the order, and reports the paths
+    /// on which the curve absorbs all of it.
+    /// </summary>
+    private readonly Vec FindClearingDistance(in ShapedSide side, out Mask isCurveAlone)
     {
         Vec low = side.From, high = 1;
         isCurveAlone = CurveTo(side, low) >= Left;
@@ -189,14 +206,14 @@ public struct HybridWalk
         return Vec.Select(isCurveAlone, side.From, high);
     }
 
-    /// <summary>Input that the curve takes until its price is that of the book at a share of the reach.</summary>
+    /// <summary>Returns the input that moves the curve's price to the book's price at a share of the reach.</summary>
     private readonly Vec CurveTo(in ShapedSide side, Vec u) =>
-        Vec.Max(TargetAt(side, side.PriceAt(u)) - ReserveIn, 0) * _perGamma;
+        Vec.Max(TargetAt(side, side.PriceAt(u)) - ReserveIn, 0) * _inverseGamma;
 
     private readonly Vec TargetAt(in ShapedSide side, Vec price)
     {
         var product = _gamma * (ReserveIn * ReserveOut);
-        return Vec.Min(Vec.Sqrt(side.IsAsk ? product * price : product / price), _inputMost);
+        return Vec.Min(Vec.Sqrt(side.IsAsk ? product * price : product / price), _maxReserveIn);
     }
 
     private static Vec InputTo(in ShapedSide side, Vec u) => side.IsAsk ? side.ValueTo(u) : side.BaseTo(u);

@@ -1,9 +1,10 @@
 namespace ScenarioGrid.Models.Formulas.Pricing;
 
-/// <summary>What venues of any kind take until their marginal price has fallen to 1/w^2: piecewise linear in
-/// w.</summary>
+/// <summary>
+/// The input that each venue absorbs before its marginal price falls to 1/w^2, as a piecewise linear function of w.
+/// </summary>
 /// <remarks>
-/// <para>w = 1/sqrt(marginal output per input, fee taken off):</para>
+/// <para>Here w = 1/sqrt(marginal output per input, net of fees).</para>
 /// <code>
 /// bin of liquidity L from u to u' (LiquidityLadder), g = 1 - fee:   B = L/sqrt(g), from u/sqrt(g) to u'/sqrt(g)
 /// constant-product pool:   one bin, B = sqrt(R Q/g), from sqrt(R/(g Q)) to infinity
@@ -40,12 +41,15 @@ public readonly ref struct InputCurves
     /// <summary>1 where a venue can be used.</summary>
     public Span<Vec> Usable { get; }
 
-    /// <summary>Sets a constant-product pool: reserves positive where usable, gamma = 1 - fee in (0, 1].</summary>
+    /// <summary>
+    /// Sets a venue to a constant-product pool. The reserves must be positive where the venue is usable, and gamma = 1
+    /// - fee must be in (0, 1].
+    /// </summary>
     public void SetPool(int venue, Vec reserveIn, Vec reserveOut, Vec gamma, Mask usable)
     {
-        var works = usable & (reserveIn > 0) & (reserveOut > 0);
-        _from[venue * Bins] = Vec.Select(works, Vec.Sqrt(reserveIn / (gamma * reserveOut)), double.PositiveInfinity);
-        _slope[venue * Bins] = Vec.Where(works, Vec.Sqrt(reserveIn * reserveOut / gamma));
+        var isUsable = usable & (reserveIn > 0) & (reserveOut > 0);
+        _from[venue * Bins] = Vec.Select(isUsable, Vec.Sqrt(reserveIn / (gamma * reserveOut)), double.PositiveInfinity);
+        _slope[venue * Bins] = Vec.Where(isUsable, Vec.Sqrt(reserveIn * reserveOut / gamma));
         for (var bin = 1; bin < Bins; bin++)
         {
             _from[venue * Bins + bin] = double.PositiveInfinity;
@@ -53,33 +57,35 @@ public readonly ref struct InputCurves
         }
 
         _limit[venue] = double.PositiveInfinity;
-        Usable[venue] = works.AsOne();
+        Usable[venue] = isUsable.AsOne();
     }
 
-    /// <summary>Sets a venue that is told by a ladder, on the paths of <paramref name="isLadder"/>; gamma = 1 - fee in
-    /// (0, 1].</summary>
+    /// <summary>
+    /// Sets a venue to a liquidity ladder on the paths of <paramref name="isLadder"/>. Gamma = 1 - fee must be in (0,
+    /// 1].
+    /// </summary>
     public void SetLadder(int venue, LiquidityLadder ladder, Vec gamma, Mask isLadder)
     {
-        var works = ladder.Filled[Bins] > 0;
+        var isUsable = ladder.Filled[Bins] > 0;
         var scale = 1 / Vec.Sqrt(gamma);
         for (var bin = 0; bin < Bins; bin++)
         {
             ref Vec from = ref _from[venue * Bins + bin], slope = ref _slope[venue * Bins + bin];
-            var start = Vec.Select(works, ladder.Knots[bin] * scale, double.PositiveInfinity);
+            var start = Vec.Select(isUsable, ladder.Knots[bin] * scale, double.PositiveInfinity);
             from = Vec.Select(isLadder, start, from);
-            slope = Vec.Select(isLadder, Vec.Where(works, ladder.Liquidity[bin] * scale), slope);
+            slope = Vec.Select(isLadder, Vec.Where(isUsable, ladder.Liquidity[bin] * scale), slope);
         }
 
-        Usable[venue] = Vec.Select(isLadder, works.AsOne(), Usable[venue]);
+        Usable[venue] = Vec.Select(isLadder, isUsable.AsOne(), Usable[venue]);
     }
 
-    /// <summary>Sets the most that a venue takes of this order, at least 0.</summary>
-    public void SetLimit(int venue, Vec most) => _limit[venue] = most;
+    /// <summary>Sets the maximum input that a venue accepts from this order, at least 0.</summary>
+    public void SetLimit(int venue, Vec maxInput) => _limit[venue] = maxInput;
 
-    /// <summary>The most that a venue takes of this order.</summary>
+    /// <summary>Returns the maximum input that a venue accepts from this order.</summary>
     public Vec Limit(int venue) => _limit[venue];
 
-    /// <summary>Multiplies all that a venue pays by a positive factor.</summary>
+    /// <summary>Multiplies every output of a venue by a positive factor.</summary>
     public void Discount(int venue, Vec factor)
     {
         var root = Vec.Sqrt(factor);
@@ -90,22 +96,22 @@ public readonly ref struct InputCurves
         }
     }
 
-    /// <summary>Marginal output per input before the trade; 0 where the venue is not usable.</summary>
+    /// <summary>Returns the marginal output per input before the trade, or 0 where the venue is not usable.</summary>
     public Vec Price(int venue)
     {
         var from = _from[venue * Bins];
         return 1 / (from * from);
     }
 
-    /// <summary>Output of one venue for an input of at least 0, whatever its limit.</summary>
+    /// <summary>Returns the output of one venue for an input of at least 0, ignoring its input limit.</summary>
     public Vec Out(int venue, Vec amount)
     {
-        Vec total = 0, left = amount;
-        for (var bin = 0; bin < Bins && (left > 0).Any; bin++)
+        Vec total = 0, remaining = amount;
+        for (var bin = 0; bin < Bins && (remaining > 0).Any; bin++)
         {
-            Vec from = From(venue, bin), slope = _slope[venue * Bins + bin];
-            var into = Vec.Min(left, Room(venue, bin));
-            left -= into;
+            Vec from = BinStart(venue, bin), slope = _slope[venue * Bins + bin];
+            var into = Vec.Min(remaining, BinCapacity(venue, bin));
+            remaining -= into;
             var pays = (into > 0) & (slope > 0);
             total += Vec.Where(pays, into / (from * (from + into / slope)));
         }
@@ -113,7 +119,7 @@ public readonly ref struct InputCurves
         return total;
     }
 
-    /// <summary>Input that takes a venue to w.</summary>
+    /// <summary>Returns the input that moves a venue to w.</summary>
     public Vec InputUntil(int venue, Vec w)
     {
         var total = Vec.Zero;
@@ -125,21 +131,23 @@ public readonly ref struct InputCurves
         return total;
     }
 
-    /// <summary>w at which the last unit of an input is paid, and at which the next one would be; infinite where there
-    /// is no next one.</summary>
+    /// <summary>
+    /// Returns the values of w at which the last unit of an input is filled and the next unit would be filled. The
+    /// second value is infinite if the venue accepts no more.
+    /// </summary>
     public (Vec Last, Vec Next) Around(int venue, Vec amount)
     {
-        Vec left = amount, last = 0, next = double.PositiveInfinity;
+        Vec remaining = amount, last = 0, next = double.PositiveInfinity;
         var slack = 1e-12 * amount;
         for (var bin = 0; bin < Bins; bin++)
         {
-            Vec from = From(venue, bin), slope = _slope[venue * Bins + bin];
-            var room = Room(venue, bin);
-            var into = Vec.Min(left, room);
-            left -= into;
+            Vec from = BinStart(venue, bin), slope = _slope[venue * Bins + bin];
+            var capacity = BinCapacity(venue, bin);
+            var into = Vec.Min(remaining, capacity);
+            remaining -= into;
             var at = from + into / slope;
             last = Vec.Select((into > slack) & (slope > 0), at, last);
-            var open = (room - into > slack) & (slope > 0) & Vec.Equal(next, double.PositiveInfinity);
+            var open = (capacity - into > slack) & (slope > 0) & Vec.Equal(next, double.PositiveInfinity);
             next = Vec.Select(open, at, next);
         }
 
@@ -147,25 +155,29 @@ public readonly ref struct InputCurves
         return (last, next);
     }
 
-    /// <summary>Start of a bin; that of one without liquidity may be infinite.</summary>
-    private Vec From(int venue, int bin) => _from[venue * Bins + bin];
+    /// <summary>Returns the w at which a bin starts. It may be infinite for a bin without liquidity.</summary>
+    private Vec BinStart(int venue, int bin) => _from[venue * Bins + bin];
 
-    /// <summary>Input that fills a bin: infinite for the last, and for the only bin of a pool.</summary>
-    private Vec Room(int venue, int bin)
+    /// <summary>
+    /// Returns the input that fills a bin. It is infinite for the last bin and for the only bin of a pool.
+    /// </summary>
+    private Vec BinCapacity(int venue, int bin)
     {
         var slope = _slope[venue * Bins + bin];
         return bin == Bins - 1
             ? double.PositiveInfinity
-            : Vec.Where(slope > 0, slope * (From(venue, bin + 1) - From(venue, bin)));
+            : Vec.Where(slope > 0, slope * (BinStart(venue, bin + 1) - BinStart(venue, bin)));
     }
 
     private Vec Filled(int venue, int bin, Vec w)
     {
-        var reached = bin == Bins - 1 ? w : Vec.Min(w, From(venue, bin + 1));
-        return _slope[venue * Bins + bin] * Vec.Max(reached - From(venue, bin), 0);
+        var reached = bin == Bins - 1 ? w : Vec.Min(w, BinStart(venue, bin + 1));
+        return _slope[venue * Bins + bin] * Vec.Max(reached - BinStart(venue, bin), 0);
     }
 
-    /// <summary>The lowest start of a bin, and the highest bound of usable venues: beyond it nothing bends.</summary>
+    /// <summary>
+    /// Returns the lowest and highest breakpoints of the usable venues. Above the highest, all curves are linear.
+    /// </summary>
     public (Vec Low, Vec High) Ends()
     {
         Vec low = double.PositiveInfinity, high = 0;
@@ -174,7 +186,7 @@ public readonly ref struct InputCurves
             var usable = Usable[v] > 0;
             for (var bin = 0; bin < Bins; bin++)
             {
-                var from = From(v, bin);
+                var from = BinStart(v, bin);
                 var counts = usable & (from < double.PositiveInfinity);
                 low = Vec.Select(counts & (from < low), from, low);
                 high = Vec.Select(counts & (from > high), from, high);
@@ -184,15 +196,15 @@ public readonly ref struct InputCurves
             high = Vec.Select((end > high) & (end < double.PositiveInfinity), end, high);
         }
 
-        // A venue whose limit is reached by rounding only would still count as open.
+        // Widen the bound slightly, or rounding could make a venue that has reached its limit appear open.
         return (Vec.Select(low < double.PositiveInfinity, low, 0), high * (1 + 4 * Rounding));
     }
 
-    /// <summary>w at which a venue has taken its limit.</summary>
+    /// <summary>Returns the w at which a venue reaches its input limit.</summary>
     private Vec LimitRoot(int venue)
     {
-        Vec left = _limit[venue], root = double.PositiveInfinity;
-        if ((left < double.PositiveInfinity).None)
+        Vec remaining = _limit[venue], root = double.PositiveInfinity;
+        if ((remaining < double.PositiveInfinity).None)
         {
             return root;
         }
@@ -200,62 +212,70 @@ public readonly ref struct InputCurves
         for (var bin = 0; bin < Bins; bin++)
         {
             var slope = _slope[venue * Bins + bin];
-            var room = Room(venue, bin);
-            var ends = (slope > 0) & (left <= room) & (left < double.PositiveInfinity);
-            root = Vec.Select(ends & Vec.Equal(root, double.PositiveInfinity), From(venue, bin) + left / slope, root);
-            left = Vec.Select(left < double.PositiveInfinity, left - Vec.Min(left, room), left);
+            var capacity = BinCapacity(venue, bin);
+            var ends = (slope > 0) & (remaining <= capacity) & (remaining < double.PositiveInfinity);
+            var isFirst = ends & Vec.Equal(root, double.PositiveInfinity);
+            root = Vec.Select(isFirst, BinStart(venue, bin) + remaining / slope, root);
+            var isFinite = remaining < double.PositiveInfinity;
+            remaining = Vec.Select(isFinite, remaining - Vec.Min(remaining, capacity), remaining);
         }
 
         return root;
     }
 
-    /// <summary>What all usable venues take at w; the same less slope times w for the closed form; and their input per
-    /// w just above w.</summary>
-    public (Vec Total, Vec Closed, Vec Slope) At(Vec w)
+    /// <summary>Evaluates the combined input curve of all usable venues at w.</summary>
+    public InputCurvePoint At(Vec w)
     {
-        Vec total = 0, closed = 0, slope = 0;
+        Vec total = 0, intercept = 0, slope = 0;
         for (var v = 0; v < Venues; v++)
         {
             var one = At(v, w);
             total += one.Total;
-            closed += one.Closed;
+            intercept += one.Intercept;
             slope += one.Slope;
         }
 
-        return (total, closed, slope);
+        return new InputCurvePoint(total, intercept, slope);
     }
 
-    /// <summary>The same for one venue.</summary>
-    public (Vec Total, Vec Closed, Vec Slope) At(int venue, Vec w)
+    /// <summary>Evaluates the input curve of one venue at w.</summary>
+    public InputCurvePoint At(int venue, Vec w)
     {
-        Vec total = 0, closed = 0, slope = 0;
+        Vec total = 0, intercept = 0, slope = 0;
         for (var bin = 0; bin < Bins; bin++)
         {
-            Vec from = From(venue, bin), own = _slope[venue * Bins + bin];
+            Vec from = BinStart(venue, bin), binSlope = _slope[venue * Bins + bin];
             if ((from > w).All)
             {
-                // Nor is any later bin reached.
+                // The later bins start even higher.
                 break;
             }
 
-            var has = own > 0;
-            var into = Vec.Where(has, Filled(venue, bin, w));
-            var isIn = (w >= from) & has;
+            var hasLiquidity = binSlope > 0;
+            var into = Vec.Where(hasLiquidity, Filled(venue, bin, w));
+            var isIn = (w >= from) & hasLiquidity;
             if (bin < Bins - 1)
             {
-                isIn &= w < From(venue, bin + 1);
+                isIn &= w < BinStart(venue, bin + 1);
             }
 
             total += into;
-            closed += Vec.Select(isIn, -(own * from), into);
-            slope += Vec.Where(isIn, own);
+            intercept += Vec.Select(isIn, -(binSlope * from), into);
+            slope += Vec.Where(isIn, binSlope);
         }
 
         var usable = Usable[venue] > 0;
         var limit = _limit[venue];
         var isFull = total >= limit;
-        return (Vec.Where(usable, Vec.Select(isFull, limit, total)),
-            Vec.Where(usable, Vec.Select(isFull, limit, closed)),
+        return new InputCurvePoint(
+            Vec.Where(usable, Vec.Select(isFull, limit, total)),
+            Vec.Where(usable, Vec.Select(isFull, limit, intercept)),
             Vec.Where(usable & (total < limit), slope));
     }
 }
+
+/// <summary>An input curve at one value of w, with the linear segment that continues from there.</summary>
+/// <param name="Total">Input absorbed up to w.</param>
+/// <param name="Intercept">Intercept of the segment: the total minus the slope times w.</param>
+/// <param name="Slope">Input per unit of w, just above w.</param>
+public readonly record struct InputCurvePoint(Vec Total, Vec Intercept, Vec Slope);

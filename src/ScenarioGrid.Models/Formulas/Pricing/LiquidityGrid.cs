@@ -1,53 +1,63 @@
 namespace ScenarioGrid.Models.Formulas.Pricing;
 
-/// <summary>Concentrated liquidity over bins of prices, shared by all paths: within a bin a pool trades like a constant
-/// product of its own depth.</summary>
+/// <summary>
+/// Concentrated liquidity in price bins that all paths share. Within a bin, the pool trades like a constant-product
+/// pool with that bin's depth (liquidity).
+/// </summary>
 /// <remarks>
 /// <code>
-/// edges s_0 &lt; ... &lt; s_J (roots of prices), depth L_j from s_j to s_(j+1), 0 where there is a gap
+/// edges s_0 &lt; ... &lt; s_J (square-root prices), depth L_j from s_j to s_(j+1), 0 where there is a gap
 /// X_j = sum over i &gt;= j of L_i (1/s_i - 1/s_(i+1))        Y_j = sum over i &lt; j of L_i (s_(i+1) - s_i)
 /// base held at s in bin j = X_(j+1) + L_j (1/s - 1/s_(j+1))     quote held = Y_j + L_j (s - s_j)
 /// within a bin, after base b in: L s / (L + b s)                after quote q in: s + q/L
 /// </code>
-/// <para>All paths walk all bins, each with a minimum and a maximum, so there is nothing to look up. Gaps are jumped at
-/// no cost. A swap that uses up one side stops at the last edge with liquidity and takes only what it could use. A swap
-/// within its bin is computed from the price itself and loses no digits however small it is. Amounts are net of
-/// fee and at least 0, roots within [Low, High].</para>
+/// <para>
+/// Every path visits every bin using only minima and maxima, so no per-path lookup is needed. The price crosses gaps at
+/// no cost. A swap that exhausts one side stops at the last edge with liquidity and takes only the input that it could
+/// use. A swap within one bin is computed directly from the price, so even tiny swaps keep full precision.
+/// </para>
+/// <para>
+/// Amounts are net of fees and at least 0. "Root" means the square root of the price, and lies within [Low, High].
+/// </para>
 /// <para>Source: Uniswap v3-core @d8b1c635 (SqrtPriceMath, SwapMath), as prefix sums.</para>
 /// </remarks>
 public sealed class LiquidityGrid
 {
-    /// <summary>Stands for 1/0: any amount in a gap moves the price across it.</summary>
-    private const double Gap = 1e300;
+    /// <summary>Replaces 1/0 as the inverse depth of a gap, so that any amount moves the price across it.</summary>
+    private const double GapInverseDepth = 1e300;
 
-    /// <summary>An amount that only a gap notices: on its edge the price is on the far side.</summary>
-    private const double Tie = 1e-290;
+    /// <summary>
+    /// An amount so small that it only has an effect in a gap. It moves a price on the edge of a gap to the far side.
+    /// </summary>
+    private const double TinyAmount = 1e-290;
 
     private readonly double[] _edges, _inverses, _depths;
-    private readonly Filling _base, _quote;
+    private readonly CumulativeBins _base, _quote;
 
-    /// <param name="edges">Roots of prices, positive and rising.</param>
-    /// <param name="depths">Depth of each bin, one fewer than edges, none negative, not all 0.</param>
-    /// <exception cref="ArgumentException">The bins are not as said.</exception>
+    /// <param name="edges">Square-root prices, positive and ascending.</param>
+    /// <param name="depths">
+    /// Depth of each bin. There is one bin fewer than edges. No depth is negative, and at least one is positive.
+    /// </param>
+    /// <exception cref="ArgumentException">The edges or depths do not meet these conditions.</exception>
     public LiquidityGrid(ReadOnlySpan<double> edges, ReadOnlySpan<double> depths)
     {
         Validate(edges, depths);
-        (_edges, _depths) = Merged(edges, depths);
+        (_edges, _depths) = MergeEqualBins(edges, depths);
         var bins = _depths.Length;
         _inverses = [.. _edges.Select(s => 1 / s)];
-        double[] slack = [.. _depths.Select(d => d > 0 ? 1 / d : Gap)];
+        double[] inverseDepths = [.. _depths.Select(d => d > 0 ? 1 / d : GapInverseDepth)];
         double[] rises = [.. Enumerable.Range(0, bins).Select(j => _edges[j + 1] - _edges[j])];
         double[] falls = [.. Enumerable.Range(0, bins).Select(j => _inverses[j] - _inverses[j + 1])];
-        _quote = new Filling(_edges[0], rises, _depths, slack);
-        _base = new Filling(_inverses[^1], falls.Reverse(), _depths.Reverse(), slack.Reverse());
+        _quote = new CumulativeBins(_edges[0], rises, _depths, inverseDepths);
+        _base = new CumulativeBins(_inverses[^1], falls.Reverse(), _depths.Reverse(), inverseDepths.Reverse());
         var first = Array.FindIndex(_depths, d => d > 0);
         (Low, High) = (_edges[first], _edges[Array.FindLastIndex(_depths, d => d > 0) + 1]);
     }
 
-    /// <summary>Lowest edge with liquidity: nobody can sell base here.</summary>
+    /// <summary>Lowest edge with liquidity. No more base can be sold at this square-root price.</summary>
     public double Low { get; }
 
-    /// <summary>Highest edge with liquidity: nobody can buy base here.</summary>
+    /// <summary>Highest edge with liquidity. No more base can be bought at this square-root price.</summary>
     public double High { get; }
 
     /// <summary>Base held at the lowest edge.</summary>
@@ -56,23 +66,23 @@ public sealed class LiquidityGrid
     /// <summary>Quote held at the highest edge.</summary>
     public double QuoteMax => _quote.All;
 
-    /// <summary>Root of the price after base came into a bin.</summary>
+    /// <summary>Returns the square-root price after base is paid into a bin.</summary>
     public static Vec AfterBase(Vec root, Vec depth, Vec baseIn) =>
         depth * root / Vec.Fma(baseIn, root, depth);
 
-    /// <summary>Root of the price after quote came into a bin.</summary>
+    /// <summary>Returns the square-root price after quote is paid into a bin.</summary>
     public static Vec AfterQuote(Vec root, Vec depth, Vec quoteIn) => root + quoteIn / depth;
 
-    /// <summary>Base that a bin holds between two roots of prices, the lower one first.</summary>
+    /// <summary>Returns the base that a bin holds between two square-root prices.</summary>
     public static Vec BaseBetween(Vec low, Vec high, Vec depth) => depth * (high - low) / (low * high);
 
-    /// <summary>Quote that a bin holds between two roots of prices, the lower one first.</summary>
+    /// <summary>Returns the quote that a bin holds between two square-root prices.</summary>
     public static Vec QuoteBetween(Vec low, Vec high, Vec depth) => depth * (high - low);
 
-    /// <summary>Depth at the root of a price; in a gap, 0.</summary>
+    /// <summary>Returns the depth at a square-root price, or 0 in a gap.</summary>
     public Vec DepthAt(Vec root) => BinAt(root).Depth;
 
-    /// <summary>Base held at the root of a price.</summary>
+    /// <summary>Returns the base held at a square-root price.</summary>
     public Vec BaseAt(Vec root)
     {
         Vec inverse = 1 / root, held = 0;
@@ -85,7 +95,7 @@ public sealed class LiquidityGrid
         return held;
     }
 
-    /// <summary>Quote held at the root of a price.</summary>
+    /// <summary>Returns the quote held at a square-root price.</summary>
     public Vec QuoteAt(Vec root)
     {
         var held = Vec.Zero;
@@ -98,31 +108,31 @@ public sealed class LiquidityGrid
         return held;
     }
 
-    /// <summary>Sells base, as much as there is quote for.</summary>
+    /// <summary>Sells base to the pool, stopping if the pool runs out of quote.</summary>
     public GridSwap SellBase(Vec root, Vec baseIn)
     {
         var bin = BinAt(root);
-        var isNear = baseIn * root * bin.Low <= bin.Depth * (root - bin.Low);
-        var near = Vec.Select(baseIn > 0, AfterBase(root, bin.Depth, baseIn), root);
+        var staysInBin = baseIn * root * bin.Low <= bin.Depth * (root - bin.Low);
+        var inBin = Vec.Select(baseIn > 0, AfterBase(root, bin.Depth, baseIn), root);
 
-        // The quotient may be rounded to just above the root itself.
-        near = Vec.Clamp(near, bin.Low, root);
-        var swap = new GridSwap(near, baseIn, baseIn * root * near);
-        return isNear.All ? swap : Beyond(isSell: true, root, baseIn, isNear, swap);
+        // Rounding can put the quotient just above the starting root.
+        inBin = Vec.Clamp(inBin, bin.Low, root);
+        var swap = new GridSwap(inBin, baseIn, baseIn * root * inBin);
+        return staysInBin.All ? swap : SwapAcrossBins(isSell: true, root, baseIn, staysInBin, swap);
     }
 
-    /// <summary>Spends quote, as much as there is base for.</summary>
+    /// <summary>Buys base from the pool with quote, stopping if the pool runs out of base.</summary>
     public GridSwap BuyBase(Vec root, Vec quoteIn)
     {
         var bin = BinAt(root);
-        var isNear = quoteIn <= bin.Depth * (bin.High - root);
-        var near = Vec.Select(quoteIn > 0, AfterQuote(root, bin.Depth, quoteIn), root);
-        near = Vec.Min(near, bin.High);
-        var swap = new GridSwap(near, quoteIn, quoteIn / (root * near));
-        return isNear.All ? swap : Beyond(isSell: false, root, quoteIn, isNear, swap);
+        var staysInBin = quoteIn <= bin.Depth * (bin.High - root);
+        var inBin = Vec.Select(quoteIn > 0, AfterQuote(root, bin.Depth, quoteIn), root);
+        inBin = Vec.Min(inBin, bin.High);
+        var swap = new GridSwap(inBin, quoteIn, quoteIn / (root * inBin));
+        return staysInBin.All ? swap : SwapAcrossBins(isSell: false, root, quoteIn, staysInBin, swap);
     }
 
-    /// <summary>Takes this much of one coin for the other, or all there is.</summary>
+    /// <summary>Swaps for an exact output of one token, or for all of it if the pool holds less.</summary>
     public GridSwap Take(bool isBase, Vec root, Vec amount)
     {
         Vec held = HeldAt(isBase, root), target = Vec.Max(held - amount, 0);
@@ -132,28 +142,30 @@ public sealed class LiquidityGrid
         return new GridSwap(far, Vec.Max(paid, 0), held - target);
     }
 
-    /// <summary>Trades to the root of another price, or as far as there is liquidity.</summary>
-    /// <returns>Base is taken in and quote out where the price falls; the other way round where it rises.</returns>
+    /// <summary>Trades to a target square-root price, or as far as there is liquidity.</summary>
+    /// <returns>A swap of base for quote where the price falls, and of quote for base where it rises.</returns>
     public GridSwap To(Vec root, Vec target)
     {
         var end = Vec.Clamp(target, Low, High);
         var bin = BinAt(root);
         Vec low = Vec.Min(root, end), high = Vec.Max(root, end);
-        var isNear = (low >= bin.Low) & (high <= bin.High);
-        Vec coins = BaseBetween(low, high, bin.Depth), quote = QuoteBetween(low, high, bin.Depth);
-        if (!isNear.All)
+        var staysInBin = (low >= bin.Low) & (high <= bin.High);
+        Vec baseAmount = BaseBetween(low, high, bin.Depth), quote = QuoteBetween(low, high, bin.Depth);
+        if (!staysInBin.All)
         {
-            coins = Vec.Select(isNear, coins, BaseAt(low) - BaseAt(high));
-            quote = Vec.Select(isNear, quote, QuoteAt(high) - QuoteAt(low));
+            baseAmount = Vec.Select(staysInBin, baseAmount, BaseAt(low) - BaseAt(high));
+            quote = Vec.Select(staysInBin, quote, QuoteAt(high) - QuoteAt(low));
         }
 
         var falls = end < root;
-        return new GridSwap(end, Vec.Select(falls, coins, quote), Vec.Select(falls, quote, coins));
+        return new GridSwap(end, Vec.Select(falls, baseAmount, quote), Vec.Select(falls, quote, baseAmount));
     }
 
-    /// <summary>Neighbours of the same depth are one bin, so that a wide range of one depth costs no more than a narrow
-    /// one.</summary>
-    private static (double[] Edges, double[] Depths) Merged(ReadOnlySpan<double> edges, ReadOnlySpan<double> depths)
+    /// <summary>
+    /// Merges adjacent bins of equal depth, so that a wide uniform range is as fast to compute as a narrow one.
+    /// </summary>
+    private static (double[] Edges, double[] Depths) MergeEqualBins(
+        ReadOnlySpan<double> edges, ReadOnlySpan<double> depths)
     {
         List<double> starts = [edges[0]], kept = [depths[0]];
         for (var j = 1; j < depths.Length; j++)
@@ -172,7 +184,8 @@ public sealed class LiquidityGrid
     {
         if (depths.Length == 0 || edges.Length != depths.Length + 1 || !(edges[0] > 0))
         {
-            throw new ArgumentException($"{depths.Length} bins need {depths.Length + 1} positive edges");
+            throw new ArgumentException(
+                $"{depths.Length} bins need {depths.Length + 1} positive edges, and there must be at least one bin");
         }
 
         var any = false;
@@ -182,7 +195,7 @@ public sealed class LiquidityGrid
             if (!(edges[j + 1] > edges[j]) || !(depths[j] >= 0))
             {
                 throw new ArgumentException($"bin {j} from {edges[j]} to {edges[j + 1]} has depth {depths[j]}; "
-                    + "edges must rise and depths not be negative");
+                    + "edges must rise and depths must not be negative");
             }
         }
 
@@ -192,8 +205,8 @@ public sealed class LiquidityGrid
         }
     }
 
-    /// <summary>The bin of the root of a price, the upper one on an edge.</summary>
-    private (Vec Low, Vec High, Vec Depth) BinAt(Vec root)
+    /// <summary>Returns the bin that contains a square-root price. An edge belongs to the bin above it.</summary>
+    private Bin BinAt(Vec root)
     {
         Vec low = _edges[0], high = _edges[1], depth = _depths[0];
         for (var j = 1; j < _depths.Length; j++)
@@ -204,48 +217,58 @@ public sealed class LiquidityGrid
             depth = Vec.Select(reached, _depths[j], depth);
         }
 
-        return (low, high, depth);
+        return new Bin(low, high, depth);
     }
 
-    /// <summary>A swap on the paths on which it leaves its bin.</summary>
-    private GridSwap Beyond(bool isSell, Vec root, Vec input, Mask isNear, in GridSwap near)
+    /// <summary>Computes a swap on the paths where it leaves its starting bin.</summary>
+    private GridSwap SwapAcrossBins(bool isSell, Vec root, Vec input, Mask staysInBin, in GridSwap inBin)
     {
         Vec held = HeldAt(isSell, root), target = Vec.Min(held + input, isSell ? BaseMax : QuoteMax);
         var reached = RootOf(isSell, target, isOut: false);
         var far = isSell ? Vec.Min(reached, root) : Vec.Max(reached, root);
         var given = HeldAt(!isSell, root) - HeldAt(!isSell, far);
         return new GridSwap(
-            Vec.Select(isNear, near.Root, far),
-            Vec.Select(isNear, input, Vec.Clamp(target - held, 0, input)),
-            Vec.Select(isNear, near.Out, Vec.Max(given, 0)));
+            Vec.Select(staysInBin, inBin.Root, far),
+            Vec.Select(staysInBin, input, Vec.Clamp(target - held, 0, input)),
+            Vec.Select(staysInBin, inBin.Out, Vec.Max(given, 0)));
     }
 
     private Vec HeldAt(bool isBase, Vec root) => isBase ? BaseAt(root) : QuoteAt(root);
 
-    /// <summary>The root at which this much of a coin is held: across a gap, that on the side from which the price
-    /// comes when the coin is paid in, and that beyond it when the coin is taken out.</summary>
+    /// <summary>
+    /// Returns the square-root price at which the pool holds the given amount of a token. At a gap, this is the near
+    /// edge if the token is paid in, and the far edge if it is paid out.
+    /// </summary>
     private Vec RootOf(bool isBase, Vec held, bool isOut)
     {
-        var filling = isBase ? _base : _quote;
-        var at = filling.At(held, isOut);
-        var isEnd = isOut ? held <= 0 : held >= filling.All;
+        var bins = isBase ? _base : _quote;
+        var at = bins.At(held, isOut);
+        var isEnd = isOut ? held <= 0 : held >= bins.All;
 
-        // The sum over the bins may be rounded to just beyond the last edge.
+        // Rounding can put the sum over the bins just beyond the last edge.
         return Vec.Select(isEnd, isOut == isBase ? High : Low, Vec.Clamp(isBase ? 1 / at : at, Low, High));
     }
 
-    /// <summary>The bins in the order in which a coin fills them: base by the inverse root, quote by the
-    /// root.</summary>
-    private sealed class Filling
+    /// <summary>The square-root prices at the edges of a bin, and its depth.</summary>
+    private readonly record struct Bin(Vec Low, Vec High, Vec Depth);
+
+    /// <summary>
+    /// The bins in the order in which one token fills them. The position is the inverse square-root price for base, and
+    /// the square-root price for quote.
+    /// </summary>
+    private sealed class CumulativeBins
     {
         private readonly double _start;
-        private readonly double[] _widths, _before, _slack;
+        private readonly double[] _widths, _before, _inverseDepths;
 
-        /// <summary>From where nothing is held, the width, depth and 1/depth of each bin.</summary>
-        public Filling(
-            double start, IEnumerable<double> widths, IEnumerable<double> depths, IEnumerable<double> slack)
+        /// <summary>
+        /// Creates the list from the position at which nothing is held, and the width, depth and inverse depth of each
+        /// bin.
+        /// </summary>
+        public CumulativeBins(
+            double start, IEnumerable<double> widths, IEnumerable<double> depths, IEnumerable<double> inverseDepths)
         {
-            (_start, _widths, _slack) = (start, [.. widths], [.. slack]);
+            (_start, _widths, _inverseDepths) = (start, [.. widths], [.. inverseDepths]);
             _before = new double[_widths.Length];
             foreach (var (bin, depth) in depths.Index())
             {
@@ -254,18 +277,18 @@ public sealed class LiquidityGrid
             }
         }
 
-        /// <summary>What is held when all bins are full.</summary>
+        /// <summary>Amount held when all bins are full.</summary>
         public double All { get; }
 
-        /// <summary>Where this much is held.</summary>
+        /// <summary>Returns the position at which the given amount is held.</summary>
         public Vec At(Vec held, bool isOut)
         {
             Vec at = _start;
             for (var bin = 0; bin < _widths.Length; bin++)
             {
                 var above = held - _before[bin];
-                var rest = isOut ? Vec.Where(above >= 0, Vec.Max(above, Tie)) : Vec.Max(above, 0);
-                at += Vec.Min(rest * _slack[bin], _widths[bin]);
+                var rest = isOut ? Vec.Where(above >= 0, Vec.Max(above, TinyAmount)) : Vec.Max(above, 0);
+                at += Vec.Min(rest * _inverseDepths[bin], _widths[bin]);
             }
 
             return at;
@@ -273,8 +296,8 @@ public sealed class LiquidityGrid
     }
 }
 
-/// <summary>A swap over the bins.</summary>
-/// <param name="Root">Root of the price after it.</param>
+/// <summary>The result of a swap on a <see cref="LiquidityGrid"/>.</summary>
+/// <param name="Root">Square-root price after the swap.</param>
 /// <param name="Taken">Amount paid in, net of fee; less than offered where the liquidity ran out.</param>
 /// <param name="Out">Amount paid out.</param>
 public readonly record struct GridSwap(Vec Root, Vec Taken, Vec Out);

@@ -1,29 +1,33 @@
 namespace ScenarioGrid.Models.Formulas.Pricing;
 
-/// <summary>A pool of zero-coupon bonds and the asset that they pay, on the curve of Notional and Pendle: its rate
-/// stays where it is while time passes, so that the price of a bond goes to 1 with no trade.</summary>
+/// <summary>
+/// A pool of zero-coupon bonds (principal tokens) and their underlying asset, on the curve used by Notional and Pendle.
+/// The implied rate stays constant as time passes, so the bond price converges to 1 without any trade.
+/// </summary>
 /// <remarks>
-/// <para>N tokens, A of the asset, r the rate at which the pool stands, T years to maturity, s tokens sold (bought
-/// where negative), E tokens for one of the asset:</para>
+/// <para>
+/// The pool holds N tokens and A of the asset. Its implied rate is r, with T years to maturity. A trade sells s tokens
+/// to the pool (or buys them if s is negative) at an exchange rate of E tokens per unit of the asset.
+/// </para>
 /// <code>
 /// scalar = scalarRoot / T,   anchor = exp(r T) - ln(N/A) / scalar
 /// E(s)   = ln((N + s) / (A - s)) / scalar + anchor                  the whole trade is made at this price
-/// r'     = ln(ln(N'/A') / scalar + anchor) / T                      with what the pool holds afterwards
+/// r'     = ln(ln(N'/A') / scalar + anchor) / T                      with the pool's balances after the trade
 /// </code>
-/// <para>Source: Pendle V2, AMM white paper and MarketMathCore.sol; tokens are at most 96 % of the pool.</para>
+/// <para>Source: Pendle V2, AMM white paper and MarketMathCore.sol. Tokens may make up at most 96 % of the pool.</para>
 /// </remarks>
 /// <param name="tokens">Principal tokens held.</param>
 /// <param name="asset">Asset held.</param>
-/// <param name="rate">Continuous rate per year at which it stands.</param>
+/// <param name="rate">Implied rate per year, continuously compounded.</param>
 /// <param name="years">Time to maturity, positive.</param>
-/// <param name="scalarRoot">How flat the curve is a year before maturity.</param>
+/// <param name="scalarRoot">Flatness of the curve one year before maturity.</param>
 public struct NotionalCurve(Vec tokens, Vec asset, Vec rate, Vec years, Vec scalarRoot)
 {
-    /// <summary>Largest share of tokens that a trade may leave.</summary>
+    /// <summary>Maximum share of tokens in the pool after a trade.</summary>
     public const double ShareMax = 0.96;
 
     private const int Iterations = 8;
-    private const double ExponentMax = 60;
+    private const double MaxExponent = 60;
 
     private static readonly double LogNine = LaneMath.Log(9);
 
@@ -35,59 +39,72 @@ public struct NotionalCurve(Vec tokens, Vec asset, Vec rate, Vec years, Vec scal
     /// <summary>Asset held.</summary>
     public Vec Asset { get; private set; } = asset;
 
-    /// <summary>Continuous rate per year.</summary>
+    /// <summary>Implied rate per year, continuously compounded.</summary>
     public Vec Rate { get; private set; } = rate;
 
-    /// <summary>Tokens for one of the asset.</summary>
+    /// <summary>Current exchange rate, in tokens per unit of the asset.</summary>
     public readonly Vec Exchange => LaneMath.Exp(Rate * years);
 
     private readonly Vec Anchor => Exchange - LaneMath.Log(Tokens / Asset) / _scalar;
 
-    /// <summary>Root with which tokens are a tenth of the pool at a rate of 0, or more, and nine tenths at the highest
-    /// rate, or less, where they are one half at the rate expected.</summary>
-    /// <param name="expected">Tokens for one of the asset at the rate expected, above 1.</param>
-    /// <param name="highest">The same at the highest rate that the pool is for.</param>
+    /// <summary>
+    /// Returns the scalar root for a range of rates. If tokens are half of the pool at the expected rate, they are at
+    /// least 10 % at a rate of 0 and at most 90 % at the highest rate.
+    /// </summary>
+    /// <param name="expected">Exchange rate at the expected interest rate, above 1.</param>
+    /// <param name="highest">Exchange rate at the highest interest rate that the pool is designed for.</param>
     /// <param name="years">Time to maturity.</param>
     public static Vec RootFor(Vec expected, Vec highest, Vec years) =>
         years * LogNine / Vec.Max(Vec.Max(highest - expected, expected - 1), 1e-9);
 
-    /// <summary>Tokens for one of the asset at which so many are sold to the pool, or bought where negative.</summary>
+    /// <summary>
+    /// Returns the exchange rate for a trade that sells the given number of tokens to the pool, or buys them if
+    /// negative.
+    /// </summary>
     public readonly Vec ExchangeFor(Vec sold) =>
         LaneMath.Log((Tokens + sold) / (Asset - sold)) / _scalar + Anchor;
 
-    /// <summary>Tokens that are sold in one trade at a price E, as far as the pool takes them; bought where
-    /// negative.</summary>
+    /// <summary>
+    /// Returns the number of tokens sold in a single trade at the exchange rate E, capped at the amount that the pool
+    /// accepts. A negative result is a purchase.
+    /// </summary>
     public readonly Vec SoldAt(Vec exchange)
     {
         var share = 1 / (1 + LaneMath.Exp(-Exponent(exchange)));
         return Vec.Min(share, ShareMax) * (Tokens + Asset) - Tokens;
     }
 
-    /// <summary>Tokens, up to a most, that one buys in one trade for asset paid, the fee aside.</summary>
-    public readonly Vec BoughtFor(Vec paid, Vec most)
+    /// <summary>
+    /// Returns the number of tokens that a payment buys in a single trade before fees, up to a maximum.
+    /// </summary>
+    public readonly Vec BoughtFor(Vec paid, Vec maxTokens)
     {
         // Newton's method on d = paid E(-d), from above.
-        var bought = Vec.Min(paid * Exchange, most);
+        var bought = Vec.Min(paid * Exchange, maxTokens);
         for (var k = 0; k < Iterations; k++)
         {
             var slope = 1 + paid / _scalar * (1 / (Tokens - bought) + 1 / (Asset + bought));
-            bought = Vec.Clamp(bought - (bought - paid * ExchangeFor(-bought)) / slope, 0, most);
+            bought = Vec.Clamp(bought - (bought - paid * ExchangeFor(-bought)) / slope, 0, maxTokens);
         }
 
         return bought;
     }
 
-    /// <summary>What many small trades do that end at a price E: tokens sold, bought where negative, and the mean of
-    /// what each of them is worth in the asset.</summary>
+    /// <summary>
+    /// Returns the result of many small trades that end at the exchange rate E: the tokens sold (negative if bought)
+    /// and their average price in the asset.
+    /// </summary>
     public readonly (Vec Sold, Vec Price) MoveTo(Vec exchange)
     {
         var price = 0.5 / Exchange + 0.5 / exchange;
         var ratio = LaneMath.Exp(Exponent(exchange));
-        var most = ShareMax * (Tokens + Asset) - Tokens;
-        return (Vec.Min((ratio * Asset - Tokens) / (1 + ratio * price), most), price);
+        var maxTokens = ShareMax * (Tokens + Asset) - Tokens;
+        return (Vec.Min((ratio * Asset - Tokens) / (1 + ratio * price), maxTokens), price);
     }
 
-    /// <summary>Books tokens that came in and asset that went out, where there is a trade.</summary>
+    /// <summary>
+    /// Records tokens received and asset paid out by the pool, and updates the rate on paths with a trade.
+    /// </summary>
     public void Trade(Vec sold, Vec paid)
     {
         var trades = !Vec.Equal(sold, 0);
@@ -102,9 +119,9 @@ public struct NotionalCurve(Vec tokens, Vec asset, Vec rate, Vec years, Vec scal
         Rate = Vec.Select(trades, LaneMath.Log(exchange) / years, Rate);
     }
 
-    /// <summary>Adds to what the pool holds, or takes from it, at an unchanged rate.</summary>
+    /// <summary>Adds liquidity, or removes it if the amounts are negative, without changing the rate.</summary>
     public void Add(Vec tokens, Vec asset) => (Tokens, Asset) = (Tokens + tokens, Asset + asset);
 
     private readonly Vec Exponent(Vec exchange) =>
-        Vec.Clamp((exchange - Anchor) * _scalar, -ExponentMax, ExponentMax);
+        Vec.Clamp((exchange - Anchor) * _scalar, -MaxExponent, MaxExponent);
 }

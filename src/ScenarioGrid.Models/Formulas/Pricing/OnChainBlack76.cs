@@ -2,29 +2,36 @@ using System.Numerics;
 
 namespace ScenarioGrid.Models.Formulas.Pricing;
 
-/// <summary>By which functions a contract prices options.</summary>
+/// <summary>The fixed-point maths library with which a contract prices options.</summary>
 public enum OnChainLibrary
 {
-    /// <summary>Those of lyra-utils, on which Derive rests.</summary>
+    /// <summary>The lyra-utils library, which Derive uses.</summary>
     LyraUtils,
 
-    /// <summary>Those of Solady, with a normal distribution that is cheap and approximate (own composition).</summary>
+    /// <summary>
+    /// The Solady library, combined for this project with a cheap approximation of the normal distribution.
+    /// </summary>
     Solady,
 
-    /// <summary>Those of Premia v2: binary fractions, and the same approximate distribution.</summary>
+    /// <summary>
+    /// The library of Premia v2, with binary fixed-point numbers and an approximate normal distribution.
+    /// </summary>
     Premia,
 }
 
-/// <summary>Options on a forward, priced in whole numbers as a contract does it; what that costs, and how far off it
-/// is.</summary>
+/// <summary>
+/// Black-76 pricing in the integer arithmetic of a smart contract, with its gas cost and its numerical error.
+/// </summary>
 /// <remarks>
 /// <code>
 /// s = volatility sqrt(T),  m = K/F,  d = (s^2/2 - ln m) / s
 /// call = D F (N(d) - m N(d - s)),   put = D F (call/(D F) + m - 1),   each at least 0 and at most D F and D K
 /// </code>
-/// <para>Prices are those of Black76.sol of lyra-utils, to the last digit. Gas for one call and put, in the median of
-/// 432 options: measured on the bytecode (lyra-utils 4746, Premia v2 20,400); for the own composition the sum of its
-/// functions (Solady: exp 403, ln 520, sqrt 381) and 800 for the rest (own assumption).</para>
+/// <para>
+/// Prices match Black76.sol of lyra-utils to the last digit. Gas is for one call and one put, as the median over 432
+/// options. It was measured on the bytecode for lyra-utils (4746) and Premia v2 (20,400). For Solady it is the sum of
+/// the functions used (exp 403, ln 520, sqrt 381) plus 800 for the rest (assumed, not calibrated).
+/// </para>
 /// <para>Source: F. Black, "The pricing of commodity contracts", Journal of Financial Economics 3 (1976); lyra-utils,
 /// Black76.sol.</para>
 /// </remarks>
@@ -35,9 +42,9 @@ public static class OnChainBlack76
     private static readonly BigInteger Unit = OnChainMath.Unit;
 
     private static readonly Dictionary<OnChainLibrary, Lazy<double>> Errors =
-        Enum.GetValues<OnChainLibrary>().ToDictionary(l => l, l => new Lazy<double>(() => Worst(l)));
+        Enum.GetValues<OnChainLibrary>().ToDictionary(l => l, l => new Lazy<double>(() => MeasureMaxError(l)));
 
-    /// <summary>Gas for one call and put.</summary>
+    /// <summary>Returns the gas needed to price one call and one put.</summary>
     public static double Gas(OnChainLibrary library) => library switch
     {
         OnChainLibrary.LyraUtils => 4746,
@@ -45,24 +52,30 @@ public static class OnChainBlack76
         _ => 20_400,
     };
 
-    /// <summary>Largest error of a price over the forward, of 432 options from an hour to a year, at volatilities of 20
-    /// to 200 % and strikes from half to twice the forward. What is below 1e-15 cannot be told from 0.</summary>
+    /// <summary>
+    /// Returns the largest pricing error, as a share of the forward, over 432 options. They have expiries from an hour
+    /// to a year, volatilities from 20 to 200 % and strikes from half to twice the forward. An error below 1e-15 is not
+    /// measurable and is returned as 0.
+    /// </summary>
     public static double WorstError(OnChainLibrary library) => Errors[library].Value;
 
-    /// <summary>Prices of a call and a put, and the forwards that hedge the call; all in 18 decimals.</summary>
-    /// <param name="library">Functions used.</param>
+    /// <summary>
+    /// Computes the prices of a call and a put, and the delta of the call. Apart from the time, all numbers have 18
+    /// decimals.
+    /// </summary>
+    /// <param name="library">Maths library to use.</param>
     /// <param name="seconds">Time to expiry.</param>
-    /// <param name="discount">Value of one at expiry.</param>
-    /// <param name="volatility">Volatility per root of a year.</param>
+    /// <param name="discount">Discount factor to expiry.</param>
+    /// <param name="volatility">Annualised volatility.</param>
     /// <param name="forward">Forward, positive.</param>
     /// <param name="strike">Strike, positive.</param>
-    public static (BigInteger Call, BigInteger Put, BigInteger Delta) Price(OnChainLibrary library, long seconds,
+    public static OnChainOptionPrices Price(OnChainLibrary library, long seconds,
         BigInteger discount, BigInteger volatility, BigInteger forward, BigInteger strike)
     {
         var deviation = volatility * OnChainMath.Sqrt(seconds * Unit / YearSeconds) / Unit;
         deviation = BigInteger.Max(deviation, 1);
         var ratio = BigInteger.Max(strike * Unit / forward, 1);
-        var (most, mostPut) = (forward * discount / Unit, strike * discount / Unit);
+        var (maxCall, maxPut) = (forward * discount / Unit, strike * discount / Unit);
         var (call, delta) = (Unit, Unit);
         if (deviation < 24 * Unit)
         {
@@ -72,13 +85,14 @@ public static class OnChainBlack76
         }
 
         var put = BigInteger.Max(call + ratio - Unit, 0);
-        return (BigInteger.Min(call * most / Unit, most), BigInteger.Min(put * most / Unit, mostPut), delta);
+        return new OnChainOptionPrices(
+            BigInteger.Min(call * maxCall / Unit, maxCall), BigInteger.Min(put * maxCall / Unit, maxPut), delta);
     }
 
     private static BigInteger Normal(OnChainLibrary library, BigInteger x) =>
         library == OnChainLibrary.LyraUtils ? OnChainMath.Normal(x) : OnChainMath.NormalApproximate(x);
 
-    private static double Worst(OnChainLibrary library)
+    private static double MeasureMaxError(OnChainLibrary library)
     {
         long[] times = [3600, 86_400, 604_800, 2_592_000, 7_776_000, YearSeconds];
         double[] strikes = [0.5, 0.6, 0.7, 0.8, 0.9, 1, 1.1, 1.2, 1.3, 1.5, 1.75, 2];
@@ -101,3 +115,9 @@ public static class OnChainBlack76
         return worst < 1e-15 ? 0 : worst;
     }
 }
+
+/// <summary>The result of <see cref="OnChainBlack76.Price"/>, in fixed point with 18 decimals.</summary>
+/// <param name="Call">Price of the call.</param>
+/// <param name="Put">Price of the put.</param>
+/// <param name="Delta">Forward delta of the call.</param>
+public readonly record struct OnChainOptionPrices(BigInteger Call, BigInteger Put, BigInteger Delta);

@@ -2,7 +2,9 @@ using System.Numerics;
 
 namespace ScenarioGrid.Models.Formulas.Pricing;
 
-/// <summary>Functions as contracts compute them: whole numbers that stand for 18 decimals, to the last digit.</summary>
+/// <summary>
+/// Fixed-point functions with 18 decimals that match their smart contract implementations to the last digit.
+/// </summary>
 /// <remarks>
 /// <code>
 /// exp      x = k ln 2 + r;  a rational approximation of exp(r), 2^k by a shift
@@ -10,7 +12,7 @@ namespace ScenarioGrid.Models.Formulas.Pricing;
 /// normal   density(x) times a rational approximation up to 7.07, then a continued fraction
 /// approximate normal = density(x) / (0.226 + 0.64 x + 0.33 sqrt(x^2 + 3)) below 0
 /// </code>
-/// <para>These are slow and exact: for tables that are made once, never for a tick.</para>
+/// <para>These functions are exact but slow. Use them to precompute tables, never within a tick.</para>
 /// <para>Sources: R. Bloemen, "2π.com: Numbers in fixed point" (exp, ln of Solady @ab96a830 and lyra-utils); J. F.
 /// Hart, "Computer Approximations" (1968), in the form of G. West, "Better approximations to cumulative normal
 /// functions", Wilmott (2005), for the normal distribution of lyra-utils; A. K. Choudhury, "A simple approximation to
@@ -18,96 +20,100 @@ namespace ScenarioGrid.Models.Formulas.Pricing;
 /// </remarks>
 public static class OnChainMath
 {
-    /// <summary>Scale of the fractions inside of exp and ln, in bits, and of those of the normal
-    /// distribution.</summary>
+    /// <summary>
+    /// Number of fractional bits used inside exp and ln (Bits) and inside the normal distribution (NormalBits).
+    /// </summary>
     private const int Bits = 96, NormalBits = 64;
 
     private static readonly BigInteger FiveTo18 = BigInteger.Pow(5, 18);
-    private static readonly BigInteger Log2 = Of("54916777467707473351141471128");
+    private static readonly BigInteger Log2 = Parse("54916777467707473351141471128");
 
-    private static readonly BigInteger RootOfTwoPi = Of("46239130270042206922");
+    private static readonly BigInteger RootOfTwoPi = Parse("46239130270042206922");
 
-    private static readonly BigInteger[] LogAbove = All(
+    private static readonly BigInteger[] LogNumerator = ParseAll(
         "3273285459638523848632254066296", "24828157081833163892658089445524", "43456485725739037958740375743393",
         "-11111509109440967052023855526967", "-45023709667254063763336534515857", "-14706773417378608786704636184526");
 
-    private static readonly BigInteger[] LogBelow = All(
+    private static readonly BigInteger[] LogDenominator = ParseAll(
         "5573035233440673466300451813936", "71694874799317883764090561454958", "283447036172924575727196451306956",
         "401686690394027663651624208769553", "204048457590392012362485061816622", "31853899698501571402653359427138",
         "909429971244387300277376558375");
 
-    private static readonly BigInteger[] ExpBelow = All(
+    private static readonly BigInteger[] ExpDenominator = ParseAll(
         "-2855989394907223263936484059900", "50020603652535783019961831881945", "-533845033583426703283633433725380",
         "3604857256930695427073651918689429", "-14423608567350463180887372962807573",
         "26449188498355588339934803723976023");
 
-    private static readonly BigInteger[] LyraExpAbove = All(
+    private static readonly BigInteger[] LyraExpNumerator = ParseAll(
         "2772001395605857295435445496992", "44335888930127919016834873520032", "398888492587501845352592340339721",
         "1993839819670624470859228494792842");
 
-    // As they are printed, from the highest power down.
-    private static readonly BigInteger[] NormalAbove = Binary(
+    // The coefficients are in their published order, highest power first.
+    private static readonly BigInteger[] NormalNumerator = ToBinary(
         352624965998911, 7003830644436880, 63739622035316500, 339128660783830000, 1120792914978710000,
         2212135961699310000, 2202068679123760000);
 
-    private static readonly BigInteger[] NormalBelow = Binary(
+    private static readonly BigInteger[] NormalDenominator = ToBinary(
         883883476483184, 17556671631826400, 160641775792070000, 867807322029461000, 2965642487796740000,
         6373336333788310000, 7938265125199480000, 4404137358247520000);
 
     /// <summary>One, in 18 decimals.</summary>
     public static BigInteger Unit { get; } = BigInteger.Pow(10, 18);
 
-    /// <summary>exp(x) of Solady.</summary>
+    /// <summary>Computes exp(x) as Solady does.</summary>
     /// <param name="x">Below 135.3, in 18 decimals.</param>
     public static BigInteger Exp(BigInteger x)
     {
-        if (x <= Of("-41446531673892822313"))
+        if (x <= Parse("-41446531673892822313"))
         {
             return 0;
         }
 
         var (r, k) = Reduce(x);
-        var y = r + Of("1346386616545796478920950773328");
-        y = ((y * r) >> Bits) + Of("57155421227552351082224309758442");
-        var p = y + r - Of("94201549194550492254356042504812");
-        p = ((p * y) >> Bits) + Of("28719021644029726153956944680412240");
-        p = (p * r) + (Of("4385272521454847904659076985693276") << Bits);
-        return Scale(p / Horner(ExpBelow, r), k);
+        var y = r + Parse("1346386616545796478920950773328");
+        y = ((y * r) >> Bits) + Parse("57155421227552351082224309758442");
+        var p = y + r - Parse("94201549194550492254356042504812");
+        p = ((p * y) >> Bits) + Parse("28719021644029726153956944680412240");
+        p = (p * r) + (Parse("4385272521454847904659076985693276") << Bits);
+        return Scale(p / Horner(ExpDenominator, r), k);
     }
 
-    /// <summary>exp(x) of lyra-utils: another way to the same approximation, which gives one less at 0.</summary>
+    /// <summary>
+    /// Computes exp(x) as lyra-utils does. It evaluates Solady's approximation differently, and its result at 0 is
+    /// lower by one in the last digit.
+    /// </summary>
     /// <inheritdoc cref="Exp(BigInteger)"/>
     public static BigInteger LyraExp(BigInteger x)
     {
-        if (x <= Of("-42139678854452767551"))
+        if (x <= Parse("-42139678854452767551"))
         {
             return 0;
         }
 
         var (r, k) = Reduce(x);
-        var p = (Horner(LyraExpAbove, r) * r) + (Of("4385272521454847904632057985693276") << Bits);
-        var z = r + Of("750530180792738023273180420736");
-        z = ((z * r) >> Bits) + Of("32788456221302202726307501949080");
-        var w = r - Of("2218138959503481824038194425854");
-        w = ((w * z) >> Bits) + Of("892943633302991980437332862907700");
-        var q = z + w - Of("78174809823045304726920794422040");
-        q = ((q * w) >> Bits) + Of("4203224763890128580604056984195872");
+        var p = (Horner(LyraExpNumerator, r) * r) + (Parse("4385272521454847904632057985693276") << Bits);
+        var z = r + Parse("750530180792738023273180420736");
+        z = ((z * r) >> Bits) + Parse("32788456221302202726307501949080");
+        var w = r - Parse("2218138959503481824038194425854");
+        w = ((w * z) >> Bits) + Parse("892943633302991980437332862907700");
+        var q = z + w - Parse("78174809823045304726920794422040");
+        q = ((q * w) >> Bits) + Parse("4203224763890128580604056984195872");
         return Scale(p / q, k);
     }
 
-    /// <summary>ln(x) of both.</summary>
+    /// <summary>Computes ln(x) as both Solady and lyra-utils do.</summary>
     /// <param name="x">Above 0, in 18 decimals.</param>
     public static BigInteger Log(BigInteger x)
     {
         var k = (int)x.GetBitLength() - 1 - Bits;
         var m = k > 0 ? x >> k : x << -k;
-        var p = (Horner(LogAbove, m) * m) - (Of("795164235651350426258249787498") << Bits);
-        var r = p / Horner(LogBelow, m) * Of("1677202110996718588342820967067443963516166");
-        r += k * Of("16597577552685614221487285958193947469193820559219878177908093499208371");
-        return (r + Of("600920179829731861736702779321621459595472258049074101567377883020018308")) >> 174;
+        var p = (Horner(LogNumerator, m) * m) - (Parse("795164235651350426258249787498") << Bits);
+        var r = p / Horner(LogDenominator, m) * Parse("1677202110996718588342820967067443963516166");
+        r += k * Parse("16597577552685614221487285958193947469193820559219878177908093499208371");
+        return (r + Parse("600920179829731861736702779321621459595472258049074101567377883020018308")) >> 174;
     }
 
-    /// <summary>Square root, rounded down.</summary>
+    /// <summary>Computes the square root, rounded down.</summary>
     /// <param name="x">At least 0, in 18 decimals.</param>
     public static BigInteger Sqrt(BigInteger x)
     {
@@ -127,10 +133,10 @@ public static class OnChainMath
         return root;
     }
 
-    /// <summary>Density of the standard normal distribution, of lyra-utils.</summary>
+    /// <summary>Computes the standard normal density as lyra-utils does.</summary>
     public static BigInteger Density(BigInteger x) => LyraExp(-HalfSquare(x)) * Unit / 2506628274631000502;
 
-    /// <summary>Standard normal distribution of lyra-utils.</summary>
+    /// <summary>Computes the standard normal distribution function as lyra-utils does.</summary>
     public static BigInteger Normal(BigInteger x)
     {
         var size = BigInteger.Abs(x);
@@ -144,7 +150,7 @@ public static class OnChainMath
         BigInteger tail;
         if (z < (7071067811865470000 * (BigInteger.One << 46)) / FiveTo18)
         {
-            tail = Polynomial(NormalAbove, z) * e / Polynomial(NormalBelow, z);
+            tail = Polynomial(NormalNumerator, z) * e / Polynomial(NormalDenominator, z);
         }
         else
         {
@@ -161,20 +167,22 @@ public static class OnChainMath
         return x <= 0 ? tail : Unit - tail;
     }
 
-    /// <summary>The distribution by which Premia v2 prices: up to 0.00014 off. Its fractions are binary there; here
-    /// they have 18 decimals, which changes less than the last ten of them.</summary>
+    /// <summary>
+    /// Computes Premia v2's approximation of the normal distribution function, whose error is up to 0.00014. Premia
+    /// uses binary fixed point and this method uses 18 decimals, which affects fewer than the last ten digits.
+    /// </summary>
     public static BigInteger NormalApproximate(BigInteger x)
     {
         var size = BigInteger.Abs(x);
-        var below = (2260 * Unit) + (6400 * size) + (3300 * Sqrt((size * size / Unit) + (3 * Unit)));
-        var tail = 3989 * Unit * Exp(-HalfSquare(size)) / below;
+        var denominator = (2260 * Unit) + (6400 * size) + (3300 * Sqrt((size * size / Unit) + (3 * Unit)));
+        var tail = 3989 * Unit * Exp(-HalfSquare(size)) / denominator;
         return x <= 0 ? tail : Unit - tail;
     }
 
     private static BigInteger HalfSquare(BigInteger x) => (x >> 1) * x / Unit;
 
-    /// <summary>Remainder of x over ln 2, in binary, and how often it goes into x.</summary>
-    private static (BigInteger Left, int Times) Reduce(BigInteger x)
+    /// <summary>Reduces x to r + k ln 2. Returns the remainder r in binary fixed point, and the integer k.</summary>
+    private static (BigInteger Remainder, int Exponent) Reduce(BigInteger x)
     {
         var binary = (x << 78) / FiveTo18;
         var k = ((binary << Bits) / Log2 + (BigInteger.One << (Bits - 1))) >> Bits;
@@ -182,37 +190,37 @@ public static class OnChainMath
     }
 
     private static BigInteger Scale(BigInteger r, int k) =>
-        (r * Of("3822833074963236453042738258902158003155416615667")) >> (195 - k);
+        (r * Parse("3822833074963236453042738258902158003155416615667")) >> (195 - k);
 
-    /// <summary>A polynomial whose highest power has the factor 1.</summary>
-    private static BigInteger Horner(BigInteger[] factors, BigInteger x)
+    /// <summary>Evaluates a polynomial with a leading coefficient of 1 by Horner's method.</summary>
+    private static BigInteger Horner(BigInteger[] coefficients, BigInteger x)
     {
-        var sum = x + factors[0];
-        foreach (var factor in factors.AsSpan(1))
+        var sum = x + coefficients[0];
+        foreach (var coefficient in coefficients.AsSpan(1))
         {
-            sum = ((sum * x) >> Bits) + factor;
+            sum = ((sum * x) >> Bits) + coefficient;
         }
 
         return sum;
     }
 
-    private static BigInteger Polynomial(BigInteger[] factors, BigInteger x)
+    private static BigInteger Polynomial(BigInteger[] coefficients, BigInteger x)
     {
-        var sum = factors[0];
-        foreach (var factor in factors.AsSpan(1))
+        var sum = coefficients[0];
+        foreach (var coefficient in coefficients.AsSpan(1))
         {
-            sum = ((sum * x) >> NormalBits) + factor;
+            sum = ((sum * x) >> NormalBits) + coefficient;
         }
 
         return sum;
     }
 
-    private static BigInteger Of(string digits) =>
+    private static BigInteger Parse(string digits) =>
         BigInteger.Parse(digits, System.Globalization.CultureInfo.InvariantCulture);
 
-    private static BigInteger[] All(params string[] digits) => [.. digits.Select(Of)];
+    private static BigInteger[] ParseAll(params string[] digits) => [.. digits.Select(Parse)];
 
-    /// <summary>Fractions with 16 decimals as binary ones, rounded down.</summary>
-    private static BigInteger[] Binary(params long[] decimals) =>
+    /// <summary>Converts numbers with 16 decimals to binary fixed point, rounding down.</summary>
+    private static BigInteger[] ToBinary(params long[] decimals) =>
         [.. decimals.Select(d => (new BigInteger(d) << NormalBits) / BigInteger.Pow(10, 16))];
 }

@@ -1,19 +1,23 @@
 namespace ScenarioGrid.Models.Formulas.Pricing;
 
-/// <summary>Splits one order over venues: the optimum.</summary>
+/// <summary>The split of one order across venues that maximises its total output.</summary>
 /// <remarks>
 /// <para>Venue v pays out(a) = g a Q / (R + g a) for the input a, with reserves R (in) and Q (out):</para>
 /// <code>
 /// w = R/g,  b = sqrt(R Q/g),  initial marginal price r = (b/w)^2 = g Q/R
 /// optimum:   sqrt(mu) = sum b / (X + sum w),  a = b/sqrt(mu) - w   over the active venues, those with r above mu
 /// total output of an active set:  sum Q - (sum b)^2 / (X + sum w)
-/// what one of its venues adds:    (a sum b)^2 / (w (X + sum w) (X + sum of the other w))
+/// gain from one of its venues:    (a sum b)^2 / (w (X + sum w) (X + sum of the other w))
 /// </code>
-/// <para>Leaving out a venue with r below mu raises mu, so leaving out repeatedly ends in the exact active set after at
-/// most as many passes as there are venues. With gas, the leg whose output falls short of its gas by most is dropped
-/// and the rest solved again until every leg pays; another set of legs may still earn a little more.</para>
-/// <para>Venues that are told by a ladder, or that take no more than a limit, are solved by <see cref="WaterFilling"/>
-/// together with the pools; paths without any keep the closed form.</para>
+/// <para>
+/// Removing a venue whose r is below mu raises mu. Repeated removal therefore finds the exact active set in at most one
+/// pass per venue. With gas costs, the leg whose gain falls furthest short of its gas is dropped and the split is
+/// solved again, until every leg covers its gas. This is a heuristic, so another set of legs may earn slightly more.
+/// </para>
+/// <para>
+/// If any venue is a liquidity ladder or has an input limit, <see cref="WaterFilling"/> solves the split for all
+/// venues. Paths without such venues use the closed form.
+/// </para>
 /// <para>Sources: Angeris, Chitra, Evans and Boyd, "Optimal routing for constant function market makers" (2022);
 /// Diamandis, Resnick, Chitra and Angeris, "An efficient algorithm for optimal routing" (2023).</para>
 /// </remarks>
@@ -33,7 +37,9 @@ public readonly ref struct OptimalSplit
     /// <summary>Number of vectors of scratch memory per venue.</summary>
     public const int ScratchPerVenue = 7;
 
-    /// <summary>Vectors of further memory per venue where venues may be ladders or have limits.</summary>
+    /// <summary>
+    /// Additional vectors of memory per venue that are needed if venues may be ladders or have input limits.
+    /// </summary>
     public const int GeneralPerVenue = WaterFilling.ScratchPerVenue + 2;
 
     /// <param name="venues">Number of venues, at least 1.</param>
@@ -63,25 +69,28 @@ public readonly ref struct OptimalSplit
     /// <summary>Number of venues.</summary>
     public int Venues { get; }
 
-    /// <summary>Input of each venue; set by every way to split, 0 for venues that are not usable.</summary>
+    /// <summary>Input sent to each venue by the latest split; 0 for venues that are not usable.</summary>
     public Span<Vec> Amounts { get; }
 
     /// <summary>1 where a venue can be used, else 0.</summary>
     public ReadOnlySpan<Vec> Usable => _usable;
 
-    /// <summary>Reserve of each venue that an order adds to.</summary>
+    /// <summary>Input reserve of each venue.</summary>
     public ReadOnlySpan<Vec> ReserveIn => _reserveIn;
 
-    /// <summary>Sets one venue: reserves positive where usable, gamma = 1 - fee in (0, 1].</summary>
+    /// <summary>
+    /// Sets a venue to a constant-product pool. The reserves must be positive where the venue is usable, and gamma = 1
+    /// - fee must be in (0, 1].
+    /// </summary>
     public void Set(int venue, Vec reserveIn, Vec reserveOut, Vec gamma, Mask usable)
     {
-        var works = usable & (reserveIn > 0) & (reserveOut > 0);
-        _reserveIn[venue] = Vec.Select(works, reserveIn, 1);
-        _reserveOut[venue] = Vec.Where(works, reserveOut);
+        var isUsable = usable & (reserveIn > 0) & (reserveOut > 0);
+        _reserveIn[venue] = Vec.Select(isUsable, reserveIn, 1);
+        _reserveOut[venue] = Vec.Where(isUsable, reserveOut);
         _gamma[venue] = gamma;
-        _usable[venue] = works.AsOne();
-        _weight[venue] = Vec.Where(works, reserveIn / gamma);
-        _root[venue] = Vec.Where(works, Vec.Sqrt(reserveIn * reserveOut / gamma));
+        _usable[venue] = isUsable.AsOne();
+        _weight[venue] = Vec.Where(isUsable, reserveIn / gamma);
+        _root[venue] = Vec.Where(isUsable, Vec.Sqrt(reserveIn * reserveOut / gamma));
         if (_isGeneral)
         {
             _filling.Curves.SetPool(venue, reserveIn, reserveOut, gamma, usable);
@@ -89,8 +98,10 @@ public readonly ref struct OptimalSplit
         }
     }
 
-    /// <summary>Makes a venue that is set a ladder on the paths of <paramref name="isLadder"/>, where it trades; gamma
-    /// = 1 - fee in (0, 1].</summary>
+    /// <summary>
+    /// Replaces a venue's pool with a liquidity ladder on the paths of <paramref name="isLadder"/>. Call
+    /// <see cref="Set"/> first. Gamma = 1 - fee must be in (0, 1].
+    /// </summary>
     public void SetLadder(int venue, LiquidityLadder ladder, Vec gamma, Mask isLadder)
     {
         _filling.Curves.SetLadder(venue, ladder, gamma, isLadder);
@@ -99,14 +110,14 @@ public readonly ref struct OptimalSplit
         _needsFilling[venue] = Vec.Max(_needsFilling[venue], isLadder.AsOne());
     }
 
-    /// <summary>The most that a venue that is set takes of this order.</summary>
-    public void SetLimit(int venue, Vec most)
+    /// <summary>Sets the maximum input that a venue accepts from this order. Call <see cref="Set"/> first.</summary>
+    public void SetLimit(int venue, Vec maxInput)
     {
-        _filling.Curves.SetLimit(venue, most);
+        _filling.Curves.SetLimit(venue, maxInput);
         _needsFilling[venue] = 1;
     }
 
-    /// <summary>Output of one venue for an input.</summary>
+    /// <summary>Returns the output of one venue for an input.</summary>
     public Vec Out(int venue, Vec amount)
     {
         var pool = ConstantProduct.Out(amount, _reserveIn[venue], _reserveOut[venue], _gamma[venue]);
@@ -115,21 +126,21 @@ public readonly ref struct OptimalSplit
             : pool;
     }
 
-    /// <summary>Marginal output per input before the trade, 0 where the venue is not usable.</summary>
+    /// <summary>Returns the marginal output per input before the trade, or 0 where the venue is not usable.</summary>
     public Vec Price(int venue)
     {
         var pool = _gamma[venue] * _reserveOut[venue] / _reserveIn[venue];
         return _isGeneral ? Vec.Select(_isLadder[venue] > 0, _filling.Curves.Price(venue), pool) : pool;
     }
 
-    /// <summary>Input that brings the marginal price of a venue down to 1/w^2, at least 0.</summary>
+    /// <summary>Returns the input, at least 0, that lowers the marginal price of a venue to 1/w^2.</summary>
     public Vec InputUntil(int venue, Vec w)
     {
         var pool = Vec.Where(_usable[venue] > 0, Vec.Max(_root[venue] * w - _weight[venue], 0));
         return _isGeneral ? Vec.Select(_isLadder[venue] > 0, _filling.Curves.InputUntil(venue, w), pool) : pool;
     }
 
-    /// <summary>Output of all venues for <see cref="Amounts"/>.</summary>
+    /// <summary>Returns the total output of all venues for <see cref="Amounts"/>.</summary>
     public Vec TotalOut()
     {
         var total = Vec.Zero;
@@ -141,43 +152,48 @@ public readonly ref struct OptimalSplit
         return total;
     }
 
-    /// <summary>Sum of <see cref="Amounts"/>.</summary>
+    /// <summary>Returns the sum of <see cref="Amounts"/>.</summary>
     public Vec TotalIn() => Among.Total(Amounts);
 
-    /// <summary>The optimal split of an order of at least 0; returns the common marginal price mu (0 where no venue is
-    /// usable).</summary>
-    public Vec Optimal(Vec order) => Needs().None ? PoolOptimal(order) : Both(order, null);
+    /// <summary>
+    /// Computes the optimal split of an order of at least 0. Returns the common marginal price mu, or 0 where no venue
+    /// is usable.
+    /// </summary>
+    public Vec Optimal(Vec order) => NeedsWaterFilling().None ? SolvePools(order) : SolvePerPath(order, null);
 
-    /// <summary>The same when each leg costs gas, in units of the output.</summary>
-    public Vec Optimal(Vec order, Vec gas) => Needs().None ? PoolOptimal(order, gas) : Both(order, gas);
+    /// <summary>Computes the optimal split when every leg costs the same gas, in units of the output.</summary>
+    public Vec Optimal(Vec order, Vec gas) =>
+        NeedsWaterFilling().None ? SolvePools(order, gas) : SolvePerPath(order, gas);
 
-    /// <summary>The optimal split when the legs cost gas of their own; needs the memory for venues of any
-    /// kind.</summary>
+    /// <summary>
+    /// Computes the optimal split when each venue has its own gas cost. Requires the additional memory of
+    /// <see cref="GeneralPerVenue"/>.
+    /// </summary>
     /// <param name="order">Input to split, at least 0.</param>
     /// <param name="gas">Cost of the leg to each venue, in units of the output.</param>
-    /// <param name="keep">Share of the output of each venue that counts, in (0, 1]: what its delay leaves.</param>
-    public Vec OptimalNet(Vec order, ReadOnlySpan<Vec> gas, ReadOnlySpan<Vec> keep)
+    /// <param name="retainedShare">Share of each venue's output left after the cost of its delay, in (0, 1].</param>
+    public Vec OptimalNet(Vec order, ReadOnlySpan<Vec> gas, ReadOnlySpan<Vec> retainedShare)
     {
         for (var v = 0; v < Venues; v++)
         {
-            _filling.Curves.Discount(v, keep[v]);
+            _filling.Curves.Discount(v, retainedShare[v]);
         }
 
-        var mu = Filled(order, gas, !default(Mask));
+        var mu = SolveWaterFilling(order, gas, !default(Mask));
         for (var v = 0; v < Venues; v++)
         {
-            _filling.Curves.Discount(v, 1 / keep[v]);
+            _filling.Curves.Discount(v, 1 / retainedShare[v]);
         }
 
         return mu;
     }
 
-    private Vec PoolOptimal(Vec order, Vec gas)
+    private Vec SolvePools(Vec order, Vec gas)
     {
-        var mu = PoolOptimal(order);
+        var mu = SolvePools(order);
         for (var pass = 1; pass < Venues; pass++)
         {
-            var (sumRoot, sumWeight) = Sums();
+            var (sumRoot, sumWeight) = SumActiveVenues();
             Vec depth = order + sumWeight, legs = 0;
             var worst = new Among.Largest();
             for (var v = 0; v < Venues; v++)
@@ -200,14 +216,16 @@ public readonly ref struct OptimalSplit
                 _usable[v] = Vec.Select(Vec.Equal(dropped, v), 0, _usable[v]);
             }
 
-            mu = PoolOptimal(order);
+            mu = SolvePools(order);
         }
 
         return mu;
     }
 
-    /// <summary>Largest relative distance of a marginal price from the common one, mu as the optimum gives it, that the
-    /// optimum does not allow; for amounts that no limit has cut since.</summary>
+    /// <summary>
+    /// Returns the largest relative violation of the optimality conditions at the common marginal price mu. It is only
+    /// meaningful if <see cref="Limit"/> has not changed the amounts since the split.
+    /// </summary>
     public Vec Residual(Vec mu)
     {
         var w = 1 / Vec.Sqrt(mu);
@@ -215,11 +233,11 @@ public readonly ref struct OptimalSplit
         for (var v = 0; v < Venues; v++)
         {
             var ratio = w * _root[v] / (_weight[v] + Amounts[v]);
-            var off = Vec.Select(Amounts[v] > 0, Vec.Abs(ratio * ratio - 1), ratio * ratio - 1);
-            worst = Vec.Max(worst, Vec.Where((_usable[v] > 0) & (mu > 0), off));
+            var violation = Vec.Select(Amounts[v] > 0, Vec.Abs(ratio * ratio - 1), ratio * ratio - 1);
+            worst = Vec.Max(worst, Vec.Where((_usable[v] > 0) & (mu > 0), violation));
         }
 
-        if (Needs() is { Any: true } needs)
+        if (NeedsWaterFilling() is { Any: true } needs)
         {
             worst = Vec.Select(needs, Vec.Where(mu > 0, _filling.Residual(w)), worst);
         }
@@ -227,8 +245,10 @@ public readonly ref struct OptimalSplit
         return worst;
     }
 
-    /// <summary>Cuts every leg where its marginal price would fall below (1 - limit) of the best price before the
-    /// trade, and at what its venue takes.</summary>
+    /// <summary>
+    /// Caps each leg at the venue's input limit, and at the point where its marginal price falls to (1 - limit) times
+    /// the best price before the trade.
+    /// </summary>
     public void Limit(double limit)
     {
         var best = Vec.Zero;
@@ -251,21 +271,27 @@ public readonly ref struct OptimalSplit
         }
     }
 
-    /// <summary>Paths on which the closed form of pools alone does not hold.</summary>
-    private Mask Needs() => Among.Total(_needsFilling) > 0;
+    /// <summary>Returns the paths on which the closed form for pools does not apply.</summary>
+    private Mask NeedsWaterFilling() => Among.Total(_needsFilling) > 0;
 
-    /// <summary>Each path by the solution that it needs, so that none depends on its neighbours.</summary>
-    private Vec Both(Vec order, Vec? gas)
+    /// <summary>
+    /// Solves each path by the method that it needs, so that no result depends on other paths in the vector.
+    /// </summary>
+    private Vec SolvePerPath(Vec order, Vec? gas)
     {
-        Span<Vec> each = stackalloc Vec[gas is null ? 0 : Venues];
-        each.Fill(gas ?? 0);
-        var needs = Needs();
-        var mu = needs.All ? 0 : gas is { } cost ? PoolOptimal(order, cost) : PoolOptimal(order);
-        return Vec.Select(needs, Filled(order, each, needs), mu);
+        Span<Vec> gasPerVenue = stackalloc Vec[gas is null ? 0 : Venues];
+        gasPerVenue.Fill(gas ?? 0);
+        var needs = NeedsWaterFilling();
+        var mu = Vec.Zero;
+        if (!needs.All)
+        {
+            mu = gas is { } cost ? SolvePools(order, cost) : SolvePools(order);
+        }
+        return Vec.Select(needs, SolveWaterFilling(order, gasPerVenue, needs), mu);
     }
 
-    /// <summary>Water-filling over venues of any kind, which sets the amounts of some paths; returns mu.</summary>
-    private Vec Filled(Vec order, ReadOnlySpan<Vec> gas, Mask where)
+    /// <summary>Solves the split by water-filling and sets the amounts on the selected paths. Returns mu.</summary>
+    private Vec SolveWaterFilling(Vec order, ReadOnlySpan<Vec> gas, Mask where)
     {
         var w = gas.IsEmpty ? _filling.Optimal(order) : _filling.Optimal(order, gas);
         for (var v = 0; v < Venues; v++)
@@ -276,8 +302,11 @@ public readonly ref struct OptimalSplit
         return Vec.Where(w > 0, 1 / (w * w));
     }
 
-    /// <summary>The closed form over the usable pools: <see cref="Amounts"/> first marks those that stay.</summary>
-    private Vec PoolOptimal(Vec order)
+    /// <summary>
+    /// Solves the split across the usable pools in closed form. During the search, <see cref="Amounts"/> holds 1 for
+    /// the active pools.
+    /// </summary>
+    private Vec SolvePools(Vec order)
     {
         for (var v = 0; v < Venues; v++)
         {
@@ -287,7 +316,7 @@ public readonly ref struct OptimalSplit
         var rootMu = Vec.Zero;
         for (var pass = 0; pass < Venues; pass++)
         {
-            var (sumRoot, sumWeight) = Sums();
+            var (sumRoot, sumWeight) = SumActiveVenues();
             rootMu = sumRoot / Vec.Max(order + sumWeight, double.Epsilon);
             var changed = Vec.Zero;
             for (var v = 0; v < Venues; v++)
@@ -311,7 +340,7 @@ public readonly ref struct OptimalSplit
             total += Amounts[v];
         }
 
-        // Small orders are differences of large numbers: scaling makes their legs add up to the order all the same.
+        // Small legs are differences of large numbers, so rescale them to add up to the order.
         var scale = Vec.Where(total > 0, order / total);
         for (var v = 0; v < Venues; v++)
         {
@@ -321,7 +350,7 @@ public readonly ref struct OptimalSplit
         return rootMu * rootMu;
     }
 
-    private (Vec Root, Vec Weight) Sums()
+    private (Vec Root, Vec Weight) SumActiveVenues()
     {
         Vec root = 0, weight = 0;
         for (var v = 0; v < Venues; v++)

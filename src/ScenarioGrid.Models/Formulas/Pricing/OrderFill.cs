@@ -1,33 +1,39 @@
 namespace ScenarioGrid.Models.Formulas.Pricing;
 
-/// <summary>What became of an order: what a venue tells all senders, and what each of them makes of it.</summary>
+/// <summary>Pro-rata allocation of a venue's fills among the orders sent to it.</summary>
 /// <remarks>
 /// <code>
-/// share = min(filled / offered, 1)      0 where nothing is offered, 1 where all but rounding is filled
-/// given = order share                   and got at the average price
+/// share = min(filled / offered, 1)      0 if nothing is offered, 1 if only a rounding error is unfilled
+/// given = order share                   exchanged at the average price
 /// </code>
-/// <para>Every sender has the same share of his order filled, at the average price of all, so that together they have
-/// what the venue took. Source: own derivation.</para>
+/// <para>
+/// Every sender has the same share of its order filled at the same average price, so the senders' fills add up to the
+/// venue's. Source: derived for this project.
+/// </para>
 /// </remarks>
 public static class OrderFill
 {
-    /// <summary>Share of an order that counts as all of it: the rest is rounding.</summary>
-    private const double Whole = 1 - 1e-9;
+    /// <summary>Filled share from which an order counts as complete. The remainder is rounding error.</summary>
+    private const double CompleteShare = 1 - 1e-9;
 
-    /// <summary>Share that was filled of what all senders together offered; both are at least 0.</summary>
+    /// <summary>Returns the filled share of the total amount offered. Both amounts must be at least 0.</summary>
     public static Vec Share(Vec filled, Vec offered) =>
         Vec.Select(
-            filled >= offered * Whole,
+            filled >= offered * CompleteShare,
             (offered > 0).AsOne(),
             Vec.Where(offered > 0, filled / offered));
 
-    /// <summary>What a venue took of an order of tokens, or else of dollars, and what that brought.</summary>
+    /// <summary>
+    /// Returns the amounts paid and received for an order. A sale is sized in tokens and a purchase in dollars.
+    /// </summary>
     public static (Vec Given, Vec Got) Of(bool isSale, Vec order, Vec share, Vec price)
     {
         var given = order * share;
         return (given, isSale ? given * price : Vec.Where(given > 0, given / price));
     }
 
-    /// <summary>Share of what was given that did not come back; 0 where nothing was given.</summary>
+    /// <summary>
+    /// Returns the share of the value paid that was not received in return, or 0 if nothing was paid.
+    /// </summary>
     public static Vec Shortfall(Vec given, Vec got) => Vec.Where(given > 0, Vec.Clamp(1 - got / given, 0, 1));
 }

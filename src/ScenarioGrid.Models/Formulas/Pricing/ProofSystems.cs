@@ -1,6 +1,6 @@
 namespace ScenarioGrid.Models.Formulas.Pricing;
 
-/// <summary>How blocks are proven.</summary>
+/// <summary>The proof system with which blocks are proven.</summary>
 public enum ProofSystem
 {
     /// <summary>No proof.</summary>
@@ -15,11 +15,11 @@ public enum ProofSystem
     /// <summary>PLONK with KZG commitments over BN254.</summary>
     Plonk,
 
-    /// <summary>A STARK verified as it is.</summary>
+    /// <summary>A STARK that is verified directly, without a SNARK wrapper.</summary>
     Stark,
 }
 
-/// <summary>What has to be broken to forge a proof.</summary>
+/// <summary>The cryptographic primitive that an attacker must break to forge a proof.</summary>
 public enum Hardness
 {
     /// <summary>The curve BN254.</summary>
@@ -32,21 +32,23 @@ public enum Hardness
     Hash,
 }
 
-/// <summary>What a proof system gives, and what its proofs cost on the chain.</summary>
-/// <param name="Rests">What it rests on.</param>
-/// <param name="Bits">log2 of the operations that a forger needs.</param>
+/// <summary>The security level and on-chain cost of a proof system.</summary>
+/// <param name="Rests">Primitive on which its security depends.</param>
+/// <param name="Bits">Security level: log2 of the number of operations needed to forge a proof.</param>
 /// <param name="VerifyGas">Gas of the verification.</param>
-/// <param name="Bytes">Calldata of a proof.</param>
-/// <param name="WrapSeconds">Time after the last block is proven until the proof can be posted.</param>
+/// <param name="Bytes">Size of a proof's calldata.</param>
+/// <param name="WrapSeconds">Time from proving the last block until the proof can be posted.</param>
 public sealed record ProofScheme(
     Hardness Rests, double Bits, double VerifyGas, double Bytes, double WrapSeconds)
 {
     private const double TransactionGas = 21_000, Selector = 4, InputBytes = 32;
 
-    /// <summary>Cost of an operation of a forger: 17 J per 10^12 at 0.05 USD/kWh (unverified).</summary>
+    /// <summary>
+    /// Cost in USD of one brute-force operation: 17 J per 10^12 operations at 0.05 USD/kWh (unverified).
+    /// </summary>
     public const double OperationUsd = 17 / 1e12 / 3.6e6 * 0.05;
 
-    /// <summary>The schemes.</summary>
+    /// <summary>Returns the properties of a proof system.</summary>
     /// <remarks>
     /// Sources: bits of BN254 and BLS12-381: IRTF draft on pairing-friendly curves; gas of pairings and
     /// multiplications: EIP-1108 and EIP-2537; PLONK, STARK (200 KiB, 2.5M gas, 50 to 128 bits proven) and the times to
@@ -62,24 +64,27 @@ public sealed record ProofScheme(
         _ => new(Hardness.Hash, 0, 0, 0, 0),
     };
 
-    /// <summary>Gas of the transaction that verifies a proof, all bytes of which count as non-zero.</summary>
+    /// <summary>Gas of the transaction that verifies a proof, assuming that all calldata bytes are non-zero.</summary>
     public double Gas => Bytes > 0 ? PostingGas(0, Bytes, VerifyGas) : 0;
 
-    /// <summary>Cost of forging a proof by brute force, in dollars.</summary>
-    /// <param name="lost">Bits that an attack on the system saves.</param>
-    public Vec ForgeryUsd(Vec lost) => LaneMath.Exp(LaneMath.Log(2) * Vec.Max(Bits - lost, 0)) * OperationUsd;
+    /// <summary>Returns the cost of forging a proof by brute force, in USD.</summary>
+    /// <param name="bitsLost">Bits of security lost to a cryptanalytic attack.</param>
+    public Vec ForgeryUsd(Vec bitsLost) =>
+        LaneMath.Exp(LaneMath.Log(2) * Vec.Max(Bits - bitsLost, 0)) * OperationUsd;
 
-    /// <summary>Gas of the verification of Groth16 over BN254: four pairings, and a multiplication and an addition for
-    /// each public input (EIP-1108).</summary>
+    /// <summary>
+    /// Returns the gas to verify a Groth16 proof over BN254: four pairings, plus one multiplication and one addition
+    /// per public input (EIP-1108).
+    /// </summary>
     public static double Groth16Gas(double inputs) => 45_000 + 34_000 * 4 + inputs * (6000 + 150);
 
-    /// <summary>Gas of k pairings over BLS12-381 (EIP-2537).</summary>
+    /// <summary>Returns the gas for a number of pairings over BLS12-381 (EIP-2537).</summary>
     public static double BlsPairingGas(double pairings) => 37_700 + 32_600 * pairings;
 
-    /// <summary>Gas of a transaction with data (EIP-7623).</summary>
-    public static double PostingGas(double zeroBytes, double otherBytes, double executionGas)
+    /// <summary>Returns the gas of a transaction with calldata (EIP-7623).</summary>
+    public static double PostingGas(double zeroBytes, double nonZeroBytes, double executionGas)
     {
-        var tokens = zeroBytes + 4 * otherBytes;
+        var tokens = zeroBytes + 4 * nonZeroBytes;
         return TransactionGas + Math.Max(4 * tokens + executionGas, 10 * tokens);
     }
 }

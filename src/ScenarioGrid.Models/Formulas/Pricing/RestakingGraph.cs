@@ -2,98 +2,109 @@ using System.Numerics;
 
 namespace ScenarioGrid.Models.Formulas.Pricing;
 
-/// <summary>Operators whose stake secures several services at once: what it takes to attack some, and what falls after
-/// a first loss.</summary>
+/// <summary>
+/// A restaking network, in which each operator's stake secures several services. It gives the cost of an attack and the
+/// cascade of attacks after an initial loss of stake.
+/// </summary>
 /// <remarks>
-/// <para>A group B of operators can attack the services A in which it has at least a share alpha of the stake; it gains
-/// where the value of A is above the stake of B. All groups are tried, so operators are few.</para>
+/// <para>
+/// A group B of operators can attack the set A of services in which it holds at least a share alpha of the stake. The
+/// attack is profitable if the value of A exceeds the stake of B. All groups are enumerated, so the number of operators
+/// must be small. Sets of operators and services are bit masks.
+/// </para>
 /// <code>
 /// buffer  = min over B of stake(B) / value(A) - 1
-/// cascade   the group that gains most attacks, loses its stake, and so on until none gains
-/// bound   = (1 + 1/buffer) first loss                       no cascade loses more of the stake
+/// cascade   the most profitable group attacks and loses its stake, repeatedly, until no attack is profitable
+/// bound   = (1 + 1/buffer) initial loss                     upper bound on the stake lost in a cascade
 /// </code>
 /// <para>Source: Durvasula and Roughgarden, "Robust restaking networks", arXiv:2407.21785.</para>
 /// </remarks>
-/// <param name="stakes">Stake of each operator, in units of all of it.</param>
-/// <param name="services">Value of each service, in units of all of it; the share that attacks it; who runs it.</param>
-public sealed class RestakingGraph(double[] stakes, (double Value, double Threshold, int Operators)[] services)
+/// <param name="stakes">Stake of each operator, as a share of the total stake.</param>
+/// <param name="services">The services that the operators secure.</param>
+public sealed class RestakingGraph(double[] stakes, RestakedService[] services)
 {
-    /// <summary>Most operators.</summary>
+    /// <summary>Maximum number of operators.</summary>
     public const int OperatorsMost = 12;
 
-    /// <summary>Least stake for each unit of value that it takes to attack: above the value of all over the stake of
-    /// all no group gains.</summary>
+    /// <summary>
+    /// Lowest ratio of attacking stake to value captured, over all groups. No attack is profitable if this exceeds the
+    /// total value divided by the total stake.
+    /// </summary>
     public double Cheapest { get; } = FindCheapest(stakes, services);
 
-    /// <summary>Largest share of the stake that a cascade can lose after a first loss.</summary>
-    public static Vec Bound(Vec buffer, double firstLoss) =>
-        Vec.Select(buffer > 0, Vec.Min((1 + 1 / Vec.Max(buffer, 1e-12)) * firstLoss, 1), 1);
+    /// <summary>Returns an upper bound on the share of the stake lost in a cascade after an initial loss.</summary>
+    public static Vec Bound(Vec buffer, double initialLoss) =>
+        Vec.Select(buffer > 0, Vec.Min((1 + 1 / Vec.Max(buffer, 1e-12)) * initialLoss, 1), 1);
 
-    /// <summary>Lets the groups that gain attack, one after another.</summary>
-    /// <param name="lost">Operators who lost their stake at first.</param>
-    /// <param name="value">Value of all services over the stake of all operators.</param>
-    /// <returns>Share of the stake that is lost in the end, the first loss included, and of the value.</returns>
+    /// <summary>Runs the cascade, in which groups attack one after another while an attack is profitable.</summary>
+    /// <param name="lost">Bit mask of the operators that lose their stake initially.</param>
+    /// <param name="value">Total value of the services divided by the total stake.</param>
+    /// <returns>The share of the stake lost, including the initial loss, and the share of the value lost.</returns>
     public (double Stake, double Value) Cascade(int lost, double value)
     {
-        var fallen = 0;
-        while (Best(lost, fallen, value) is var (group, attacked) && group != 0)
+        var compromised = 0;
+        while (FindBestAttack(lost, compromised, value) is var (group, attacked) && group != 0)
         {
-            (lost, fallen) = (lost | group, fallen | attacked);
+            (lost, compromised) = (lost | group, compromised | attacked);
         }
 
         var taken = 0.0;
         for (var service = 0; service < services.Length; service++)
         {
-            taken += (fallen >> service & 1) * services[service].Value;
+            taken += (compromised >> service & 1) * services[service].Value;
         }
 
         return (StakeOf(stakes, lost), Math.Min(taken, 1));
     }
 
-    /// <summary>The group that gains most, and what it attacks; nobody where none gains.</summary>
-    private (int Group, int Attacked) Best(int lost, int fallen, double value)
+    /// <summary>
+    /// Returns the most profitable group and the services that it attacks, or an empty group if no attack is
+    /// profitable.
+    /// </summary>
+    private (int Group, int Attacked) FindBestAttack(int lost, int compromised, double value)
     {
-        var (best, most) = ((0, 0), 1e-12);
+        var (best, maxGain) = ((0, 0), 1e-12);
         for (var group = 1; group < 1 << stakes.Length; group++)
         {
             if ((group & lost) == 0)
             {
-                var (attacked, taken) = Reach(stakes, services, group, lost, fallen);
+                var (attacked, taken) = FindAttackable(stakes, services, group, lost, compromised);
                 var gain = taken * value - StakeOf(stakes, group);
-                (best, most) = gain > most ? ((group, attacked), gain) : (best, most);
+                (best, maxGain) = gain > maxGain ? ((group, attacked), gain) : (best, maxGain);
             }
         }
 
         return best;
     }
 
-    private static double FindCheapest(
-        double[] stakes, (double Value, double Threshold, int Operators)[] services)
+    private static double FindCheapest(double[] stakes, RestakedService[] services)
     {
         ArgumentOutOfRangeException.ThrowIfGreaterThan(stakes.Length, OperatorsMost);
         var cheapest = double.PositiveInfinity;
         for (var group = 1; group < 1 << stakes.Length; group++)
         {
-            var (_, taken) = Reach(stakes, services, group, 0, 0);
+            var (_, taken) = FindAttackable(stakes, services, group, 0, 0);
             cheapest = taken > 0 ? Math.Min(cheapest, StakeOf(stakes, group) / taken) : cheapest;
         }
 
         return cheapest;
     }
 
-    /// <summary>All services that a group can attack while others are lost.</summary>
-    private static (int Attacked, double Taken) Reach(double[] stakes,
-        (double Value, double Threshold, int Operators)[] services, int group, int lost, int fallen)
+    /// <summary>
+    /// Returns the services that a group can attack, and their value, given the operators and services already lost.
+    /// </summary>
+    private static (int Attacked, double Taken) FindAttackable(
+        double[] stakes, RestakedService[] services, int group, int lost, int compromised)
     {
         var (attacked, taken) = (0, 0.0);
         for (var service = 0; service < services.Length; service++)
         {
-            var (worth, threshold, operators) = services[service];
-            var left = operators & ~lost;
-            var isOpen = (fallen >> service & 1) == 0 && (group & left) != 0;
-            if (isOpen && StakeOf(stakes, group & left) >= threshold * StakeOf(stakes, left) * (1 - 1e-12))
+            var (serviceValue, threshold, operators) = services[service];
+            var remaining = operators & ~lost;
+            var isOpen = (compromised >> service & 1) == 0 && (group & remaining) != 0;
+            if (isOpen && StakeOf(stakes, group & remaining) >= threshold * StakeOf(stakes, remaining) * (1 - 1e-12))
             {
-                (attacked, taken) = (attacked | 1 << service, taken + worth);
+                (attacked, taken) = (attacked | 1 << service, taken + serviceValue);
             }
         }
 
@@ -111,3 +122,9 @@ public sealed class RestakingGraph(double[] stakes, (double Value, double Thresh
         return sum;
     }
 }
+
+/// <summary>A service in a <see cref="RestakingGraph"/>.</summary>
+/// <param name="Value">Value of the service, as a share of the total value of all services.</param>
+/// <param name="Threshold">Share of the service's stake that is needed to attack it.</param>
+/// <param name="Operators">Bit mask of the operators that secure the service.</param>
+public readonly record struct RestakedService(double Value, double Threshold, int Operators);

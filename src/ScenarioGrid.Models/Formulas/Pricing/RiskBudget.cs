@@ -1,37 +1,46 @@
 namespace ScenarioGrid.Models.Formulas.Pricing;
 
-/// <summary>Weights at which every token bears its budget of a portfolio's risk.</summary>
+/// <summary>
+/// Risk budgeting: portfolio weights at which each token contributes a given share of the portfolio's risk.
+/// </summary>
 /// <remarks>
 /// <code>
-/// x       minimises x'Sx / 2 - sum b ln x,   so that x_i (Sx)_i = b_i:   w = x / sum x bears risk as b says
-/// start   x / sqrt(x'Sx): the best on the line from 0 through the last solution
-/// slope   g = b / x - Sx,   step d = (S + diag(b / x^2))^-1 g,   l^2 = g'd / min b
-/// x'      = x + d,   or x + d / (1 + l) where l is above 1/4: no such step leaves x above 0
+/// x         minimises x'Sx / 2 - sum b ln x,   so that x_i (Sx)_i = b_i;   w = x / sum x has the risk shares b
+/// start     x / sqrt(x'Sx), the best point on the ray from 0 through the previous solution
+/// gradient  g = b / x - Sx,   Newton step d = (S + diag(b / x^2))^-1 g,   l^2 = g'd / min b
+/// x'        = x + d,   or the damped step x + d / (1 + l) if l is above 1/4; both keep x above 0
 /// </code>
-/// <para>A path stops by itself, so that its bits do not depend on others. Matrices are row after row.</para>
+/// <para>
+/// Each path stops iterating on its own criterion, so its result does not depend on other paths. Matrices are stored in
+/// row-major order.
+/// </para>
 /// <para>Sources: S. Maillard, T. Roncalli and J. Teiletche, "The properties of equally weighted risk contribution
 /// portfolios" (2010); F. Spinu, "An algorithm for computing risk parity weights" (2013).</para>
 /// </remarks>
 public static class RiskBudget
 {
-    /// <summary>Most tokens of a portfolio.</summary>
+    /// <summary>Maximum number of tokens in a portfolio.</summary>
     public const int TokensMax = 6;
 
-    private const int StepsMax = 60;
-    private const double Near = 0.25, Done = 1e-8;
+    private const int MaxSteps = 60;
+    private const double DampingThreshold = 0.25, Tolerance = 1e-8;
 
-    /// <summary>Brings x to the solution; returns the steps that the slowest path took.</summary>
+    /// <summary>
+    /// Solves for x in place by Newton's method. Returns the number of steps that the slowest path needed.
+    /// </summary>
     /// <param name="covariance">S, [n * n], with variances above 0.</param>
     /// <param name="budgets">Shares b of the risk, each above 0, that add up to 1.</param>
-    /// <param name="x">Where to start, each above 0: the solution for a matrix nearby saves steps.</param>
+    /// <param name="x">
+    /// Starting point, with all entries above 0. Starting from the solution for a similar matrix saves steps.
+    /// </param>
     public static int Solve(ReadOnlySpan<Vec> covariance, ReadOnlySpan<double> budgets, Span<Vec> x)
     {
         var n = x.Length;
-        Span<Vec> bend = stackalloc Vec[n * n], slope = stackalloc Vec[n], step = stackalloc Vec[n];
-        var least = 1.0;
+        Span<Vec> hessian = stackalloc Vec[n * n], gradient = stackalloc Vec[n], step = stackalloc Vec[n];
+        var minBudget = 1.0;
         foreach (var budget in budgets)
         {
-            least = Math.Min(least, budget);
+            minBudget = Math.Min(minBudget, budget);
         }
 
         var size = Volatility(covariance, x);
@@ -41,32 +50,32 @@ public static class RiskBudget
         }
 
         var (steps, isDone) = (0, Vec.Zero > 0);
-        for (; steps < StepsMax && !isDone.All; steps++)
+        for (; steps < MaxSteps && !isDone.All; steps++)
         {
-            covariance.CopyTo(bend);
+            covariance.CopyTo(hessian);
             for (var a = 0; a < n; a++)
             {
-                bend[a * n + a] += budgets[a] / (x[a] * x[a]);
-                slope[a] = step[a] = budgets[a] / x[a] - Times(covariance, x, a);
+                hessian[a * n + a] += budgets[a] / (x[a] * x[a]);
+                gradient[a] = step[a] = budgets[a] / x[a] - MultiplyRow(covariance, x, a);
             }
 
-            Eliminate(bend, step);
-            var length = Vec.Sqrt(Vec.Max(Dot(slope, step), 0) / least);
-            var share = Vec.Where(!isDone, Vec.Select(length > Near, 1 / (1 + length), 1));
+            Eliminate(hessian, step);
+            var decrement = Vec.Sqrt(Vec.Max(Dot(gradient, step), 0) / minBudget);
+            var damping = Vec.Where(!isDone, Vec.Select(decrement > DampingThreshold, 1 / (1 + decrement), 1));
             for (var a = 0; a < n; a++)
             {
-                x[a] += share * step[a];
+                x[a] += damping * step[a];
             }
 
-            isDone |= length < Done;
+            isDone |= decrement < Tolerance;
         }
 
         return steps;
     }
 
-    /// <summary>Solves a system whose matrix is symmetric and positive definite.</summary>
-    /// <param name="matrix">The matrix, [n * n]; spoilt.</param>
-    /// <param name="right">The right side, and then the solution.</param>
+    /// <summary>Solves a symmetric positive definite linear system by Gaussian elimination.</summary>
+    /// <param name="matrix">The matrix, [n * n]. It is overwritten.</param>
+    /// <param name="right">The right-hand side on entry, and the solution on return.</param>
     public static void Eliminate(Span<Vec> matrix, Span<Vec> right)
     {
         var n = right.Length;
@@ -95,33 +104,35 @@ public static class RiskBudget
         }
     }
 
-    /// <summary>Volatility of a portfolio: the root of w'Sw.</summary>
+    /// <summary>Returns the volatility of a portfolio, sqrt(w'Sw).</summary>
     public static Vec Volatility(ReadOnlySpan<Vec> covariance, ReadOnlySpan<Vec> weights)
     {
         var variance = Vec.Zero;
         for (var a = 0; a < weights.Length; a++)
         {
-            variance += weights[a] * Times(covariance, weights, a);
+            variance += weights[a] * MultiplyRow(covariance, weights, a);
         }
 
         return Vec.Sqrt(variance);
     }
 
-    /// <summary>Largest part w_a (Sw)_a of the variance that one token bears, over all of it.</summary>
+    /// <summary>
+    /// Returns the largest risk contribution w_a (Sw)_a of any token, as a share of the portfolio's variance.
+    /// </summary>
     public static Vec LargestPart(ReadOnlySpan<Vec> covariance, ReadOnlySpan<Vec> weights)
     {
-        Vec all = 0, largest = 0;
+        Vec variance = 0, largest = 0;
         for (var a = 0; a < weights.Length; a++)
         {
-            var part = weights[a] * Times(covariance, weights, a);
-            all += part;
-            largest = Vec.Max(largest, part);
+            var contribution = weights[a] * MultiplyRow(covariance, weights, a);
+            variance += contribution;
+            largest = Vec.Max(largest, contribution);
         }
 
-        return Vec.Where(all > 0, largest / all);
+        return Vec.Where(variance > 0, largest / variance);
     }
 
-    private static Vec Times(ReadOnlySpan<Vec> covariance, ReadOnlySpan<Vec> weights, int a) =>
+    private static Vec MultiplyRow(ReadOnlySpan<Vec> covariance, ReadOnlySpan<Vec> weights, int a) =>
         Dot(covariance.Slice(a * weights.Length, weights.Length), weights);
 
     private static Vec Dot(ReadOnlySpan<Vec> a, ReadOnlySpan<Vec> b)

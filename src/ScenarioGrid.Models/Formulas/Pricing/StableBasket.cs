@@ -1,22 +1,25 @@
 namespace ScenarioGrid.Models.Formulas.Pricing;
 
-/// <summary>One coin x against m = n - 1 others that hold the same each, y/m.</summary>
+/// <summary>
+/// A StableSwap curve for n coins, in which the first coin has the balance x and each of the m = n - 1 other coins has
+/// the same balance y/m.
+/// </summary>
 /// <remarks>
 /// <code>
 /// Ann (x + y) + D = Ann D + D G                     G = D^n / (n x (n y/m)^m)
 /// price      = (Ann + D G/x) / (Ann + D G m/y)
 /// x given y  : a quadratic, as in the contract
-/// y given x  : Newton's steps from below, where the curve is concave, and so never past the root
+/// y given x  : Newton's method from below, which never overshoots because the function is concave
 /// x, y given the price, in units of D:
 ///   with u = Ann x/G, w = Ann y/(m G):   price = (1 + 1/u)/(1 + 1/w),   u + m w = 1 + (Ann - 1)/G
-///   so a quadratic gives u and w for a G, and Newton's steps in ln G find the one with G n x (n y/m)^m = 1
+///   a quadratic gives u and w for each G, and Newton's method in ln G solves G n x (n y/m)^m = 1
 /// </code>
-/// <para>Source: own derivation from the invariant of <see cref="StableSwap"/>.</para>
+/// <para>Source: derived for this project from the invariant of <see cref="StableSwap"/>.</para>
 /// </remarks>
 public readonly struct StableBasket(double ann, int coins) : IStableCurve<StableBasket>
 {
-    /// <summary>Below this share of a balance a difference of balances has lost a digit.</summary>
-    private const double Little = 0.1;
+    /// <summary>Share of a balance below which a difference of two balances loses at least one digit.</summary>
+    private const double SmallShare = 0.1;
 
     private readonly int _others = coins - 1;
     private readonly double _even = coins / (coins - 1.0);
@@ -26,17 +29,17 @@ public readonly struct StableBasket(double ann, int coins) : IStableCurve<Stable
     public Vec Invariant(Vec x, Vec y, Vec guess)
     {
         Vec sum = ann * (x + y), d = guess;
-        var isOpen = x > 0;
-        for (var step = 0; step < StableSwap.IterationsMax && isOpen.Any; step++)
+        var isActive = x > 0;
+        for (var step = 0; step < StableSwap.IterationsMax && isActive.Any; step++)
         {
             var dp = d * Product(x, y, d);
             var next = (sum + coins * dp) * d / ((ann - 1) * d + (coins + 1) * dp);
             var isLast = Vec.Abs(next - d) <= StableSwap.LastStep * next;
-            d = Vec.Select(isOpen, next, d);
-            isOpen &= !isLast;
+            d = Vec.Select(isActive, next, d);
+            isActive &= !isLast;
         }
 
-        return Vec.Select(isOpen | !(x > 0), double.NaN, d);
+        return Vec.Select(isActive | !(x > 0), double.NaN, d);
     }
 
     public Vec Price(Vec x, Vec y, Vec d)
@@ -49,34 +52,34 @@ public readonly struct StableBasket(double ann, int coins) : IStableCurve<Stable
 
     public Vec Others(Vec x, Vec d)
     {
-        // In units of D and for one of the others: rise y + shift = c / y^m, whose left part less the right is concave.
+        // With y the balance of one other coin in units of D, solve rise y + shift - c / y^m = 0, which is concave.
         var share = x / d;
         Vec rise = ann * _others, shift = ann * (share - 1) + 1, c = 1 / (share * Power(coins, coins));
-        var y = Below(rise, shift, c);
-        var isOpen = x > 0;
-        for (var step = 0; step < StableSwap.IterationsMax && isOpen.Any; step++)
+        var y = LowerBound(rise, shift, c);
+        var isActive = x > 0;
+        for (var step = 0; step < StableSwap.IterationsMax && isActive.Any; step++)
         {
             var pull = c / Power(y, _others);
             var next = y - (rise * y + shift - pull) / (rise + _others * pull / y);
             var isLast = Vec.Abs(next - y) <= StableSwap.LastStep * next;
-            y = Vec.Select(isOpen, next, y);
-            isOpen &= !isLast;
+            y = Vec.Select(isActive, next, y);
+            isActive &= !isLast;
         }
 
-        return Vec.Select(isOpen, double.NaN, y * _others * d);
+        return Vec.Select(isActive, double.NaN, y * _others * d);
     }
 
     public (Vec Out, Vec Left) Sell(Vec input, Vec x, Vec y, Vec d)
     {
-        // The share s that is paid out solves s = input (Ann + DG/(x + input)) / weight(s): one step of it gives back
-        // the digits that the difference has lost.
+        // The share s that is paid out solves s = input (Ann + DG/(x + input)) / weight(s). One fixed-point step
+        // recovers the digits lost in the subtraction.
         var after = x + input;
         var left = Others(after, d);
         Vec share = 1 - left / y, kept = 1 - share, dp = d * Product(x, y, d);
         var weight = ann * y + dp * x * Series(kept) / (after * Power(kept, _others));
-        var little = input * (ann + dp / after) / weight * y;
-        var isLittle = share < Little;
-        return (Vec.Select(isLittle, little, y - left), Vec.Select(isLittle, y - little, left));
+        var smallOutput = input * (ann + dp / after) / weight * y;
+        var isSmall = share < SmallShare;
+        return (Vec.Select(isSmall, smallOutput, y - left), Vec.Select(isSmall, y - smallOutput, left));
     }
 
     public (Vec Out, Vec Left) Buy(Vec input, Vec x, Vec y, Vec d)
@@ -84,8 +87,8 @@ public readonly struct StableBasket(double ann, int coins) : IStableCurve<Stable
         var after = y + input;
         var paid = StableSwap.SmallRoot(
             2 * x + after + d * (1 / ann) - d, input * (x + Constant(y, d) * Series(y / after) / after));
-        var (isLittle, left) = (paid < 0.5 * x, First(after, d));
-        return (Vec.Select(isLittle, paid, x - left), Vec.Select(isLittle, x - paid, left));
+        var (isSmall, left) = (paid < 0.5 * x, First(after, d));
+        return (Vec.Select(isSmall, paid, x - left), Vec.Select(isSmall, x - paid, left));
     }
 
     /// <inheritdoc/>
@@ -94,18 +97,18 @@ public readonly struct StableBasket(double ann, int coins) : IStableCurve<Stable
     {
         price = Vec.Clamp(price, StableSwap.PriceMin, StableSwap.PriceMax);
         var g = ratio;
-        var isOpen = price > 0;
-        for (var step = 0; step < StableSwap.IterationsMax && isOpen.Any; step++)
+        var isActive = price > 0;
+        for (var step = 0; step < StableSwap.IterationsMax && isActive.Any; step++)
         {
-            var (x, y, slope) = Point(price, g);
+            var (x, y, slope) = ComputeTrialPoint(price, g);
             var change = LaneMath.Log(Product(x, y, 1) / g) / slope;
-            g = Vec.Select(isOpen, g * LaneMath.Exp(change), g);
-            isOpen &= Vec.Abs(change) > StableSwap.LastStep;
+            g = Vec.Select(isActive, g * LaneMath.Exp(change), g);
+            isActive &= Vec.Abs(change) > StableSwap.LastStep;
         }
 
         ratio = g;
-        var (first, others, _) = Point(price, g);
-        return (Vec.Select(isOpen, double.NaN, first), Vec.Select(isOpen, double.NaN, others));
+        var (first, others, _) = ComputeTrialPoint(price, g);
+        return (Vec.Select(isActive, double.NaN, first), Vec.Select(isActive, double.NaN, others));
     }
 
     public Vec Elasticity(Vec x, Vec y)
@@ -117,8 +120,10 @@ public readonly struct StableBasket(double ann, int coins) : IStableCurve<Stable
         return -fx / (dfx - price * dfy);
     }
 
-    /// <summary>A start below the root of rise y + shift = c/y^m, and within a factor of two of it.</summary>
-    private Vec Below(Vec rise, Vec shift, Vec c)
+    /// <summary>
+    /// Returns a starting point that is below the root of rise y + shift = c/y^m and within a factor of two of it.
+    /// </summary>
+    private Vec LowerBound(Vec rise, Vec shift, Vec c)
     {
         var log = LaneMath.Log(c);
         var steep = LaneMath.Exp((log - LaneMath.Log(rise)) * (1.0 / coins));
@@ -132,11 +137,12 @@ public readonly struct StableBasket(double ann, int coins) : IStableCurve<Stable
         return Vec.Select(isScarce, 0.5 * Vec.Min(steep, flat), Vec.Max(-shift / rise, steep));
     }
 
-    /// <summary>Balances over D that have a price at a G, on the curve or not, and how ln(G n x (n y/m)^m) rises with
-    /// ln G: by 1 to n + 1.</summary>
-    private (Vec First, Vec Others, Vec Slope) Point(Vec price, Vec g)
+    /// <summary>
+    /// Returns the balances that have the given price at a trial value of G. They need not lie on the curve.
+    /// </summary>
+    private TrialPoint ComputeTrialPoint(Vec price, Vec g)
     {
-        // In the coin there is more of, so that nothing cancels: price < 1 makes it the first one.
+        // Solve for the more abundant coin to avoid cancellation. If the price is below 1, that is the first coin.
         var isCheap = price < 1;
         Vec k = Vec.Select(isCheap, price, 1 / price), gap = 1 - k;
         Vec many = Vec.Select(isCheap, 1, _others), few = Vec.Select(isCheap, _others, 1);
@@ -147,16 +153,18 @@ public readonly struct StableBasket(double ann, int coins) : IStableCurve<Stable
         var less = k * more * inverse;
         var slope = coins + 1 - (many + few * inverse) * excess / (many * more + few * less * inverse);
         var scale = g * (1 / ann);
-        return (Vec.Select(isCheap, more, less) * scale, Vec.Select(isCheap, less, more) * _others * scale, slope);
+        var first = Vec.Select(isCheap, more, less) * scale;
+        var others = Vec.Select(isCheap, less, more) * _others * scale;
+        return new TrialPoint(first, others, slope);
     }
 
-    /// <summary>D^n / (n x (n y/m)^m), which is 1 where all balances are the same.</summary>
+    /// <summary>Returns D^n / (n x (n y/m)^m), which is 1 when all balances are equal.</summary>
     private Vec Product(Vec x, Vec y, Vec d) => d / (coins * x) * Power(d / (_even * y), _others);
 
-    /// <summary>The constant of the quadratic in the first balance.</summary>
+    /// <summary>Returns the constant term of the quadratic in the first balance.</summary>
     private Vec Constant(Vec y, Vec d) => d * d * (1 / (coins * ann)) * Power(d / (_even * y), _others);
 
-    /// <summary>1 + r + ... + r^(m-1), which is (1 - r^m)/(1 - r).</summary>
+    /// <summary>Returns 1 + r + ... + r^(m-1), which equals (1 - r^m)/(1 - r).</summary>
     private Vec Series(Vec r)
     {
         Vec sum = 1;
@@ -178,4 +186,10 @@ public readonly struct StableBasket(double ann, int coins) : IStableCurve<Stable
 
         return power;
     }
+
+    /// <summary>A trial point in the search for the balances at a price.</summary>
+    /// <param name="First">Balance of the first coin, in units of D.</param>
+    /// <param name="Others">Total balance of the other coins, in units of D.</param>
+    /// <param name="Slope">Derivative of ln(G n x (n y/m)^m) with respect to ln G, between 1 and n + 1.</param>
+    private readonly record struct TrialPoint(Vec First, Vec Others, Vec Slope);
 }

@@ -1,6 +1,9 @@
 namespace ScenarioGrid.Models.Formulas.Pricing;
 
-/// <summary>The stableswap pool of n coins at par 1: flat near balance, steep where one coin runs out.</summary>
+/// <summary>
+/// The StableSwap invariant for n coins with a par value of 1. The price is nearly flat around equal balances and
+/// becomes steep as one coin runs out.
+/// </summary>
 /// <remarks>
 /// <code>
 /// Ann S + D = Ann D + D^(n+1) / (n^n product of x)         S = sum of x,  Ann = A n,  D_P = D^(n+1)/(n^n product of x)
@@ -8,35 +11,45 @@ namespace ScenarioGrid.Models.Formulas.Pricing;
 /// one balance    y^2 + b y = c,   b = S' + D/Ann - D,   c = D^(n+1) / (n^n product of x' Ann)     (' without y)
 /// price of i in j = (Ann + D_P/x_i) / (Ann + D_P/x_j)                                            before fee
 /// </code>
-/// <para>A is Curve's, stored as A n^(n-1). Newton's iteration for y solves the quadratic above; here it is solved in
-/// closed form, which gives the same number. D starts above the root or is one step from being there, and falls to it
-/// from above; what has not settled after <see cref="IterationsMax"/> steps is not a number.</para>
+/// <para>
+/// A follows Curve's convention and is stored as A n^(n-1). The contract solves the quadratic for y by Newton's method,
+/// and the closed form used here gives the same result. The iteration for D is above the root after at most one step
+/// and then converges from above. If it has not converged after <see cref="IterationsMax"/> steps, the result is NaN.
+/// </para>
 /// <para>Source: Egorov, "StableSwap" (2019); curve-contract @574f4402, tests/simulation.py.</para>
 /// </remarks>
 public static class StableSwap
 {
-    /// <summary>Most steps of any iteration here; a dozen are enough up to a share of 99.9 %.</summary>
+    /// <summary>
+    /// Maximum number of steps of any iteration. A dozen suffice while no coin exceeds 99.9 % of the pool.
+    /// </summary>
     public const int IterationsMax = 100;
 
-    /// <summary>A step this small is the last: Newton's next one would be of the order of its square.</summary>
+    /// <summary>
+    /// Relative step size at which an iteration stops. The next Newton step would be of the order of its square.
+    /// </summary>
     internal const double LastStep = 1e-8;
 
-    /// <summary>Prices beyond these are taken as these: there is nothing left to trade.</summary>
+    /// <summary>Range to which prices are clamped. Outside it, there is effectively nothing left to trade.</summary>
     internal const double PriceMin = 1e-12, PriceMax = 1e12;
 
-    /// <summary>The positive root of y^2 + b y = c.</summary>
+    /// <summary>Returns the positive root of y^2 + b y = c.</summary>
     public static Vec PositiveRoot(Vec b, Vec c)
     {
         var root = Vec.Sqrt(b * b + 4 * c);
         return Vec.Select(b > 0, 2 * c / (root + b), 0.5 * (root - b));
     }
 
-    /// <summary>The smaller root of o^2 - sum o + product = 0; no digits are lost however small it is.</summary>
+    /// <summary>
+    /// Returns the smaller root of o^2 - sum o + product = 0, with full precision even when it is tiny.
+    /// </summary>
     public static Vec SmallRoot(Vec sum, Vec product) =>
         2 * product / (sum + Vec.Sqrt(Vec.Max(sum * sum - 4 * product, 0)));
 
-    /// <summary>How far the price of the first coin falls while its share x/(x + y) rises by one, along the curve; from
-    /// the balances over D and the price there.</summary>
+    /// <summary>
+    /// Returns the fall in the price of the first coin per unit rise in its share x/(x + y), along the curve. The
+    /// balances are in units of D, and the price is the one at those balances.
+    /// </summary>
     public static Vec PricePerShare<TCurve>(this TCurve curve, Vec x, Vec y, Vec price)
         where TCurve : struct, IStableCurve<TCurve>
     {
@@ -45,46 +58,68 @@ public static class StableSwap
     }
 }
 
-/// <summary>A stableswap pool seen as one coin, x, against all others together, y: all balances are at par.</summary>
-/// <remarks>A struct that pools take by type, so that a pool of two coins does not pay for the search that more coins
-/// need.</remarks>
+/// <summary>
+/// A StableSwap curve expressed as the balance x of the first coin and the total balance y of all other coins, both
+/// valued at par.
+/// </summary>
+/// <remarks>
+/// Pools take the implementing struct as a type argument, so that a two-coin pool avoids the iterations that more coins
+/// need.
+/// </remarks>
 public interface IStableCurve<TSelf>
     where TSelf : struct, IStableCurve<TSelf>
 {
-    /// <summary>The curve of an Ann above 1 and so many coins, the first one among them.</summary>
+    /// <summary>Creates the curve for an Ann above 1 and a total number of coins, including the first.</summary>
     static abstract TSelf Of(double ann, int coins);
 
-    /// <summary>The invariant D of positive balances, from the last one where they changed little, else from their sum;
-    /// not a number where it does not converge.</summary>
+    /// <summary>
+    /// Computes the invariant D of positive balances, or NaN if the iteration does not converge. As the guess, pass the
+    /// previous D if the balances changed little, and otherwise their sum.
+    /// </summary>
     Vec Invariant(Vec x, Vec y, Vec guess);
 
-    /// <summary>Price of the first coin in any of the others, before fee.</summary>
+    /// <summary>Returns the price of the first coin in any of the others, before fees.</summary>
     Vec Price(Vec x, Vec y, Vec d);
 
-    /// <summary>Balance of the first coin, given that of the others.</summary>
+    /// <summary>Returns the balance of the first coin, given the total balance of the others.</summary>
     Vec First(Vec y, Vec d);
 
-    /// <summary>Balance of the others, given that of the first coin.</summary>
+    /// <summary>Returns the total balance of the other coins, given the balance of the first.</summary>
     Vec Others(Vec x, Vec d);
 
-    /// <summary>What is paid out of the others for an input of the first coin, before fee, and what they are left
-    /// with; neither loses digits however small it is.</summary>
+    /// <summary>
+    /// Swaps the first coin for the others, before fees. Returns the output and the remaining balance of the others,
+    /// each with full precision even when it is tiny.
+    /// </summary>
     (Vec Out, Vec Left) Sell(Vec input, Vec x, Vec y, Vec d);
 
-    /// <summary>The same for an input of the others, paid out in the first coin.</summary>
+    /// <summary>
+    /// Swaps the other coins for the first, before fees. Returns the output and the remaining balance of the first
+    /// coin.
+    /// </summary>
     (Vec Out, Vec Left) Buy(Vec input, Vec x, Vec y, Vec d);
 
-    /// <summary>Balances over D where the first coin has a positive price; not a number where the search does not
-    /// converge. The ratio is 1 at first, and then handed from one price to the next: near prices are found in fewer
-    /// steps.</summary>
+    /// <summary>
+    /// Returns the balances, in units of D, at which the first coin has the given positive price, or NaN if the search
+    /// does not converge.
+    /// </summary>
+    /// <param name="price">Price of the first coin.</param>
+    /// <param name="ratio">
+    /// Warm start for the search. Pass 1 at first and then keep the updated value, so that nearby prices need fewer
+    /// steps.
+    /// </param>
     (Vec First, Vec Others) At(Vec price, ref Vec ratio);
 
-    /// <summary>How much of the first coin the pool takes while its log-price falls by one, along the curve; it and the
-    /// balances are over D.</summary>
+    /// <summary>
+    /// Returns the amount of the first coin that the pool absorbs per unit fall in its log price, along the curve. The
+    /// result and the balances are in units of D.
+    /// </summary>
     Vec Elasticity(Vec x, Vec y);
 }
 
-/// <summary>Two coins, for which all but D has a closed form or a search of its own.</summary>
+/// <summary>
+/// The StableSwap curve for two coins, which uses closed forms and a specialised search for everything except D.
+/// </summary>
 public readonly struct StablePair(double ann) : IStableCurve<StablePair>
 {
     public static StablePair Of(double ann, int coins) => new(ann);
@@ -92,17 +127,17 @@ public readonly struct StablePair(double ann) : IStableCurve<StablePair>
     public Vec Invariant(Vec x, Vec y, Vec guess)
     {
         Vec sum = ann * (x + y), quarter = 0.25 / (x * y), d = guess;
-        var isOpen = x > 0;
-        for (var step = 0; step < StableSwap.IterationsMax && isOpen.Any; step++)
+        var isActive = x > 0;
+        for (var step = 0; step < StableSwap.IterationsMax && isActive.Any; step++)
         {
             var dp = d * d * d * quarter;
             var next = Vec.Fma(2, dp, sum) * d / Vec.Fma(3, dp, (ann - 1) * d);
             var isLast = Vec.Abs(next - d) <= StableSwap.LastStep * next;
-            d = Vec.Select(isOpen, next, d);
-            isOpen &= !isLast;
+            d = Vec.Select(isActive, next, d);
+            isActive &= !isLast;
         }
 
-        return Vec.Select(isOpen | !(x > 0), double.NaN, d);
+        return Vec.Select(isActive | !(x > 0), double.NaN, d);
     }
 
     public Vec Price(Vec x, Vec y, Vec d)
@@ -123,8 +158,8 @@ public readonly struct StablePair(double ann) : IStableCurve<StablePair>
         var after = x + input;
         var paid = StableSwap.SmallRoot(
             2 * y + after + d * (1 / ann) - d, input * (y + d * d * d / (4 * ann * x * after)));
-        var (isLittle, left) = (paid < 0.5 * y, Others(after, d));
-        return (Vec.Select(isLittle, paid, y - left), Vec.Select(isLittle, y - paid, left));
+        var (isSmall, left) = (paid < 0.5 * y, Others(after, d));
+        return (Vec.Select(isSmall, paid, y - left), Vec.Select(isSmall, y - paid, left));
     }
 
     public (Vec Out, Vec Left) Buy(Vec input, Vec x, Vec y, Vec d) => Sell(input, y, x, d);
@@ -133,8 +168,9 @@ public readonly struct StablePair(double ann) : IStableCurve<StablePair>
     /// <remarks>
     /// With x and y in units of D, g = 1/(4 x y) = 1 + e, s = x + y = 1 + e/Ann and d = x - y = sqrt(s^2 - 1/g), the
     /// price is (h + y)/(h + x) for h = Ann/(4 g^2). So d = k (s + Ann/(2 g^2)) with k = (1 - price)/(1 + price), an
-    /// equation in e alone whose left side less its right side rises with e. It is solved for v = sqrt(e), in which d
-    /// is v sqrt(2/Ann + e/Ann^2 + 1/g), by Newton's steps, halved where they leave the bracket. Own derivation.
+    /// equation in e alone. Its left side minus its right side increases with e. It is solved for v = sqrt(e), where d
+    /// = v sqrt(2/Ann + e/Ann^2 + 1/g), by Newton's method with bisection whenever a step leaves the bracket. The
+    /// method was derived for this project.
     /// </remarks>
     public (Vec First, Vec Others) At(Vec price, ref Vec ratio)
     {
@@ -168,8 +204,8 @@ public readonly struct StablePair(double ann) : IStableCurve<StablePair>
         var guess = c / (fourth * Vec.Sqrt(fourth));
         var v = guess * ratio;
         Vec low = 0, high = double.PositiveInfinity;
-        var isOpen = k > 0;
-        for (var step = 0; step < StableSwap.IterationsMax && isOpen.Any; step++)
+        var isActive = k > 0;
+        for (var step = 0; step < StableSwap.IterationsMax && isActive.Any; step++)
         {
             var e = v * v;
             Vec inverse = 1 / (1 + e), squared = inverse * inverse, s = 1 + e * share;
@@ -182,11 +218,11 @@ public readonly struct StablePair(double ann) : IStableCurve<StablePair>
             var middle = Vec.Select(high < double.PositiveInfinity, 0.5 * (low + high), 2 * v);
             next = Vec.Select((next >= low) & (next <= high), next, middle);
             var isLast = (Vec.Abs(next - v) <= StableSwap.LastStep * v) | Vec.Equal(gap, 0);
-            v = Vec.Select(isOpen, next, v);
-            isOpen &= !isLast;
+            v = Vec.Select(isActive, next, v);
+            isActive &= !isLast;
         }
 
-        v = Vec.Select(isOpen, double.NaN, v);
+        v = Vec.Select(isActive, double.NaN, v);
         ratio = Vec.Select(guess > 0, v / guess, 1);
         return v;
     }

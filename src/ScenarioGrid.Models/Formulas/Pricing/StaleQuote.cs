@@ -1,6 +1,6 @@
 namespace ScenarioGrid.Models.Formulas.Pricing;
 
-/// <summary>What a quote loses to those who see the price earlier.</summary>
+/// <summary>The loss of a stale quote to traders who observe the price earlier (latency arbitrage).</summary>
 /// <remarks>
 /// <code>
 /// E|dS|/S = sigma sqrt(latency) sqrt(2/pi)
@@ -11,9 +11,9 @@ public static class StaleQuote
 {
     private const double RootTwoOverPi = 0.7978845608028654;
 
-    /// <summary>Mean move of the price while a quote is late, as a share of the price.</summary>
-    /// <param name="volatility">Per square root of a year.</param>
-    /// <param name="seconds">How late the quote is, at least 0.</param>
+    /// <summary>Returns the mean absolute relative price move during the latency of a quote.</summary>
+    /// <param name="volatility">Annualised volatility.</param>
+    /// <param name="seconds">Latency of the quote, at least 0.</param>
     public static Vec MeanMove(Vec volatility, Vec seconds) =>
         RootTwoOverPi * volatility * Vec.Sqrt(seconds * (1 / Tick.YearSeconds));
 }

@@ -1,19 +1,19 @@
 namespace ScenarioGrid.Models.Formulas.Pricing;
 
-/// <summary>What an attacker loses who moves the spot of a constant-product pool for a block.</summary>
+/// <summary>The cost to an attacker of moving the spot price of a constant-product pool for one block.</summary>
 /// <remarks>
 /// <code>
-/// pool with value R on each side, spot moved to q times itself, fee aside:
+/// pool with value R on each side, spot price multiplied by q, no fees:
 ///     pays in R (sqrt(q) - 1), receives R (1 - 1/sqrt(q)), loses R (sqrt(q) - 1)^2 / sqrt(q) when arbitrage reverts it
 /// </code>
 /// <para>Source: Mackinga, Nadahalli and Wattenhofer, "TWAP oracle attacks: easier done than said?" (2022).</para>
 /// </remarks>
 public static class TwapManipulation
 {
-    /// <summary>Loss of one block when arbitrage brings the price back, without fees.</summary>
-    public static Vec Loss(Vec side, Vec spot)
+    /// <summary>Returns the attacker's loss in one block when arbitrage restores the price, ignoring fees.</summary>
+    public static Vec Loss(Vec valuePerSide, Vec spotMultiple)
     {
-        var root = Vec.Sqrt(spot);
-        return side * (root - 1) * (root - 1) / root;
+        var root = Vec.Sqrt(spotMultiple);
+        return valuePerSide * (root - 1) * (root - 1) / root;
     }
 }

@@ -1,14 +1,19 @@
 namespace ScenarioGrid.Models.Formulas.Pricing;
 
-/// <summary>Trades of uninformed users on one side of a venue: a Poisson number of log-normal sizes, cut by the
-/// depth.</summary>
+/// <summary>
+/// The order flow of noise traders on one side of a venue: a Poisson number of trades with lognormal sizes, capped in
+/// proportion to the depth.
+/// </summary>
 /// <remarks>
 /// <code>
 /// size  = min(median exp(1.5 z), cap),      cap = 5 % of the quote that lifts the price by 100 bps
 /// trades ~ Poisson(value / E[size])
 /// sum   = trades E[size] exp(s z - s^2/2),  s^2 = ln(1 + Var[size]/E[size]^2/trades)
 /// </code>
-/// <para>The sum has the mean and variance of the sum of cut log-normals (Fenton and Wilkinson's match).</para>
+/// <para>
+/// The sum is lognormal with the same mean and variance as the sum of the capped sizes (Fenton-Wilkinson
+/// approximation).
+/// </para>
 /// </remarks>
 public readonly record struct UserFlow
 {
@@ -17,8 +22,8 @@ public readonly record struct UserFlow
     private readonly double _mean;
     private readonly double _spread;
 
-    /// <param name="reserveQuote">Quote reserve that sets the cut, positive.</param>
-    /// <param name="median">Median size before the cut, in quote, positive.</param>
+    /// <param name="reserveQuote">Quote reserve that determines the cap, positive.</param>
+    /// <param name="median">Median trade size before the cap, in quote; positive.</param>
     /// <param name="value">Mean value of the side's trades in one tick, in quote, at least 0.</param>
     public UserFlow(double reserveQuote, double median, double value)
     {
@@ -36,11 +41,10 @@ public readonly record struct UserFlow
     /// <summary>Mean number of trades of the side in one tick.</summary>
     public double Trades { get; }
 
-    /// <summary>True when there are no users.</summary>
+    /// <summary>True when no trades are expected.</summary>
     public bool IsOff => Trades == 0;
 
-    /// <summary>Draws what users buy and sell in a tick, in quote, from the mean numbers of buys and sells; returns the
-    /// number of trades.</summary>
+    /// <summary>Draws the quote amounts bought and sold in a tick, given the mean numbers of buys and sells.</summary>
     /// <returns>Number of trades.</returns>
     public Vec Draw(in Words4 words, Vec buys, Vec sells, out Vec buy, out Vec sell)
     {
@@ -52,7 +56,7 @@ public readonly record struct UserFlow
         return trades;
     }
 
-    /// <summary>Quote value of a whole number of trades; 0 for none.</summary>
+    /// <summary>Draws the total quote value of an integer number of trades, which is 0 for no trades.</summary>
     public Vec Sum(Vec trades, Vec uniform)
     {
         var variance = LaneMath.Log1p(_spread / Vec.Max(trades, 1));

@@ -1,18 +1,27 @@
 namespace ScenarioGrid.Models.Formulas.Pricing;
 
-/// <summary>The optimal split of one order over venues of any kind: constant-product pools and ladders, with limits on
-/// what a venue takes.</summary>
+/// <summary>
+/// A water-filling solver for the optimal split of one order across constant-product pools and liquidity ladders, with
+/// optional input limits.
+/// </summary>
 /// <remarks>
-/// <para>With w = 1/sqrt(marginal output per input, fee taken off), every venue takes an input a(w) that is piecewise
-/// linear in w (see <see cref="InputCurves"/>), and all venues in use end at one w (the dual price is mu =
-/// 1/w^2):</para>
+/// <para>
+/// Let w = 1/sqrt(marginal output per input, net of fees). Each venue absorbs an input a(w) that is piecewise linear in
+/// w (see <see cref="InputCurves"/>). At the optimum, all venues in use end at the same w, and the dual price is mu =
+/// 1/w^2.
+/// </para>
 /// <code>
 /// optimum:  sum over venues of a(w) = X;   on the bins in use   w = (X - full bins + sum B from)/sum B
 /// </code>
-/// <para>The bins are found by Newton steps kept inside a bracket; each step is the closed form on the bins at hand, so
-/// that the last one is the exact solution. A path stops by itself, so that its bits do not depend on others.</para>
-/// <para>Gas: a leg is worth its output less what the others would pay for its input on the bins they are in; the leg
-/// that falls short of its gas by most is dropped and the rest solved again, as long as that pays.</para>
+/// <para>
+/// A bracketed Newton search finds the active bins. Each step applies the closed form to the current bins, so the last
+/// step is exact. Each path stops iterating on its own criterion, so its result does not depend on other paths.
+/// </para>
+/// <para>
+/// With gas costs, the gain from a leg is its output minus the output that the other venues would give for the same
+/// input in their current bins. The leg whose gain falls furthest short of its gas is dropped and the split is solved
+/// again, for as long as this improves the net output.
+/// </para>
 /// <para>Sources: Angeris, Chitra, Evans and Boyd, "Optimal routing for constant function market makers" (2022);
 /// Diamandis, Resnick, Chitra and Angeris, "An efficient algorithm for optimal routing" (2023).</para>
 /// </remarks>
@@ -21,7 +30,7 @@ public readonly ref struct WaterFilling
     /// <summary>Vectors of scratch memory per venue.</summary>
     public const int ScratchPerVenue = InputCurves.ScratchPerVenue + 1;
 
-    private const int StepsMax = 80;
+    private const int MaxSteps = 80;
     private const double Rounding = 4e-16;
 
     /// <param name="venues">Number of venues, at least 1.</param>
@@ -33,7 +42,7 @@ public readonly ref struct WaterFilling
         Amounts = scratch.Slice(curves, venues);
     }
 
-    /// <summary>What the venues take.</summary>
+    /// <summary>Input curves of the venues.</summary>
     public InputCurves Curves { get; }
 
     /// <summary>Input of each venue, set by the solution; 0 for venues that are not usable.</summary>
@@ -41,9 +50,11 @@ public readonly ref struct WaterFilling
 
     private int Venues => Amounts.Length;
 
-    /// <summary>Largest relative distance of a marginal price from mu that the optimum does not allow: none of a venue
-    /// in use below or above mu, none of one not in use above it.</summary>
-    /// <param name="w">1/sqrt(mu), as the solution gives it.</param>
+    /// <summary>
+    /// Returns the largest relative violation of the optimality conditions. A venue in use must have the marginal price
+    /// mu, and an unused venue must not offer a better one.
+    /// </summary>
+    /// <param name="w">1/sqrt(mu), as returned by the solver.</param>
     public Vec Residual(Vec w)
     {
         var worst = Vec.Zero;
@@ -59,12 +70,14 @@ public readonly ref struct WaterFilling
         return worst;
     }
 
-    /// <summary>The optimal split; returns w = 1/sqrt(mu), 0 where no venue is usable. Where the venues cannot take the
-    /// whole order, the amounts are what they take.</summary>
+    /// <summary>
+    /// Computes the optimal split. Returns w = 1/sqrt(mu), or 0 where no venue is usable. If the venues cannot absorb
+    /// the whole order, each amount is the venue's maximum.
+    /// </summary>
     /// <param name="order">Input to split, at least 0.</param>
     public Vec Optimal(Vec order)
     {
-        var w = Solve(order);
+        var w = FindWaterLevel(order);
         Span<Vec> open = stackalloc Vec[Venues];
         Vec total = 0, slopes = 0;
         for (var v = 0; v < Venues; v++)
@@ -76,13 +89,13 @@ public readonly ref struct WaterFilling
             slopes += open[v];
         }
 
-        // Small orders are differences of large numbers: what rounding left over goes where the next unit would, and
-        // scaling those legs makes all add up to the order.
-        var left = Vec.Where((slopes > 0) & (order > 0), (order - total) / slopes);
+        // Small legs are differences of large numbers. Give the rounding remainder to the venues that would take the
+        // next unit, and then rescale those legs so that all legs add up to the order.
+        var remainder = Vec.Where((slopes > 0) & (order > 0), (order - total) / slopes);
         Vec inOpen = 0, inClosed = 0;
         for (var v = 0; v < Venues; v++)
         {
-            Amounts[v] = Vec.Clamp(Amounts[v] + left * open[v], 0, Curves.Limit(v));
+            Amounts[v] = Vec.Clamp(Amounts[v] + remainder * open[v], 0, Curves.Limit(v));
             inOpen += Vec.Where(open[v] > 0, Amounts[v]);
             inClosed += Vec.Where(open[v] <= 0, Amounts[v]);
         }
@@ -96,14 +109,14 @@ public readonly ref struct WaterFilling
         return w;
     }
 
-    /// <summary>The optimal split when legs cost gas.</summary>
+    /// <summary>Computes the optimal split when legs cost gas.</summary>
     /// <param name="order">Input to split, at least 0.</param>
     /// <param name="gas">Cost of the leg to each venue, in units of the output.</param>
     public Vec Optimal(Vec order, ReadOnlySpan<Vec> gas)
     {
         Span<Vec> kept = stackalloc Vec[Venues];
         var w = Optimal(order);
-        var paid = Net(gas);
+        var netOutput = NetOutput(gas);
         var done = order <= 0;
         for (var pass = 1; pass < Venues; pass++)
         {
@@ -120,9 +133,9 @@ public readonly ref struct WaterFilling
                 Curves.Usable[v] = Vec.Select(Vec.Equal(dropped, v), 0, Curves.Usable[v]);
             }
 
-            // What the others would pay is guessed on their present bins: whether it pays is seen when it is solved.
-            var (without, left) = (Optimal(order), Net(gas));
-            var isWorse = left < paid;
+            // WorstLeg only estimates the gain from the current bins, so solve again to check that dropping it helps.
+            var (wWithout, netWithout) = (Optimal(order), NetOutput(gas));
+            var isWorse = netWithout < netOutput;
             done |= isWorse;
             for (var v = 0; v < Venues; v++)
             {
@@ -130,15 +143,15 @@ public readonly ref struct WaterFilling
                 Amounts[v] = Vec.Select(done, kept[v], Amounts[v]);
             }
 
-            w = Vec.Select(done, w, without);
-            paid = Vec.Select(done, paid, left);
+            w = Vec.Select(done, w, wWithout);
+            netOutput = Vec.Select(done, netOutput, netWithout);
         }
 
         return w;
     }
 
-    /// <summary>Output of all venues less the gas of the legs.</summary>
-    private Vec Net(ReadOnlySpan<Vec> gas)
+    /// <summary>Returns the total output of all venues minus the gas of the legs.</summary>
+    private Vec NetOutput(ReadOnlySpan<Vec> gas)
     {
         var total = Vec.Zero;
         for (var v = 0; v < Venues; v++)
@@ -154,7 +167,10 @@ public readonly ref struct WaterFilling
         return total;
     }
 
-    /// <summary>The leg that falls short of its gas by most; -1 where none does or only one is left.</summary>
+    /// <summary>
+    /// Returns the leg whose gain falls furthest short of its gas, or -1 if every leg covers its gas or only one leg
+    /// remains.
+    /// </summary>
     private Vec WorstLeg(Vec w, ReadOnlySpan<Vec> gas)
     {
         var worst = new Among.Largest();
@@ -172,32 +188,34 @@ public readonly ref struct WaterFilling
         return Vec.Select(legs > 1, worst.Index, -1.0);
     }
 
-    /// <summary>w at which all usable venues together take the order; where they take less, the w beyond which they
-    /// take no more.</summary>
-    private Vec Solve(Vec order)
+    /// <summary>
+    /// Returns the w at which the usable venues together absorb the order. If they cannot, returns the w beyond which
+    /// they absorb no more.
+    /// </summary>
+    private Vec FindWaterLevel(Vec order)
     {
         var (low, high) = Curves.Ends();
         var (filled, _, slopeBeyond) = Curves.At(high);
 
-        // Beyond the last bound the total is one straight line; without slope nothing more is taken.
+        // Beyond the last breakpoint the total is linear. A slope of zero means that no more input is accepted.
         var beyond = filled <= order;
         var line = Vec.Select(slopeBeyond > 0, high + (order - filled) / slopeBeyond, high);
         var w = Vec.Select(beyond, line, low);
         var done = beyond | (order <= 0);
         Vec below = low, above = high;
-        for (var step = 0; step < StepsMax && !done.All; step++)
+        for (var step = 0; step < MaxSteps && !done.All; step++)
         {
-            var (total, closed, slope) = Curves.At(w);
+            var (total, intercept, slope) = Curves.At(w);
             var isLow = total <= order;
             below = Vec.Select(isLow, Vec.Max(below, w), below);
             above = Vec.Select(isLow, above, Vec.Min(above, w));
-            var newton = (order - closed) / slope;
+            var newton = (order - intercept) / slope;
             var near = Vec.Abs(newton - w) <= Rounding * w;
             var middle = 0.5 * (below + above);
             var inside = (slope > 0) & (newton > below) & (newton <= above);
 
-            // Newton may creep where bins thicken and thin in turn; every fourth step halves instead. Nor does he go
-            // back to a start that is rounded to just before its bin, where nothing is taken.
+            // Newton's method can converge slowly when deep and shallow bins alternate, so every fourth step bisects.
+            // It also must not return to a start that was rounded to just before its bin, where the slope is zero.
             var next = step % 4 < 3 ? Vec.Select(inside, newton, middle) : middle;
             next = Vec.Select(near & (slope > 0), newton, next);
             w = Vec.Select(done, w, next);

@@ -2,19 +2,23 @@ using System.Runtime.CompilerServices;
 
 namespace ScenarioGrid.Models.Formulas.Probability;
 
-/// <summary>Ticks inside a bar: a Brownian bridge through the bar's extremes to its close.</summary>
+/// <summary>
+/// A Brownian bridge that generates the ticks within a price bar, passing through the bar's high and low to its close.
+/// </summary>
 /// <remarks>
 /// <code>
 /// nodes     (k1, X1), (k2, X2), (n, r)     of n ticks; k1 &lt; k2 uniform among 1 .. n-1
 ///           X1, X2 = low, high when the low is nearer to the open, else high, low
 /// x'        = x + (X - x)/m + sigma sqrt((m-1)/m / n) Z,     m ticks to the next node X;  clamped to [low, high]
-/// sigma     = (high - low)/sqrt(4 ln 2)                      deviation of a bar by its range (Parkinson 1980)
+/// sigma     = (high - low)/sqrt(4 ln 2)                      range-based volatility of the bar (Parkinson 1980)
 /// </code>
-/// <para>With fewer than three ticks in a bar, or only closes, the bridge goes straight to the close; sigma is then the
-/// root of the mean squared return of the series.</para>
+/// <para>
+/// If a bar has fewer than three ticks, or the series has only closing prices, the bridge runs directly to the close.
+/// Sigma is then the root mean square return of the series.
+/// </para>
 /// </remarks>
-/// <param name="series">Where the bars are from.</param>
-/// <param name="ticks">Ticks of a bar.</param>
+/// <param name="series">Price series that contains the bars.</param>
+/// <param name="ticks">Number of ticks per bar.</param>
 public readonly struct BarBridge(PriceSeries series, int ticks)
 {
     private const double FourLogTwo = 2.772588722239781;
@@ -23,49 +27,49 @@ public readonly struct BarBridge(PriceSeries series, int ticks)
     private readonly double _ticks = ticks;
     private readonly Vec _deviation = Math.Sqrt(series.MeanSquare / ticks);
 
-    /// <summary>Ticks at which the extremes are reached, from two uniforms.</summary>
+    /// <summary>Draws the two ticks at which the extremes are reached, from two uniform variates.</summary>
     public (Vec First, Vec Second) Nodes(Vec u, Vec w)
     {
-        // Two different ticks among 1 .. n-1: the second is drawn from those that the first left over.
+        // Draw two distinct ticks from 1 .. n-1. The second draw skips the tick that the first one chose.
         var a = 1 + Vec.Floor(u * (_ticks - 1));
         var b = 1 + Vec.Floor(w * (_ticks - 2));
         b = Vec.Select(b >= a, b + 1, b);
         return (Vec.Min(a, b), Vec.Max(a, b));
     }
 
-    /// <summary>The log of the price over the open, one tick on.</summary>
-    /// <param name="x">The log of the price over the open.</param>
-    /// <param name="done">Ticks of the bar that are over.</param>
+    /// <summary>Returns ln(price / open) after the next tick.</summary>
+    /// <param name="x">Current ln(price / open).</param>
+    /// <param name="elapsed">Number of ticks of the bar that have elapsed.</param>
     /// <param name="bar">Return and extremes of the bar.</param>
     /// <param name="nodes">Ticks at which the extremes are reached.</param>
     /// <param name="normal">Standard normal.</param>
     [MethodImpl(MethodImplOptions.AggressiveInlining)]
-    public Vec Next(Vec x, int done, in BarVec bar, (Vec First, Vec Second) nodes, Vec normal)
+    public Vec Next(Vec x, int elapsed, in BarVec bar, (Vec First, Vec Second) nodes, Vec normal)
     {
-        Vec target = bar.Return, left = _ticks - done, deviation = _deviation;
+        Vec target = bar.Return, ticksLeft = _ticks - elapsed, deviation = _deviation;
         if (_hasNodes)
         {
             var isLowFirst = -bar.Low < bar.High;
             Vec first = Vec.Select(isLowFirst, bar.Low, bar.High), second = Vec.Select(isLowFirst, bar.High, bar.Low);
-            Mask before = (double)done < nodes.First, between = (double)done < nodes.Second;
+            Mask before = (double)elapsed < nodes.First, between = (double)elapsed < nodes.Second;
             target = Vec.Select(before, first, Vec.Select(between, second, bar.Return));
-            left = Vec.Select(before, nodes.First, Vec.Select(between, nodes.Second, _ticks)) - (double)done;
+            ticksLeft = Vec.Select(before, nodes.First, Vec.Select(between, nodes.Second, _ticks)) - (double)elapsed;
             deviation = (bar.High - bar.Low) * Math.Sqrt(1 / (FourLogTwo * _ticks));
         }
 
-        var next = x + (target - x) / left + deviation * Vec.Sqrt((left - 1) / left) * normal;
-        next = Vec.Select(left <= 1, target, next);
+        var next = x + (target - x) / ticksLeft + deviation * Vec.Sqrt((ticksLeft - 1) / ticksLeft) * normal;
+        next = Vec.Select(ticksLeft <= 1, target, next);
         return _hasNodes ? Vec.Clamp(next, bar.Low, bar.High) : next;
     }
 }
 
-/// <summary>Return and extremes of the bar that each path is in, as logs over the open.</summary>
-/// <param name="Return">Log of the close over the open.</param>
-/// <param name="High">Log of the highest price over the open.</param>
-/// <param name="Low">Log of the lowest price over the open.</param>
+/// <summary>The return and extremes of each path's current bar, as log ratios to the opening price.</summary>
+/// <param name="Return">ln(close / open).</param>
+/// <param name="High">ln(high / open).</param>
+/// <param name="Low">ln(low / open).</param>
 public readonly record struct BarVec(Vec Return, Vec High, Vec Low)
 {
-    /// <summary>Reads the bars of some paths.</summary>
+    /// <summary>Reads the bar at each path's index in the series.</summary>
     public static BarVec Read(PriceSeries series, Vec bars)
     {
         Span<double> r = stackalloc double[Vec.Width], high = stackalloc double[Vec.Width];

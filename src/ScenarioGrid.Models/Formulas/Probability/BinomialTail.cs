@@ -1,17 +1,19 @@
 namespace ScenarioGrid.Models.Formulas.Probability;
 
-/// <summary>Chance of at least k successes in n independent trials of probability p.</summary>
-/// <remarks>Terms are added from k away from the mean, so nothing cancels; relative error below 1e-13 down to
-/// 1e-60.</remarks>
+/// <summary>The probability of at least k successes in n independent trials with success probability p.</summary>
+/// <remarks>
+/// Terms are summed from k outwards, away from the mean, which avoids cancellation. The relative error is below 1e-13
+/// for probabilities down to 1e-60.
+/// </remarks>
 public static class BinomialTail
 {
-    /// <summary>P(X &gt;= k). k may be any number: 1 for k up to 0, 0 above n.</summary>
+    /// <summary>Returns P(X &gt;= k) for any k. The result is 1 if k is at most 0, and 0 if k is above n.</summary>
     public static double AtLeast(long n, long k, double p) => LaneMath.Exp(LogAtLeast(n, k, p));
 
-    /// <summary>P(X &lt;= k), with the same accuracy in the lower tail.</summary>
+    /// <summary>Returns P(X &lt;= k), with the same accuracy in the lower tail.</summary>
     public static double AtMost(long n, long k, double p) => AtLeast(n, n - k, 1 - p);
 
-    /// <summary>ln P(X &gt;= k): also where the probability itself underflows.</summary>
+    /// <summary>Returns ln P(X &gt;= k), even where the probability itself underflows.</summary>
     public static double LogAtLeast(long n, long k, double p)
     {
         ArgumentOutOfRangeException.ThrowIfNegative(n);
@@ -37,12 +39,12 @@ public static class BinomialTail
 
         var q = 1 - p;
         return k > n * p
-            ? LogFrom(n, k, p, q)
-            : LaneMath.Log1p(-LaneMath.Exp(LogFrom(n, n - k + 1, q, p)));
+            ? LogTailSum(n, k, p, q)
+            : LaneMath.Log1p(-LaneMath.Exp(LogTailSum(n, n - k + 1, q, p)));
     }
 
-    /// <summary>ln of the sum of the terms k, k + 1, ..., n, which fall from the first on.</summary>
-    private static double LogFrom(long n, long k, double p, double q)
+    /// <summary>Returns the log of the sum of the terms k, k + 1, ..., n, which must be decreasing.</summary>
+    private static double LogTailSum(long n, long k, double p, double q)
     {
         var odds = p / q;
         var (sum, term) = (1.0, 1.0);

@@ -1,6 +1,9 @@
 namespace ScenarioGrid.Models.Formulas.Probability;
 
-/// <summary>Sum S of a Poisson number of exponential claims: what a year costs whoever covers them.</summary>
+/// <summary>
+/// The compound Poisson distribution of aggregate claims: the sum S of a Poisson number of exponentially distributed
+/// claims.
+/// </summary>
 /// <remarks>
 /// <code>
 /// P(S &lt;= x)    = p(0) + sum p(k) P(k, x / mu)                            p(k) = exp(-n) n^k / k!
@@ -8,46 +11,46 @@ namespace ScenarioGrid.Models.Formulas.Probability;
 /// </code>
 /// <para>Source: Klugman, Panjer and Willmot, "Loss Models", chapter 9.</para>
 /// </remarks>
-/// <param name="count">Claims in the mean n, at most 700.</param>
-/// <param name="claim">Mean claim mu, above 0.</param>
+/// <param name="count">Expected number of claims n, at most 700.</param>
+/// <param name="claim">Mean claim size mu, above 0.</param>
 public sealed class ClaimTotal(double count, double claim)
 {
-    private const double Least = 1e-18;
+    private const double MinProbability = 1e-18;
 
-    /// <summary>Odds that the sum is at most a value.</summary>
-    public double AtMost(double value) => Sum(1, k => IncompleteGamma.Lower(k, value / claim));
+    /// <summary>Returns the probability that the sum is at most a value.</summary>
+    public double AtMost(double value) => Expect(1, k => IncompleteGamma.Lower(k, value / claim));
 
-    /// <summary>Mean of what the sum has above a value.</summary>
-    public double Above(double value) => Sum(0, k => k * claim * IncompleteGamma.Upper(k + 1, value / claim)
+    /// <summary>Returns the expected excess of the sum over a value (the stop-loss premium).</summary>
+    public double Above(double value) => Expect(0, k => k * claim * IncompleteGamma.Upper(k + 1, value / claim)
         - value * IncompleteGamma.Upper(k, value / claim));
 
-    /// <summary>Value that the sum stays within with given odds, below 1.</summary>
-    public double Quantile(double odds)
+    /// <summary>Returns the quantile of the sum for a probability below 1.</summary>
+    public double Quantile(double probability)
     {
         var (low, high) = (0.0, claim);
-        for (; AtMost(high) < odds; high *= 2)
+        for (; AtMost(high) < probability; high *= 2)
         {
             low = high;
         }
 
-        while (high - low > 1e-12 * high && AtMost(low) < odds)
+        while (high - low > 1e-12 * high && AtMost(low) < probability)
         {
             var middle = (low + high) / 2;
-            (low, high) = AtMost(middle) < odds ? (middle, high) : (low, middle);
+            (low, high) = AtMost(middle) < probability ? (middle, high) : (low, middle);
         }
 
-        return AtMost(low) < odds ? high : low;
+        return AtMost(low) < probability ? high : low;
     }
 
-    /// <summary>Mean of a function of the number of claims.</summary>
-    private double Sum(double none, Func<int, double> of)
+    /// <summary>Returns the expectation of a function of the number of claims, given its value for no claims.</summary>
+    private double Expect(double atZero, Func<int, double> function)
     {
-        var chance = LaneMath.Exp(-count);
-        var sum = chance * none;
-        for (var k = 1; k <= count || chance > Least; k++)
+        var weight = LaneMath.Exp(-count);
+        var sum = weight * atZero;
+        for (var k = 1; k <= count || weight > MinProbability; k++)
         {
-            chance *= count / k;
-            sum += chance * of(k);
+            weight *= count / k;
+            sum += weight * function(k);
         }
 
         return sum;

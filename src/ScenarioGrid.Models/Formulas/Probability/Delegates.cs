@@ -1,26 +1,29 @@
 namespace ScenarioGrid.Models.Formulas.Probability;
 
-/// <summary>Delegates of unequal weight, each of whom votes in time or not, whatever the others do.</summary>
+/// <summary>
+/// The distribution of turnout among delegates with unequal voting power, each of whom independently votes in time with
+/// the same probability.
+/// </summary>
 /// <remarks>
 /// <code>
-/// P(sum = s) of the first j = (1 - chance) P(sum = s) + chance P(sum = s - weight j) of those before
+/// P_j(sum = s) = (1 - p) P_(j-1)(sum = s) + p P_(j-1)(sum = s - weight_j)         over the first j delegates
 /// </code>
-/// <para>Weights are whole thousandths of all votes. Source: own derivation.</para>
+/// <para>Weights are integers, in thousandths of all votes. Source: derived for this project.</para>
 /// </remarks>
 public sealed class Delegates
 {
-    /// <summary>All votes.</summary>
+    /// <summary>Total weight of all delegates.</summary>
     public const int All = 1000;
 
-    private readonly double[] _odds = new double[All + 1];
+    private readonly double[] _probabilities = new double[All + 1];
 
-    /// <param name="shares">Share of the votes that each has; together 1.</param>
-    /// <param name="chance">Chance that one votes in time.</param>
-    public Delegates(ReadOnlySpan<double> shares, double chance)
+    /// <param name="shares">Each delegate's share of the votes. The shares add up to 1.</param>
+    /// <param name="voteProbability">Probability p that a delegate votes in time.</param>
+    public Delegates(ReadOnlySpan<double> shares, double voteProbability)
     {
         Weights = new int[shares.Length];
         var (sum, before) = (0.0, 0);
-        _odds[0] = 1;
+        _probabilities[0] = 1;
         for (var j = 0; j < shares.Length; j++)
         {
             sum += shares[j];
@@ -28,33 +31,34 @@ public sealed class Delegates
             var weight = Weights[j] = upTo - before;
             for (var votes = before = upTo; votes >= 0; votes--)
             {
-                _odds[votes] = (1 - chance) * _odds[votes] + (votes < weight ? 0 : chance * _odds[votes - weight]);
+                var withVote = votes < weight ? 0 : voteProbability * _probabilities[votes - weight];
+                _probabilities[votes] = (1 - voteProbability) * _probabilities[votes] + withVote;
             }
         }
     }
 
-    /// <summary>Votes of each.</summary>
+    /// <summary>Weight of each delegate, in thousandths of all votes.</summary>
     public int[] Weights { get; }
 
-    /// <summary>Odds that those who vote in time have at least a share of all votes.</summary>
+    /// <summary>Returns the probability that the turnout is at least the given share of all votes.</summary>
     public double AtLeast(double share)
     {
-        var odds = 0.0;
+        var probability = 0.0;
         for (var votes = All; votes >= 0 && votes >= share * All - 1e-6; votes--)
         {
-            odds += _odds[votes];
+            probability += _probabilities[votes];
         }
 
-        return Math.Min(odds, 1);
+        return Math.Min(probability, 1);
     }
 
-    /// <summary>Share that their votes stay within with given odds.</summary>
-    public double Quantile(double odds)
+    /// <summary>Returns a quantile of the turnout, as a share of all votes.</summary>
+    public double Quantile(double probability)
     {
-        var (votes, sum) = (0, _odds[0]);
-        while (votes < All && sum < odds)
+        var (votes, sum) = (0, _probabilities[0]);
+        while (votes < All && sum < probability)
         {
-            sum += _odds[++votes];
+            sum += _probabilities[++votes];
         }
 
         return (double)votes / All;

@@ -1,39 +1,44 @@
 namespace ScenarioGrid.Models.Formulas.Probability;
 
-/// <summary>Markov chains in continuous time with few states: what happens in a time, and in the long run.</summary>
+/// <summary>Transition probabilities and stationary distributions of small continuous-time Markov chains.</summary>
 /// <remarks>
 /// <code>
-/// P(t) = exp(Q t) = (exp(Q t / 2^s))^(2^s),   s so that no state is left faster than 1/2 in t / 2^s
-/// exp(A) = exp(-r) (I + B + B^2/2! + ... + B^20/20!),   B = A + r I,   r the fastest rate of leaving
+/// P(t) = exp(Q t) = (exp(Q t / 2^s))^(2^s),   s so that every exit rate times t / 2^s is at most 1/2
+/// exp(A) = exp(-r) (I + B + B^2/2! + ... + B^20/20!),   B = A + r I,   r the largest exit rate in A
 /// </code>
-/// <para>The series has no negative terms (uniformisation), so no probability comes out below 0 and rows add up to 1
-/// within rounding. The long run is found by eliminating states one by one without a subtraction.</para>
+/// <para>
+/// The series has no negative terms (uniformisation), so no probability is negative and each row adds up to 1 within
+/// rounding error. The stationary distribution is computed by the GTH algorithm, which eliminates states one by one
+/// without subtraction.
+/// </para>
 /// <para>Source: C. Moler and C. Van Loan, "Nineteen dubious ways to compute the exponential of a matrix", SIAM Review
 /// 45 (2003), method 3; W. K. Grassmann, M. I. Taksar and D. P. Heyman, "Regenerative analysis and steady state
 /// distributions for Markov chains", Operations Research 33 (1985).</para>
 /// </remarks>
 public static class Generator
 {
-    /// <summary>Most states.</summary>
+    /// <summary>Maximum number of states.</summary>
     public const int StatesMax = 16;
 
     private const int Terms = 20;
 
-    /// <summary>Probabilities of going from one state to another in a time.</summary>
+    /// <summary>Computes the matrix of transition probabilities over a time interval.</summary>
     /// <param name="rates">Rate per year from row to column, [n * n]; the diagonal is not read.</param>
     /// <param name="n">Number of states, at most <see cref="StatesMax"/>.</param>
     /// <param name="years">Time, at least 0.</param>
-    /// <param name="result">Probability from row to column, [n * n]; may not overlap the rates.</param>
+    /// <param name="result">
+    /// Receives the probability of moving from row to column, [n * n]. It must not overlap the rates.
+    /// </param>
     /// <exception cref="ArgumentOutOfRangeException">The number of states, a rate or the time is out of range.
     /// </exception>
     public static void Transition(ReadOnlySpan<double> rates, int n, double years, Span<double> result)
     {
-        Check(rates, n);
+        Validate(rates, n);
         ArgumentOutOfRangeException.ThrowIfNegative(years);
         Span<double> step = stackalloc double[n * n], power = stackalloc double[n * n];
         Span<double> next = stackalloc double[n * n];
-        var (fastest, halvings) = (Fastest(rates, n) * years, 0);
-        for (; fastest > 0.5; fastest /= 2)
+        var (maxRate, halvings) = (MaxExitRate(rates, n) * years, 0);
+        for (; maxRate > 0.5; maxRate /= 2)
         {
             halvings++;
             years /= 2;
@@ -41,7 +46,7 @@ public static class Generator
 
         for (var row = 0; row < n; row++)
         {
-            var stay = fastest;
+            var stay = maxRate;
             for (var column = 0; column < n; column++)
             {
                 step[row * n + column] = rates[row * n + column] * years;
@@ -51,11 +56,11 @@ public static class Generator
             step[row * n + row] = Math.Max(stay, 0);
         }
 
-        Identity(power, n);
+        SetIdentity(power, n);
         power.CopyTo(result);
         for (var term = 1; term <= Terms; term++)
         {
-            Product(power, step, n, 1.0 / term, next);
+            Multiply(power, step, n, 1.0 / term, next);
             next.CopyTo(power);
             for (var i = 0; i < n * n; i++)
             {
@@ -63,7 +68,7 @@ public static class Generator
             }
         }
 
-        var scale = LaneMath.Exp(-fastest);
+        var scale = LaneMath.Exp(-maxRate);
         for (var i = 0; i < n * n; i++)
         {
             result[i] *= scale;
@@ -71,41 +76,41 @@ public static class Generator
 
         for (; halvings > 0; halvings--)
         {
-            Product(result, result, n, 1, next);
+            Multiply(result, result, n, 1, next);
             next.CopyTo(result);
         }
     }
 
-    /// <summary>Share of time in each state in the long run.</summary>
+    /// <summary>Computes the stationary distribution, which is the long-run share of time in each state.</summary>
     /// <param name="rates">Rate per year from row to column, [n * n]; the diagonal is not read.</param>
     /// <param name="n">Number of states, at most <see cref="StatesMax"/>.</param>
-    /// <param name="result">Shares, [n], adding up to 1.</param>
+    /// <param name="result">Receives the shares, [n], which add up to 1.</param>
     /// <exception cref="ArgumentOutOfRangeException">The number of states or a rate is out of range.</exception>
-    /// <exception cref="ArgumentException">A state cannot be left for any of those before it.</exception>
+    /// <exception cref="ArgumentException">A state cannot reach any state with a lower index.</exception>
     public static void Stationary(ReadOnlySpan<double> rates, int n, Span<double> result)
     {
-        Check(rates, n);
-        Span<double> left = stackalloc double[n * n];
-        rates[..(n * n)].CopyTo(left);
+        Validate(rates, n);
+        Span<double> reduced = stackalloc double[n * n];
+        rates[..(n * n)].CopyTo(reduced);
         for (var state = n - 1; state > 0; state--)
         {
-            var away = 0.0;
+            var exitRate = 0.0;
             for (var column = 0; column < state; column++)
             {
-                away += left[state * n + column];
+                exitRate += reduced[state * n + column];
             }
 
-            if (away <= 0)
+            if (exitRate <= 0)
             {
-                throw new ArgumentException($"state {state} is never left for a state before it", nameof(rates));
+                throw new ArgumentException($"state {state} cannot reach any state with a lower index", nameof(rates));
             }
 
             for (var row = 0; row < state; row++)
             {
-                left[row * n + state] /= away;
+                reduced[row * n + state] /= exitRate;
                 for (var column = 0; column < state; column++)
                 {
-                    left[row * n + column] += left[row * n + state] * left[state * n + column];
+                    reduced[row * n + column] += reduced[row * n + state] * reduced[state * n + column];
                 }
             }
         }
@@ -116,7 +121,7 @@ public static class Generator
             result[state] = 0;
             for (var row = 0; row < state; row++)
             {
-                result[state] += result[row] * left[row * n + state];
+                result[state] += result[row] * reduced[row * n + state];
             }
 
             sum += result[state];
@@ -128,7 +133,7 @@ public static class Generator
         }
     }
 
-    private static void Check(ReadOnlySpan<double> rates, int n)
+    private static void Validate(ReadOnlySpan<double> rates, int n)
     {
         ArgumentOutOfRangeException.ThrowIfLessThan(n, 1);
         ArgumentOutOfRangeException.ThrowIfGreaterThan(n, StatesMax);
@@ -141,24 +146,24 @@ public static class Generator
         }
     }
 
-    private static double Fastest(ReadOnlySpan<double> rates, int n)
+    private static double MaxExitRate(ReadOnlySpan<double> rates, int n)
     {
-        var fastest = 0.0;
+        var maxRate = 0.0;
         for (var row = 0; row < n; row++)
         {
-            var away = 0.0;
+            var exitRate = 0.0;
             for (var column = 0; column < n; column++)
             {
-                away += row == column ? 0 : rates[row * n + column];
+                exitRate += row == column ? 0 : rates[row * n + column];
             }
 
-            fastest = Math.Max(fastest, away);
+            maxRate = Math.Max(maxRate, exitRate);
         }
 
-        return fastest;
+        return maxRate;
     }
 
-    private static void Identity(Span<double> matrix, int n)
+    private static void SetIdentity(Span<double> matrix, int n)
     {
         matrix.Clear();
         for (var i = 0; i < n; i++)
@@ -167,7 +172,7 @@ public static class Generator
         }
     }
 
-    private static void Product(
+    private static void Multiply(
         ReadOnlySpan<double> a, ReadOnlySpan<double> b, int n, double scale, Span<double> result)
     {
         for (var row = 0; row < n; row++)

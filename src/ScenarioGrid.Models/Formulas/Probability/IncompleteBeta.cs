@@ -2,16 +2,16 @@ namespace ScenarioGrid.Models.Formulas.Probability;
 
 /// <summary>Regularised incomplete beta function I_x(a, b) and its inverse.</summary>
 /// <remarks>
-/// For whole a, I_x(a, b) is the chance of at least a successes in a + b - 1 trials of probability x. Relative error
-/// below 1e-13 for a, b from 0.5 to 1e5 where the value is above 1e-60. Continued fraction: DiDonato and Morris,
-/// "Algorithm 708", ACM TOMS 18 (1992), equation 9, by Lentz's method.
+/// For integer a, I_x(a, b) is the probability of at least a successes in a + b - 1 trials with success probability x.
+/// The relative error is below 1e-13 for a and b from 0.5 to 1e5, where the value is above 1e-60. The continued
+/// fraction is equation 9 of DiDonato and Morris, "Algorithm 708", ACM TOMS 18 (1992), evaluated by Lentz's method.
 /// </remarks>
 public static class IncompleteBeta
 {
-    /// <summary>I_x(a, b) for a, b &gt; 0 and x in [0, 1].</summary>
+    /// <summary>Returns I_x(a, b) for a, b &gt; 0 and x in [0, 1].</summary>
     public static double Lower(double a, double b, double x) => Lower(a, b, x, 1 - x);
 
-    /// <summary>I_x(a, b) with 1 - x given apart, for x so near 1 that the difference would lose digits.</summary>
+    /// <summary>Returns I_x(a, b), with 1 - x passed separately to keep precision when x is close to 1.</summary>
     public static double Lower(double a, double b, double x, double complement)
     {
         ArgumentOutOfRangeException.ThrowIfNegativeOrZero(a);
@@ -26,7 +26,9 @@ public static class IncompleteBeta
         return x < (a + 1) / (a + b + 2) ? Fraction(a, b, x, complement) : 1 - Fraction(b, a, complement, x);
     }
 
-    /// <summary>The x with I_x(a, b) = p, for p in [0, 1]; relative error below 1e-13 of x or of 1 - x.</summary>
+    /// <summary>
+    /// Returns the x with I_x(a, b) = p, for p in [0, 1]. The error is below 1e-13 relative to x or to 1 - x.
+    /// </summary>
     public static double Inverse(double a, double b, double p)
     {
         if (!(p >= 0 && p <= 1))
@@ -39,7 +41,7 @@ public static class IncompleteBeta
             return p;
         }
 
-        // Newton's step where it stays inside the bracket, else halving; the derivative is the beta density.
+        // Take a Newton step if it stays inside the bracket, and otherwise bisect. The derivative is the beta density.
         var (low, high) = (0.0, 1.0);
         var x = a / (a + b);
         while (true)
@@ -62,8 +64,9 @@ public static class IncompleteBeta
         }
     }
 
-    /// <summary>I_x(a, b) for x up to about the mean: then every part of the fraction is positive while n &lt;
-    /// b.</summary>
+    /// <summary>
+    /// Evaluates the continued fraction for x up to about the mean, where all its terms are positive while n &lt; b.
+    /// </summary>
     private static double Fraction(double a, double b, double x, double y)
     {
         const double Tiny = 1e-300;
@@ -74,10 +77,10 @@ public static class IncompleteBeta
         for (var n = 1; ; n++)
         {
             var even = a + 2 * n - 1;
-            var top = (a + n - 1) * (a + b + n - 1) * n * (b - n) * (x / even) * (x / even);
-            var bottom = n + n * (b - n) * x / even + (a + n) / (even + 2) * (slack + n * (1 + y));
-            d = 1 / NotZero(bottom + top * d, Tiny);
-            c = NotZero(bottom + top / c, Tiny);
+            var numerator = (a + n - 1) * (a + b + n - 1) * n * (b - n) * (x / even) * (x / even);
+            var denominator = n + n * (b - n) * x / even + (a + n) / (even + 2) * (slack + n * (1 + y));
+            d = 1 / NotZero(denominator + numerator * d, Tiny);
+            c = NotZero(denominator + numerator / c, Tiny);
             var change = c * d;
             h *= change;
             if (Math.Abs(change - 1) < 4e-16)

@@ -2,21 +2,22 @@ namespace ScenarioGrid.Models.Formulas.Probability;
 
 /// <summary>Regularised incomplete gamma functions P(a, x) and Q(a, x) = 1 - P(a, x).</summary>
 /// <remarks>
-/// For whole a, P(a, x) is the chance that a Poisson count of mean x is at least a. Relative error below 1e-13 for a
-/// from 0.5 to 1e5 where the value is above 1e-60. Series and continued fraction: Abramowitz and Stegun 6.5.29 and
-/// 6.5.31, the fraction by Lentz's method (Press and others, "Numerical Recipes", section 6.2).
+/// For integer a, P(a, x) is the probability that a Poisson count with mean x is at least a. The relative error is
+/// below 1e-13 for a from 0.5 to 1e5, where the value is above 1e-60. The series and the continued fraction are
+/// Abramowitz and Stegun 6.5.29 and 6.5.31. The fraction is evaluated by Lentz's method (Press and others, "Numerical
+/// Recipes", section 6.2).
 /// </remarks>
 public static class IncompleteGamma
 {
-    /// <summary>P(a, x) for a &gt; 0, x &gt;= 0.</summary>
+    /// <summary>Returns P(a, x) for a &gt; 0, x &gt;= 0.</summary>
     public static double Lower(double a, double x) =>
         UseSeries(a, x) ? Series(a, x) : 1 - LaneMath.Exp(LogFraction(a, x));
 
-    /// <summary>Q(a, x) for a &gt; 0, x &gt;= 0.</summary>
+    /// <summary>Returns Q(a, x) for a &gt; 0, x &gt;= 0.</summary>
     public static double Upper(double a, double x) =>
         UseSeries(a, x) ? 1 - Series(a, x) : LaneMath.Exp(LogFraction(a, x));
 
-    /// <summary>ln Q(a, x): also where Q itself underflows.</summary>
+    /// <summary>Returns ln Q(a, x), even where Q itself underflows.</summary>
     public static double LogUpper(double a, double x) =>
         UseSeries(a, x) ? LaneMath.Log1p(-Series(a, x)) : LogFraction(a, x);
 
@@ -53,10 +54,10 @@ public static class IncompleteGamma
         var h = d;
         for (var i = 1; ; i++)
         {
-            var top = -i * (i - a);
+            var numerator = -i * (i - a);
             b += 2;
-            d = NotZero(top * d + b, Tiny);
-            c = NotZero(b + top / c, Tiny);
+            d = NotZero(numerator * d + b, Tiny);
+            c = NotZero(b + numerator / c, Tiny);
             d = 1 / d;
             var change = d * c;
             h *= change;

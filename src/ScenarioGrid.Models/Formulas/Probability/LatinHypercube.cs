@@ -4,9 +4,10 @@ namespace ScenarioGrid.Models.Formulas.Probability;
 /// points.</summary>
 /// <remarks>
 /// <para>
-/// Nothing is stored. The slice of point i in dimension d is a permutation of 0..N-1 computed for i alone: a Feistel
-/// network of six rounds on the next power of four, walked until it lands below N (Black and Rogaway, "Ciphers with
-/// arbitrary finite domains", CT-RSA 2002), with Philox as the round function. Fewer than four steps on average.
+/// The points are not stored. The slice of point i in dimension d comes from a pseudo-random permutation of 0..N-1 that
+/// can be evaluated for a single i. The permutation is a six-round Feistel network on the next power of four, with
+/// Philox as the round function. It is applied repeatedly until the result is below N (cycle walking: Black and
+/// Rogaway, "Ciphers with arbitrary finite domains", CT-RSA 2002), which takes fewer than four steps on average.
 /// </para>
 /// <para>Source of the design: McKay, Beckman and Conover, Technometrics 21 (1979).</para>
 /// </remarks>
@@ -39,17 +40,17 @@ public sealed class LatinHypercube
     /// <summary>Number of dimensions.</summary>
     public int Dimensions { get; }
 
-    /// <summary>Coordinate of a point, in (0, 1), at a random place inside its slice.</summary>
+    /// <summary>Returns a coordinate of a point, in (0, 1), at a random position within its slice.</summary>
     public double Coordinate(long point, int dimension)
     {
         var slice = Slice(point, dimension);
         var words = Philox.Words(
             ((uint)point, (uint)(point >> 32), (uint)dimension, JitterDraws), (_key.K0, _key.K1));
-        // 32 bits inside a slice of at most 2^40 leave the sum exact enough to stay inside it.
+        // With a 32-bit offset and at most 2^40 slices, the sum is precise enough to stay within the slice.
         return Math.Min((slice + (words.W0 + 0.5) * 2.3283064365386963e-10) / Points, 1 - 1.1102230246251565e-16);
     }
 
-    /// <summary>Number of the slice of a point, from 0 to <see cref="Points"/> - 1.</summary>
+    /// <summary>Returns the index of a point's slice, from 0 to <see cref="Points"/> - 1.</summary>
     public long Slice(long point, int dimension)
     {
         ArgumentOutOfRangeException.ThrowIfNegative(point);

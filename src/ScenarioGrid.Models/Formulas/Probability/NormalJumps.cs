@@ -1,10 +1,10 @@
 namespace ScenarioGrid.Models.Formulas.Probability;
 
-/// <summary>Jumps whose logs are normal: their sum over a tick.</summary>
+/// <summary>Price jumps with normally distributed log sizes, and their sum over a tick.</summary>
 /// <remarks>
 /// <code>
 /// N ~ Poisson(mean),   J = N m + sqrt(N) d Z'
-/// s Z + J = N m + sqrt(s^2 + N d^2) Z                the diffusion of the tick and its jumps are one normal
+/// s Z + J = N m + sqrt(s^2 + N d^2) Z                given N, diffusion plus jumps is a single normal variate
 /// </code>
 /// <para>Source: R. C. Merton, "Option pricing when underlying stock returns are discontinuous", Journal of Financial
 /// Economics 3 (1976).</para>
@@ -13,8 +13,8 @@ namespace ScenarioGrid.Models.Formulas.Probability;
 /// <param name="Deviation">Standard deviation of the log of a jump.</param>
 public readonly record struct NormalJumps(double Mean, double Deviation)
 {
-    // Shared draws 8001 to 8005 are those of the markets and their regimes.
-    private const int SharedClock = 8006;
+    // The markets and their regimes use the shared random streams 8001 to 8005.
+    private const int SharedStream = 8006;
 
     /// <summary>Expected relative change of the price at a jump.</summary>
     public double Growth => LaneMath.Expm1(Mean + Deviation * Deviation / 2);
@@ -22,19 +22,26 @@ public readonly record struct NormalJumps(double Mean, double Deviation)
     /// <summary>Mean square of the log of a jump.</summary>
     public double Variance => Mean * Mean + Deviation * Deviation;
 
-    /// <summary>True when the count is 0 on all paths of the vector: u at most 1 - mean, which is below e^-mean by more
-    /// than rounding.</summary>
+    /// <summary>
+    /// Returns true if no path in the vector can have a jump. It tests u &lt;= 1 - mean - 1e-15, a bound that is below
+    /// e^-mean even after rounding.
+    /// </summary>
     public static bool AreNone(Vec mean, Vec uniform) => (uniform <= 1 - mean - 1e-15).All;
 
-    /// <summary>Number of jumps in a tick, at times that all markets share: where the mean is higher there are at least
-    /// as many.</summary>
+    /// <summary>
+    /// Draws the number of jumps in a tick from a random stream that all markets share. A market with a higher mean has
+    /// at least as many jumps.
+    /// </summary>
     public static Vec Together(in Tick tick, int i, Vec mean)
     {
-        var uniform = tick.SharedUniform(SharedClock, i);
+        var uniform = tick.SharedUniform(SharedStream, i);
         return AreNone(mean, uniform) ? 0 : Counts.Poisson(mean, uniform);
     }
 
-    /// <summary>Log-return of a tick with jumps, whose sizes have the correlation of the normal.</summary>
+    /// <summary>
+    /// Returns the log return of a tick with jumps. One normal variate drives both the diffusion and the jump sizes, so
+    /// they have the same correlation with other markets.
+    /// </summary>
     /// <param name="deviation">Standard deviation of the diffusion over the tick.</param>
     /// <param name="jumps">Number of jumps.</param>
     /// <param name="normal">Standard normal of the tick.</param>
@@ -50,8 +57,8 @@ public readonly record struct NormalJumps(double Mean, double Deviation)
         return jumps * Mean + Vec.Select(any, both, deviation) * normal;
     }
 
-    /// <summary>Sum of the logs of the jumps of a tick.</summary>
-    /// <param name="words">The random words: the first uniform decides the count, the second the sum.</param>
+    /// <summary>Draws the sum of the log jump sizes in a tick.</summary>
+    /// <param name="words">Random bits. The first uniform determines the count, and the second the sum.</param>
     /// <param name="count">Expected count, at least 0.</param>
     public Vec Sum(Words4 words, Vec count)
     {

@@ -1,38 +1,43 @@
 namespace ScenarioGrid.Models.Formulas.Probability;
 
-/// <summary>Runs of blocks that one proposer makes, when he proposes each with the same chance.</summary>
+/// <summary>
+/// Runs of consecutive blocks by one proposer, who is chosen for each slot independently with the same probability.
+/// </summary>
 /// <remarks>
 /// <code>
 /// the length of a run is geometric: at least k with probability share^k
 /// </code>
-/// <para>Source: Mackinga, Nadahalli and Wattenhofer (2022), section on multi-block extraction; own derivation for
-/// ticks of several slots.</para>
+/// <para>
+/// Source: Mackinga, Nadahalli and Wattenhofer (2022), section on multi-block extraction. The extension to ticks of
+/// several slots was derived for this project.
+/// </para>
 /// </remarks>
 public static class OwnRuns
 {
-    /// <summary>Whether a run of so many own blocks begins in a tick.</summary>
-    /// <param name="share">Chance that a slot is his.</param>
-    /// <param name="length">Blocks that are needed.</param>
-    /// <param name="slots">Slots of the tick.</param>
-    /// <param name="u">A uniform.</param>
-    /// <param name="passedOver">Slots of a run that was too short; they are passed over.</param>
-    public static Mask Begin(double share, Vec length, Vec slots, Vec u, ref Vec passedOver)
+    /// <summary>Returns the paths on which a run of at least the required length starts in this tick.</summary>
+    /// <param name="share">Probability that the proposer is chosen for a slot.</param>
+    /// <param name="length">Required number of consecutive blocks.</param>
+    /// <param name="slots">Number of slots in the tick.</param>
+    /// <param name="u">Uniform variate.</param>
+    /// <param name="slotsToSkip">Remaining slots of a run that was too short. No new run can start in them.</param>
+    public static Mask Begin(double share, Vec length, Vec slots, Vec u, ref Vec slotsToSkip)
     {
         if (share is <= 0 or >= 1)
         {
             return new Vec(share) >= 1;
         }
 
-        // At the later slots of a tick a run begins only where the slot before is another's.
+        // After the first slot of a tick, a run can only start if another proposer had the previous slot.
         var logShare = LaneMath.Log(share);
-        var free = slots - passedOver;
-        var isOver = free > 0;
-        var chance = LaneMath.Exp(length * logShare);
-        var none = (1 - chance) * LaneMath.Exp(Vec.Max(free - 1, 0) * LaneMath.Log1p(chance * (share - 1)));
-        var isLong = isOver & (u < 1 - none);
-        var rest = chance + (1 - chance) * Vec.Max(u - (1 - none), 0) / none;
+        var free = slots - slotsToSkip;
+        var canStart = free > 0;
+        var runProbability = LaneMath.Exp(length * logShare);
+        var noRun = (1 - runProbability)
+            * LaneMath.Exp(Vec.Max(free - 1, 0) * LaneMath.Log1p(runProbability * (share - 1)));
+        var isLong = canStart & (u < 1 - noRun);
+        var rest = runProbability + (1 - runProbability) * Vec.Max(u - (1 - noRun), 0) / noRun;
         var run = Vec.Floor(LaneMath.Log(rest) / logShare);
-        passedOver = Vec.Select(isOver, Vec.Where(!isLong, run), passedOver - slots);
+        slotsToSkip = Vec.Select(canStart, Vec.Where(!isLong, run), slotsToSkip - slots);
         return isLong;
     }
 }

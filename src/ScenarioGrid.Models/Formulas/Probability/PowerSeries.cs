@@ -2,17 +2,21 @@ using System.Runtime.CompilerServices;
 
 namespace ScenarioGrid.Models.Formulas.Probability;
 
-/// <summary>(1 + z)^a for small z and a fixed exponent: cheaper than a power where it is needed for every
-/// block.</summary>
+/// <summary>
+/// The binomial series for (1 + z)^a with small z and a fixed exponent. It is cheaper than a general power function,
+/// which matters when it is evaluated for every block.
+/// </summary>
 /// <remarks>
-/// <para>Binomial series with 16 terms. For |z| at most 1/8 and a from -2 to 0 the error is below 1e-13 relative: the
-/// first term left out is 17 * 8^-16 at most, and all later ones together add an eighth of it.</para>
+/// <para>
+/// The series has 16 terms. For |z| at most 1/8 and a from -2 to 0, the relative error is below 1e-13. The first
+/// omitted term is at most 17 * 8^-16, and all later terms together add an eighth of that.
+/// </para>
 /// </remarks>
 public static class PowerSeries
 {
     private const int Terms = 16;
 
-    /// <summary>Coefficients of the series, the constant one first.</summary>
+    /// <summary>Computes the coefficients of the series, starting with the constant term.</summary>
     /// <param name="exponent">The exponent a.</param>
     public static double[] Of(double exponent)
     {
@@ -26,19 +30,21 @@ public static class PowerSeries
         return coefficients;
     }
 
-    /// <summary>(1 + z)^a with the coefficients of <see cref="Of"/>; |z| at most 1/8. Pairs of terms shorten the chain
-    /// of operations.</summary>
+    /// <summary>
+    /// Evaluates (1 + z)^a for |z| at most 1/8, using the coefficients from <see cref="Of"/>. Estrin's scheme shortens
+    /// the chain of dependent operations.
+    /// </summary>
     [MethodImpl(MethodImplOptions.AggressiveInlining)]
     public static Vec At(double[] coefficients, Vec z)
     {
         var c = coefficients.AsSpan(0, Terms);
         Vec z2 = z * z, z4 = z2 * z2, z8 = z4 * z4;
-        var low = Vec.Fma(
-            Vec.Fma(Vec.Fma(c[7], z, c[6]), z2, Vec.Fma(c[5], z, c[4])), z4,
-            Vec.Fma(Vec.Fma(c[3], z, c[2]), z2, Vec.Fma(c[1], z, c[0])));
-        var high = Vec.Fma(
-            Vec.Fma(Vec.Fma(c[15], z, c[14]), z2, Vec.Fma(c[13], z, c[12])), z4,
-            Vec.Fma(Vec.Fma(c[11], z, c[10]), z2, Vec.Fma(c[9], z, c[8])));
+        var terms0To3 = Vec.Fma(Vec.Fma(c[3], z, c[2]), z2, Vec.Fma(c[1], z, c[0]));
+        var terms4To7 = Vec.Fma(Vec.Fma(c[7], z, c[6]), z2, Vec.Fma(c[5], z, c[4]));
+        var terms8To11 = Vec.Fma(Vec.Fma(c[11], z, c[10]), z2, Vec.Fma(c[9], z, c[8]));
+        var terms12To15 = Vec.Fma(Vec.Fma(c[15], z, c[14]), z2, Vec.Fma(c[13], z, c[12]));
+        var low = Vec.Fma(terms4To7, z4, terms0To3);
+        var high = Vec.Fma(terms12To15, z4, terms8To11);
         return Vec.Fma(high, z8, low);
     }
 }

@@ -3,13 +3,17 @@ namespace ScenarioGrid.Models.Formulas.Probability;
 /// <summary>Confidence bounds for an unknown probability after x successes in n trials.</summary>
 public static class Proportion
 {
-    /// <summary>Clopper-Pearson upper bound: at least <paramref name="confidence"/> of such bounds lie above the
-    /// truth.</summary>
-    /// <remarks>Source: Clopper and Pearson, Biometrika 26 (1934); as the beta quantile (confidence; x + 1, n -
-    /// x).</remarks>
+    /// <summary>
+    /// Returns the one-sided Clopper-Pearson upper bound. It is above the true probability in at least the share
+    /// <paramref name="confidence"/> of samples.
+    /// </summary>
+    /// <remarks>
+    /// Source: Clopper and Pearson, Biometrika 26 (1934). The bound is the quantile of Beta(x + 1, n - x) at the
+    /// confidence level.
+    /// </remarks>
     public static double UpperBound(long x, long n, double confidence)
     {
-        Check(x, n, confidence);
+        Validate(x, n, confidence);
         if (x == n)
         {
             return 1;
@@ -21,11 +25,13 @@ public static class Proportion
             : IncompleteBeta.Inverse(x + 1, n - x, confidence);
     }
 
-    /// <summary>Clopper-Pearson lower bound: at least <paramref name="confidence"/> of such bounds lie below the
-    /// truth.</summary>
+    /// <summary>
+    /// Returns the one-sided Clopper-Pearson lower bound. It is below the true probability in at least the share
+    /// <paramref name="confidence"/> of samples.
+    /// </summary>
     public static double LowerBound(long x, long n, double confidence) => 1 - UpperBound(n - x, n, confidence);
 
-    private static void Check(long x, long n, double confidence)
+    private static void Validate(long x, long n, double confidence)
     {
         ArgumentOutOfRangeException.ThrowIfNegativeOrZero(n);
         if (x < 0 || x > n)

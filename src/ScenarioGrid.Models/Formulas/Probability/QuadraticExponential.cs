@@ -2,11 +2,15 @@ using System.Runtime.CompilerServices;
 
 namespace ScenarioGrid.Models.Formulas.Probability;
 
-/// <summary>One step of a square-root variance and of the log-price that it drives, with the exact expected
-/// price.</summary>
+/// <summary>
+/// One step of Andersen's quadratic-exponential (QE) scheme for the Heston variance and log price, with the martingale
+/// correction that makes the expected price exact.
+/// </summary>
 /// <remarks>
-/// <para>dV = k (theta - V) dt + xi sqrt(V) dW, correlation rho with the price, over a step of D years, U uniform, Z
-/// standard normal, c the multiple of the volatility of the price:</para>
+/// <para>
+/// The variance follows dV = k (theta - V) dt + xi sqrt(V) dW and has the correlation rho with the price. The step is D
+/// years long, U is uniform, Z is standard normal, and c is a multiplier on the volatility of the price.
+/// </para>
 /// <code>
 /// e  = exp(-k D),  m = theta + (V - theta) e,  s2 = V xi^2 e (1-e)/k + theta xi^2 (1-e)^2/(2k),  psi = s2/m^2
 /// psi at most 1.5:  b2 = 2/psi - 1 + sqrt(2/psi) sqrt(2/psi - 1),  a = m/(1 + b2),  V' = a (b + Ninv(U))^2
@@ -16,80 +20,82 @@ namespace ScenarioGrid.Models.Formulas.Probability;
 ///      exp(A b2 a/(1 - 2 A a))/sqrt(1 - 2 A a)   or   q + beta (1-q)/(beta - A)
 /// x' = x + K0 + K1 V + K2 V' + sqrt(K3 V + K4 V') Z                so that E exp(x' - x) = 1
 /// </code>
-/// <para>Where A is so large that the expected price is infinite (rho above 0, k D above 10 and a large multiple) the
-/// result is not a number, and the cell fails.</para>
+/// <para>
+/// If A is so large that the expected price is infinite (rho above 0, k D above 10 and a large multiplier), the result
+/// is NaN and the simulation of the configuration fails.
+/// </para>
 /// <para>Source: L. Andersen, "Simple and efficient simulation of the Heston stochastic volatility model", Journal of
-/// Computational Finance 11 (2008), sections 3.2 and 4.3; the multiple is the same scheme for c^2 V, whose volatility
-/// of variance is c xi.</para>
+/// Computational Finance 11 (2008), sections 3.2 and 4.3. The multiplier applies the same scheme to c^2 V, whose
+/// volatility of variance is c xi.</para>
 /// </remarks>
 public readonly struct QuadraticExponential
 {
-    /// <summary>Where the squared normal gives way to the exponential.</summary>
-    private const double Switch = 1.5;
+    /// <summary>Value of psi at which the scheme switches from the quadratic to the exponential branch.</summary>
+    private const double CriticalPsi = 1.5;
 
-    private readonly double _keep, _mean, _spread, _floor, _slope, _drift, _pull, _noise;
+    private readonly double _decay, _mean, _spread, _floor, _slope, _drift, _pull, _noise;
 
-    /// <summary>A step of the given length.</summary>
-    /// <param name="years">Length, above 0.</param>
-    /// <param name="reversion">k, per year, above 0.</param>
-    /// <param name="mean">theta, variance per year, above 0.</param>
-    /// <param name="volatility">xi, above 0.</param>
-    /// <param name="correlation">rho, in [-1, 1].</param>
+    /// <summary>Precomputes the coefficients for a step of the given length.</summary>
+    /// <param name="years">Length of the step, above 0.</param>
+    /// <param name="reversion">Speed of mean reversion k, per year; above 0.</param>
+    /// <param name="mean">Long-run variance theta, per year; above 0.</param>
+    /// <param name="volatility">Volatility of the variance xi, above 0.</param>
+    /// <param name="correlation">Correlation rho, in [-1, 1].</param>
     public QuadraticExponential(double years, double reversion, double mean, double volatility, double correlation)
     {
-        var gone = -LaneMath.Expm1(-reversion * years);
-        var (keep, variance) = (1 - gone, volatility * volatility);
-        (_keep, _mean) = (keep, mean * gone);
-        _spread = variance * keep * gone / reversion;
-        _floor = mean * variance * gone * gone / (2 * reversion);
+        var reverted = -LaneMath.Expm1(-reversion * years);
+        var (decay, variance) = (1 - reverted, volatility * volatility);
+        (_decay, _mean) = (decay, mean * reverted);
+        _spread = variance * decay * reverted / reversion;
+        _floor = mean * variance * reverted * reverted / (2 * reversion);
         _slope = correlation / volatility;
         _drift = years * reversion * correlation / (2 * volatility);
         _pull = years / 4;
         _noise = years * (1 - correlation * correlation) / 2;
     }
 
-    /// <summary>The change of the log-price.</summary>
-    /// <param name="variance">V, at least 0; becomes V'.</param>
-    /// <param name="uniform">U, in (0, 1).</param>
-    /// <param name="multiple">c, at least 0.</param>
-    /// <param name="normal">Z.</param>
-    /// <param name="spread">Variance of the jumps of the tick, which Z moves too.</param>
+    /// <summary>Advances the variance by one step and returns the change of the log price.</summary>
+    /// <param name="variance">Variance V, at least 0. It is replaced by V'.</param>
+    /// <param name="uniform">Uniform variate U, in (0, 1).</param>
+    /// <param name="multiple">Volatility multiplier c, at least 0.</param>
+    /// <param name="normal">Standard normal variate Z.</param>
+    /// <param name="jumpVariance">Variance of the tick's jumps, which Z also drives.</param>
     [MethodImpl(MethodImplOptions.AggressiveInlining)]
-    public Vec Move(ref Vec variance, Vec uniform, Vec multiple, Vec normal, Vec spread = default)
+    public Vec Move(ref Vec variance, Vec uniform, Vec multiple, Vec normal, Vec jumpVariance = default)
     {
         var v = variance;
-        var clock = multiple * multiple;
-        var k2 = multiple * (_drift + _slope) - clock * _pull;
-        var k3 = clock * _noise;
-        var m = _mean + _keep * v;
+        var varianceMultiple = multiple * multiple;
+        var k2 = multiple * (_drift + _slope) - varianceMultiple * _pull;
+        var k3 = varianceMultiple * _noise;
+        var m = _mean + _decay * v;
         var psi = (_spread * v + _floor) / (m * m);
         var next = Draw(m, psi, uniform, k2 + 0.5 * k3, out var logMoment);
         variance = next;
-        return k2 * next - logMoment - 0.5 * k3 * v + Vec.Sqrt(k3 * (v + next) + spread) * normal;
+        return k2 * next - logMoment - 0.5 * k3 * v + Vec.Sqrt(k3 * (v + next) + jumpVariance) * normal;
     }
 
-    /// <summary>V', and the log of its moment generating function at a.</summary>
+    /// <summary>Draws V' and computes the log of its moment generating function at a.</summary>
     [MethodImpl(MethodImplOptions.AggressiveInlining)]
     private static Vec Draw(Vec m, Vec psi, Vec uniform, Vec a, out Vec logMoment)
     {
-        var isLow = psi <= Switch;
-        if (isLow.All)
+        var isQuadratic = psi <= CriticalPsi;
+        if (isQuadratic.All)
         {
-            return Low(m, psi, uniform, a, out logMoment);
+            return DrawQuadratic(m, psi, uniform, a, out logMoment);
         }
 
-        var high = High(m, psi, uniform, a, out logMoment);
-        if (isLow.None)
+        var high = DrawExponential(m, psi, uniform, a, out logMoment);
+        if (isQuadratic.None)
         {
             return high;
         }
 
-        var low = Low(m, Vec.Min(psi, Switch), uniform, a, out var logLow);
-        logMoment = Vec.Select(isLow, logLow, logMoment);
-        return Vec.Select(isLow, low, high);
+        var low = DrawQuadratic(m, Vec.Min(psi, CriticalPsi), uniform, a, out var logLow);
+        logMoment = Vec.Select(isQuadratic, logLow, logMoment);
+        return Vec.Select(isQuadratic, low, high);
     }
 
-    private static Vec Low(Vec m, Vec psi, Vec uniform, Vec a, out Vec logMoment)
+    private static Vec DrawQuadratic(Vec m, Vec psi, Vec uniform, Vec a, out Vec logMoment)
     {
         var two = 2 / psi;
         var b2 = two - 1 + Vec.Sqrt(two) * Vec.Sqrt(two - 1);
@@ -100,12 +106,12 @@ public readonly struct QuadraticExponential
         return scale * root * root;
     }
 
-    private static Vec High(Vec m, Vec psi, Vec uniform, Vec a, out Vec logMoment)
+    private static Vec DrawExponential(Vec m, Vec psi, Vec uniform, Vec a, out Vec logMoment)
     {
-        var zero = (psi - 1) / (psi + 1);
-        var some = 1 - zero;
-        var beta = some / m;
-        logMoment = LaneMath.Log(zero + beta * some / Vec.Select(a < beta, beta - a, double.NaN));
-        return Vec.Where(uniform > zero, LaneMath.Log(some / (1 - uniform)) / beta);
+        var pZero = (psi - 1) / (psi + 1);
+        var pPositive = 1 - pZero;
+        var beta = pPositive / m;
+        logMoment = LaneMath.Log(pZero + beta * pPositive / Vec.Select(a < beta, beta - a, double.NaN));
+        return Vec.Where(uniform > pZero, LaneMath.Log(pPositive / (1 - uniform)) / beta);
     }
 }

@@ -3,18 +3,20 @@ using System.Numerics;
 
 namespace ScenarioGrid.Models.Formulas.Probability;
 
-/// <summary>Sobol's sequence with Joe and Kuo's direction numbers, scrambled by a seed: evenly spread points in many
-/// dimensions.</summary>
+/// <summary>
+/// The Sobol low-discrepancy sequence with Joe and Kuo's direction numbers and optional seeded scrambling.
+/// </summary>
 /// <remarks>
 /// <para>
-/// Point i is computed for i alone: bit k of the Gray code of i selects direction number k, and the selected numbers
-/// are added without carry. Of any 2^k points from a multiple of 2^k on, every interval of length 2^-k holds exactly
-/// one, in each dimension, with and without scrambling. Take a power of two as the number of points.
+/// Each point is computed independently. Bit k of the Gray code of i selects direction number k, and the selected
+/// numbers are combined by XOR. Take any 2^k consecutive points that start at a multiple of 2^k. In each dimension,
+/// every interval of length 2^-k contains exactly one of them, with or without scrambling. The number of points should
+/// therefore be a power of two.
 /// </para>
 /// <para>
-/// Scrambling is Owen's nested uniform one by hashing: reverse the bits, apply a hash in which each bit depends on
-/// lower ones only, reverse again (Laine and Karras, EGSR 2011; constants of Burley, "Practical hash-based Owen
-/// scrambling", JCGT 9(4), 2020). The seed of each dimension is drawn by Philox.
+/// Scrambling is hash-based Owen (nested uniform) scrambling: reverse the bits, apply a hash in which each bit depends
+/// only on lower bits, and reverse again (Laine and Karras, EGSR 2011; constants from Burley, "Practical hash-based
+/// Owen scrambling", JCGT 9(4), 2020). The seed of each dimension is drawn with Philox.
 /// </para>
 /// <para>
 /// Direction numbers: S. Joe and F. Y. Kuo, "Constructing Sobol sequences with better two-dimensional projections",
@@ -32,7 +34,9 @@ public sealed class SobolSequence
 
     private const int Bits = 32;
 
-    /// <summary>Dimensions from the second on: the inner coefficients a of the polynomial, then m_1 to m_s.</summary>
+    /// <summary>
+    /// One row per dimension, from the second: the inner coefficients a of the primitive polynomial, then m_1 to m_s.
+    /// </summary>
     private static readonly uint[][] JoeKuo =
     [
         [0, 1], [1, 1, 3], [1, 1, 3, 1], [2, 1, 1, 1], [1, 1, 1, 3, 3], [4, 1, 3, 5, 13], [2, 1, 1, 5, 5, 17],
@@ -55,7 +59,9 @@ public sealed class SobolSequence
     private readonly uint[]? _seeds;
 
     /// <param name="dimensions">Number of dimensions, 1 to 48.</param>
-    /// <param name="seed">Seed of the scrambling; null for the plain sequence, whose first point is the origin.</param>
+    /// <param name="seed">
+    /// Seed of the scrambling, or null for the unscrambled sequence, which starts at the origin.
+    /// </param>
     public SobolSequence(int dimensions, ulong? seed)
     {
         ArgumentOutOfRangeException.ThrowIfLessThan(dimensions, 1);
@@ -72,12 +78,14 @@ public sealed class SobolSequence
     /// <summary>Number of dimensions.</summary>
     public int Dimensions => _directions.Length;
 
-    /// <summary>Coordinate of a point, in (0, 1): the middle of its interval of length 2^-32.</summary>
-    /// <param name="point">Number of the point, 0 to 2^32 - 1.</param>
-    /// <param name="dimension">Dimension, from 0.</param>
+    /// <summary>
+    /// Returns a coordinate of a point, in (0, 1). It is the midpoint of an interval of length 2^-32.
+    /// </summary>
+    /// <param name="point">Index of the point, from 0 to 2^32 - 1.</param>
+    /// <param name="dimension">Zero-based index of the dimension.</param>
     public double Coordinate(long point, int dimension) => (Word(point, dimension) + 0.5) * 2.3283064365386963e-10;
 
-    /// <summary>Coordinate of a point in units of 2^-32.</summary>
+    /// <summary>Returns a coordinate of a point in units of 2^-32.</summary>
     /// <inheritdoc cref="Coordinate"/>
     public uint Word(long point, int dimension)
     {
@@ -93,7 +101,9 @@ public sealed class SobolSequence
         return _seeds is null ? word : Scramble(word, _seeds[dimension]);
     }
 
-    /// <summary>Direction numbers v_1 to v_32 by the recurrence of the dimension's primitive polynomial.</summary>
+    /// <summary>
+    /// Computes the direction numbers v_1 to v_32 by the recurrence of the dimension's primitive polynomial.
+    /// </summary>
     internal static uint[] Directions(int dimension)
     {
         var directions = new uint[Bits];

@@ -1,11 +1,15 @@
 namespace ScenarioGrid.Models.Formulas.Probability;
 
-/// <summary>Sorts rows of votes path by path with the same comparisons whatever they are.</summary>
-/// <remarks>Batcher's merge exchange, Knuth, The Art of Computer Programming 3, 5.2.2, algorithm M: 191 comparisons for
-/// 32 rows.</remarks>
+/// <summary>A sorting network, which sorts rows of values on every path with a fixed sequence of comparisons.</summary>
+/// <remarks>
+/// Source: Batcher's merge exchange, in Knuth, The Art of Computer Programming 3, 5.2.2, algorithm M. It needs 191
+/// comparisons for 32 rows.
+/// </remarks>
 public static class SortingNetwork
 {
-    /// <summary>The comparisons for a number of rows: pairs of a lower and a higher row, one after the other.</summary>
+    /// <summary>
+    /// Returns the comparisons for a number of rows, as a flat list of pairs of a lower and a higher row index.
+    /// </summary>
     /// <param name="rows">Rows to sort, at least 1.</param>
     public static int[] Of(int rows)
     {
@@ -42,9 +46,9 @@ public static class SortingNetwork
         return [.. pairs];
     }
 
-    /// <summary>Brings the rows into rising order on every path.</summary>
+    /// <summary>Sorts the rows in ascending order on every path.</summary>
     /// <param name="rows">The rows.</param>
-    /// <param name="comparisons">What <see cref="Of"/> gives for their number.</param>
+    /// <param name="comparisons">The result of <see cref="Of"/> for this number of rows.</param>
     public static void Sort(Span<Vec> rows, ReadOnlySpan<int> comparisons)
     {
         for (var k = 0; k + 1 < comparisons.Length; k += 2)

@@ -1,7 +1,8 @@
 namespace ScenarioGrid.Models.Formulas.Probability;
 
-/// <summary>Gamma-function ratios in a form that does not cancel: Stirling's formula with its error, and
-/// deviances.</summary>
+/// <summary>
+/// Ratios of gamma functions, computed without cancellation from the error of Stirling's formula and from deviances.
+/// </summary>
 /// <remarks>
 /// Source: Loader, "Fast and accurate computation of binomial probabilities" (2000). A binomial or Poisson term is
 /// exp(Stirling errors - deviances) over a square root, and every part is small where the term is large.
@@ -10,7 +11,9 @@ public static class Stirling
 {
     private const double TwoPi = 6.283185307179586;
 
-    /// <summary>ln Gamma(x + 1) - [(x + 1/2) ln x - x + ln(2 pi)/2] for x &gt; 0; absolute error below 3e-15.</summary>
+    /// <summary>
+    /// Returns ln Gamma(x + 1) - [(x + 1/2) ln x - x + ln(2 pi)/2] for x &gt; 0, with an absolute error below 3e-15.
+    /// </summary>
     public static double Error(double x)
     {
         var shifts = 0.0;
@@ -27,7 +30,10 @@ public static class Stirling
         return shifts + series / x;
     }
 
-    /// <summary>x ln(x/mean) + mean - x for x &gt;= 0 and mean &gt; 0: never negative, 0 at the mean.</summary>
+    /// <summary>
+    /// Returns x ln(x/mean) + mean - x for x &gt;= 0 and mean &gt; 0. The result is never negative, and is 0 at the
+    /// mean.
+    /// </summary>
     public static double Deviance(double x, double mean)
     {
         if (x == 0)
@@ -59,16 +65,20 @@ public static class Stirling
         }
     }
 
-    /// <summary>ln of mean^k e^-mean / Gamma(k + 1) for real k &gt;= 0, mean &gt; 0: a Poisson probability.</summary>
+    /// <summary>
+    /// Returns the log of the Poisson probability mean^k e^-mean / Gamma(k + 1), for real k &gt;= 0 and mean &gt; 0.
+    /// </summary>
     public static double LogPoissonTerm(double k, double mean) =>
         k == 0 ? -mean : -Error(k) - Deviance(k, mean) - 0.5 * LaneMath.Log(TwoPi * k);
 
-    /// <summary>ln of Gamma(a + b + 1) / (Gamma(a + 1) Gamma(b + 1)) x^a y^b, where y = 1 - x: a binomial
-    /// probability.</summary>
+    /// <summary>
+    /// Returns the log of the binomial probability Gamma(a + b + 1) / (Gamma(a + 1) Gamma(b + 1)) x^a y^b, where y = 1
+    /// - x.
+    /// </summary>
     /// <param name="a">Successes, real, at least 0.</param>
     /// <param name="b">Failures, real, at least 0.</param>
     /// <param name="x">Probability of success, in (0, 1).</param>
-    /// <param name="y">1 - x, given apart so that neither need lose digits.</param>
+    /// <param name="y">1 - x, passed separately so that both keep full precision.</param>
     public static double LogBinomialTerm(double a, double b, double x, double y)
     {
         if (a == 0)

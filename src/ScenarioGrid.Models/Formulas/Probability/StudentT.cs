@@ -1,10 +1,12 @@
 namespace ScenarioGrid.Models.Formulas.Probability;
 
 /// <summary>Student's t distribution with real degrees of freedom.</summary>
-/// <remarks>Through the incomplete beta function: Abramowitz and Stegun 26.7.1; relative error below 1e-12.</remarks>
+/// <remarks>
+/// Computed from the incomplete beta function (Abramowitz and Stegun 26.7.1). The relative error is below 1e-12.
+/// </remarks>
 public static class StudentT
 {
-    /// <summary>P(T &lt;= t).</summary>
+    /// <summary>Returns P(T &lt;= t).</summary>
     public static double Cdf(double t, double degrees)
     {
         var square = t * t;
@@ -13,7 +15,7 @@ public static class StudentT
         return t > 0 ? 1 - tail : tail;
     }
 
-    /// <summary>The t with P(T &lt;= t) = p, for p in (0, 1).</summary>
+    /// <summary>Returns the t with P(T &lt;= t) = p, for p in (0, 1).</summary>
     public static double Quantile(double p, double degrees)
     {
         if (!(p > 0 && p < 1))
@@ -21,7 +23,7 @@ public static class StudentT
             throw new ArgumentOutOfRangeException(nameof(p), p, "must be above 0 and below 1");
         }
 
-        // In the centre the share of the square is small and solved for, in the tails its complement.
+        // Solve for the smaller quantity: t^2 / (degrees + t^2) in the centre, and its complement in the tails.
         var smaller = Math.Min(p, 1 - p);
         double t;
         if (smaller > 0.25)

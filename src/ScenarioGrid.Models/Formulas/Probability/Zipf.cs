@@ -1,6 +1,6 @@
 namespace ScenarioGrid.Models.Formulas.Probability;
 
-/// <summary>Shares that fall with the rank by a power: a few are large, many are small.</summary>
+/// <summary>Zipf's law: shares that fall as a power of the rank, so that a few are large and many are small.</summary>
 /// <remarks>
 /// <code>
 /// share(k) = k^-s / (1 + 2^-s + ... + n^-s),     k = 1 ... n
@@ -9,9 +9,9 @@ namespace ScenarioGrid.Models.Formulas.Probability;
 /// </remarks>
 public static class Zipf
 {
-    /// <summary>Shares of the ranks, largest first; their sum is 1.</summary>
-    /// <param name="count">How many, at least 1.</param>
-    /// <param name="exponent">The power s, at least 0; 0 gives equal shares.</param>
+    /// <summary>Returns the share of each rank, largest first. The shares add up to 1.</summary>
+    /// <param name="count">Number of ranks, at least 1.</param>
+    /// <param name="exponent">The exponent s, at least 0. An exponent of 0 gives equal shares.</param>
     /// <exception cref="ArgumentOutOfRangeException">An argument is outside its range.</exception>
     public static double[] Shares(int count, double exponent)
     {

@@ -1,36 +1,45 @@
 namespace ScenarioGrid.Models.Formulas.Queueing;
 
-/// <summary>Quantiles of a time known by its mean and variance, as those of a gamma distribution.</summary>
+/// <summary>
+/// A gamma approximation of a duration with known mean and variance, using the Wilson-Hilferty transformation.
+/// </summary>
 /// <remarks>
 /// <code>
 /// k = mean^2/variance,   quantile = mean (1 - 1/(9k) + z/(3 sqrt k))^3,   z the normal quantile
 /// </code>
-/// <para>Services in a row are exactly gamma. For k = 1, exponential, the 99 % quantile is 0.2 % too high and the
-/// median 1.3 %. Below k = 0.15 the curve is used at k = 0.15. Source: Wilson and Hilferty, "The distribution of
-/// chi-square" (1931).</para>
+/// <para>
+/// A sum of identical exponential service times is exactly gamma distributed. For k = 1 (exponential), the
+/// approximation overstates the 99th percentile by 0.2 % and the median by 1.3 %. Shapes below 0.15 are raised to 0.15.
+/// Source: Wilson and Hilferty, "The distribution of chi-square" (1931).
+/// </para>
 /// </remarks>
 public static class GammaTime
 {
-    /// <summary>Least shape at which the cube is still near the quantile.</summary>
-    private const double ShapeLeast = 0.15;
+    /// <summary>Smallest shape for which the approximation is still close to the true quantile.</summary>
+    private const double MinShape = 0.15;
 
-    /// <summary>Time at a normal quantile; 0 where the mean is.</summary>
-    /// <param name="mean">Seconds, at least 0.</param>
-    /// <param name="variance">Square seconds, at least 0.</param>
+    /// <summary>
+    /// Returns the quantile of the duration that corresponds to a normal quantile, or 0 if the mean is 0.
+    /// </summary>
+    /// <param name="mean">Mean in seconds, at least 0.</param>
+    /// <param name="variance">Variance in seconds squared, at least 0.</param>
     /// <param name="z">Normal quantile of the probability.</param>
     public static Vec Quantile(Vec mean, Vec variance, Vec z)
     {
         var spread = Vec.Max(variance, 1e-300);
-        var shape = Vec.Clamp(mean * mean / spread, ShapeLeast, 1e12);
+        var shape = Vec.Clamp(mean * mean / spread, MinShape, 1e12);
         var root = 1 - 1 / (9 * shape) + z / (3 * Vec.Sqrt(shape));
         var scale = Vec.Max(mean, 0);
         return Vec.Where(root > 0, scale * root * root * root);
     }
 
-    /// <summary>Chance to take longer than <paramref name="seconds"/>: the inverse of the quantile.</summary>
+    /// <summary>
+    /// Returns the probability that the duration exceeds <paramref name="seconds"/>, by inverting
+    /// <see cref="Quantile"/>.
+    /// </summary>
     public static Vec Tail(Vec mean, Vec variance, Vec seconds)
     {
-        var shape = Vec.Clamp(mean * mean / Vec.Max(variance, 1e-300), ShapeLeast, 1e12);
+        var shape = Vec.Clamp(mean * mean / Vec.Max(variance, 1e-300), MinShape, 1e12);
         var ratio = Vec.Clamp(seconds / Vec.Max(mean, 1e-300), 1e-300, 1e12);
         var root = LaneMath.Pow(ratio, 1.0 / 3);
         var z = (root - 1 + 1 / (9 * shape)) * 3 * Vec.Sqrt(shape);

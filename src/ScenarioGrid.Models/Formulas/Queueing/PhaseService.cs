@@ -1,16 +1,23 @@
 namespace ScenarioGrid.Models.Formulas.Queueing;
 
-/// <summary>A service time made of exponential phases, whose number is one of two: any mean, any variation.</summary>
+/// <summary>
+/// A service time distribution that mixes two Erlang distributions with the same phase rate, to match a given mean and
+/// coefficient of variation.
+/// </summary>
 /// <remarks>
-/// <para>N phases of rate E N each have mean 1 and squared variation (Var N + E N)/(E N)^2. Up to 1 the number is k - 1
-/// or k, else 1 or many:</para>
+/// <para>
+/// A random number N of exponential phases, each with the rate E N, has mean 1 and a squared coefficient of variation
+/// c^2 = (Var N + E N)/(E N)^2. For c^2 up to 1, N is k - 1 or k. Otherwise, N is 1 or 1 + x.
+/// </para>
 /// <code>
 /// c^2 in [1/k, 1/(k - 1)]:  P(k - 1) = (k c^2 - sqrt(k (1 + c^2) - k^2 c^2))/(1 + c^2)
 /// c^2 above 1:              P(1 + x) = (b - sqrt(b^2 - 4 C (C - 2)))/(2 C x),
 ///                           C = c^2 + 1,  x = ceil(4 C),  b = x + 3 - 2 C
 /// </code>
-/// <para>Source: Tijms, "A first course in stochastic models" (2003), appendix B; the second line by own
-/// derivation.</para>
+/// <para>
+/// Source: Tijms, "A first course in stochastic models" (2003), appendix B. The case of c^2 above 1 was derived for
+/// this project.
+/// </para>
 /// </remarks>
 public readonly struct PhaseService
 {
@@ -43,9 +50,9 @@ public readonly struct PhaseService
     /// <summary>The larger number of phases.</summary>
     public double More { get; }
 
-    /// <summary>Chance of the larger number.</summary>
+    /// <summary>Probability of the larger number of phases.</summary>
     public double ChanceOfMore { get; }
 
-    /// <summary>Mean number of phases: how many times faster than the service each of them is.</summary>
+    /// <summary>Mean number of phases, which is also the ratio of the phase rate to the service rate.</summary>
     public double Mean { get; }
 }

@@ -5,11 +5,11 @@ namespace ScenarioGrid.Models.Tests.Formulas.Pricing;
 public class AmongTests
 {
     [Fact]
-    public void A_total_is_added_in_order() =>
+    public void Values_are_summed_in_list_order() =>
         Assert.Equal((0, 1), (Among.Total([1, 1e20, -1e20])[0], Among.Total([1e20, -1e20, 1])[0]));
 
     [Fact]
-    public void The_largest_is_the_first_of_equals_and_above_0()
+    public void The_first_largest_positive_value_is_selected()
     {
         Assert.Equal((1, -1), (IndexOf(2, 3, 3, 1), IndexOf(0, -2, double.NaN)));
 

@@ -6,13 +6,13 @@ namespace ScenarioGrid.Models.Tests.Formulas.Pricing;
 
 public class BidsTests
 {
-    // C20.
+    // Reference case C20.
     [Fact]
-    public void A_share_of_free_lots_tells_the_bidders() =>
+    public void The_share_of_zero_bid_auctions_implies_the_number_of_bidders() =>
         ReferenceCases.Check("C20", SoleBidder.Bidders(0.36), SoleBidder.Bidders(0.01));
 
     [Fact]
-    public void The_second_lowest_margin_is_that_of_the_sum_over_bidders() =>
+    public void The_second_lowest_margin_matches_a_direct_sum_over_bidder_counts() =>
         Gen.Double[0.02, 30].Sample(bidders =>
         {
             var (term, sum, all) = (Math.Exp(-bidders), 0.0, 0.0);
@@ -32,9 +32,11 @@ public class BidsTests
         Assert.Equal(0.8413447460685429, Included(50 * Math.E, 50, 1.0), 1e-14);
     }
 
-    /// <summary>Normal distribution: 84.13 % one deviation above, 2.28 % two below.</summary>
+    /// <summary>
+    /// The normal distribution function is 84.13 % at one standard deviation above the mean and 2.28 % at two below.
+    /// </summary>
     [Fact]
-    public void A_bid_is_included_by_how_far_it_is_above_the_price()
+    public void The_inclusion_probability_is_normal_in_the_log_of_bid_over_price()
     {
         Assert.Equal(0.5, Bids.Included(3 - 3, 0.7)[0], 1e-15);
         Assert.Equal(0.8413447460685429, Bids.Included(3.7 - 3, 0.7)[0], 1e-12);
@@ -42,7 +44,7 @@ public class BidsTests
     }
 
     [Fact]
-    public void Elasticity_is_the_relative_slope_of_the_share_that_gets_in() =>
+    public void Elasticity_is_the_relative_slope_of_the_included_share() =>
         Gen.Select(Gen.Double[0.2, 5], Gen.Double[0.3, 2]).Sample((bid, spread) =>
         {
             const double Step = 1e-5;
@@ -52,7 +54,7 @@ public class BidsTests
         });
 
     [Fact]
-    public void Nobody_left_but_one_when_bidders_are_few() =>
+    public void The_sole_bidder_share_is_1_when_bidders_are_rare() =>
         Assert.Equal(1, SoleBidder.Share(Vec.Zero)[0]);
 
     private static double Included(double bid, double price, double spread) =>

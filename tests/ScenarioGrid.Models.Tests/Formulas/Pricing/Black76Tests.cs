@@ -2,11 +2,13 @@ using ScenarioGrid.Models.Formulas.Pricing;
 
 namespace ScenarioGrid.Models.Tests.Formulas.Pricing;
 
-/// <summary>Options on stocks are options on their forward: spot exp((rate - dividend) T), discounted.</summary>
+/// <summary>A stock option is priced as a discounted option on its forward, spot exp((rate - dividend) T).</summary>
 public class Black76Tests
 {
-    /// <summary>E. G. Haug, "The Complete Guide to Option Pricing Formulas" (2007), by QuantLib's tests; further digits
-    /// by independent evaluation.</summary>
+    /// <summary>
+    /// The values are from E. G. Haug, "The Complete Guide to Option Pricing Formulas" (2007), as used in QuantLib's
+    /// tests. Further digits were computed independently.
+    /// </summary>
     [Theory]
     [InlineData(1, 60, 65, 0.08, 0, 0.25, 0.30, 2.1333684449162)]
     [InlineData(-1, 100, 95, 0.10, 0.05, 0.5, 0.20, 2.464787646755821)]
@@ -16,7 +18,7 @@ public class Black76Tests
     [InlineData(1, 100, 100, 0.05, 0, 1, 0.20, 10.450583572185567)]
     [InlineData(1, 42, 40, 0.10, 0, 0.5, 0.20, 4.7594223928715)]
     [InlineData(-1, 42, 40, 0.10, 0, 0.5, 0.20, 0.80859937290009)]
-    public void Prices_are_the_published_ones(
+    public void Prices_match_the_published_values(
         double sign, double spot, double strike, double rate, double dividend, double years, double volatility,
         double expected)
     {
@@ -24,17 +26,17 @@ public class Black76Tests
         Assert.Equal(expected, Math.Exp(-rate * years) * Price(sign, forward, strike, volatility, years), 1e-12 * spot);
     }
 
-    /// <summary>Far from the money and just before the end: independent evaluation with 36 digits.</summary>
+    /// <summary>The expected values were computed independently with 36 digits.</summary>
     [Theory]
     [InlineData(100, 200, 7.0 / 365, 0.5, 6.57662905529009e-24, 1e-11)]
     [InlineData(100, 100, 1 / 31_536_000.0, 0.8, 0.0056832498478089, 1e-11)]
     [InlineData(100, 400, 10, 3, 99.9995838484536, 1e-13)]
-    public void Far_and_near_are_as_exact(
+    public void Prices_stay_accurate_far_from_the_money_and_near_expiry(
         double forward, double strike, double years, double volatility, double expected, double relative) =>
         Assert.Equal(expected, Price(1, forward, strike, volatility, years), relative * expected);
 
     [Fact]
-    public void Calls_less_puts_are_forward_less_strike() =>
+    public void Prices_satisfy_put_call_parity() =>
         Gen.Select(Gen.Double[-2, 2], Gen.Double[0.001, 4]).Sample((log, deviation) =>
         {
             double forward = 100, strike = forward * Math.Exp(-log);
@@ -45,13 +47,12 @@ public class Black76Tests
             Assert.True(call >= Math.Max(forward - strike, 0) && put >= Math.Max(strike - forward, 0));
         });
 
-    /// <summary>The delta is the slope of the price.</summary>
     [Theory]
     [InlineData(1, 90)]
     [InlineData(1, 120)]
     [InlineData(-1, 90)]
     [InlineData(-1, 120)]
-    public void Delta_is_the_slope(double sign, double strike)
+    public void Delta_is_the_slope_of_the_price(double sign, double strike)
     {
         const double Step = 1e-3;
         double up = Price(sign, 100 + Step, strike, 0.6, 0.1), down = Price(sign, 100 - Step, strike, 0.6, 0.1);

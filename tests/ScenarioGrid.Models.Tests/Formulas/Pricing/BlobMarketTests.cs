@@ -7,7 +7,7 @@ namespace ScenarioGrid.Models.Tests.Formulas.Pricing;
 
 public class BlobMarketTests
 {
-    private const long Target = 6 * BlobMarket.BlobGas, Most = 9 * BlobMarket.BlobGas;
+    private const long Target = 6 * BlobMarket.BlobGas, Max = 9 * BlobMarket.BlobGas;
 
     private static readonly BlobMarket Prague = new(6, 9, BaseFee.PragueUpdateFraction, 0.5, 1);
 
@@ -15,32 +15,34 @@ public class BlobMarketTests
     [InlineData(2)]
     [InlineData(0.5)]
     [InlineData(30)]
-    public void The_fee_goes_to_the_level_at_which_demand_fills_the_target(double demand)
+    public void The_fee_converges_to_the_level_at_which_demand_equals_the_target(double demand)
     {
         var level = Math.Log(1e9 * demand * demand);
-        Vec short1 = Math.Log(1e9), long1 = short1;
+        Vec shortTicks = Math.Log(1e9), longTick = shortTicks;
         for (var tick = 0; tick < 1000; tick++)
         {
-            short1 = Prague.Next(short1, 1, demand, 1);
+            shortTicks = Prague.Next(shortTicks, 1, demand, 1);
         }
 
-        long1 = Prague.Next(long1, 1000, demand, 1);
-        Assert.Equal(level, short1[0], 1e-9);
-        Assert.Equal(level, long1[0], 1e-9);
+        longTick = Prague.Next(longTick, 1000, demand, 1);
+        Assert.Equal(level, shortTicks[0], 1e-9);
+        Assert.Equal(level, longTick[0], 1e-9);
         Assert.Equal(level, Prague.AtLevel(demand), 1e-12);
-        Assert.Equal(demand * demand, BlobMarket.Fee(long1)[0], 1e-8 * demand * demand);
+        Assert.Equal(demand * demand, BlobMarket.Fee(longTick)[0], 1e-8 * demand * demand);
     }
 
-    /// <summary>Whole excess gas, block by block, with the demand of each block rounded to whole blob gas.</summary>
+    /// <summary>
+    /// The reference tracks integer excess gas block by block, with each block's demand rounded down to whole blob gas.
+    /// </summary>
     [Fact]
-    public void It_follows_the_rule_of_whole_blocks() =>
+    public void The_continuous_model_follows_the_per_block_rule() =>
         Gen.Select(Gen.Double[0.1, 20], Gen.Int[1, 400]).Sample((demand, blocks) =>
         {
             var excess = (long)(Math.Log(1e9) * BaseFee.PragueUpdateFraction);
             for (var block = 0; block < blocks; block++)
             {
                 var fee = Math.Exp((double)excess / BaseFee.PragueUpdateFraction) * 1e-9;
-                var used = Math.Min(Most, (long)(Target * demand * Math.Pow(fee, -0.5)));
+                var used = Math.Min(Max, (long)(Target * demand * Math.Pow(fee, -0.5)));
                 excess = BaseFee.NextExcessBlobGas(excess, used, Target);
             }
 
@@ -49,12 +51,12 @@ public class BlobMarketTests
         });
 
     [Fact]
-    public void Full_blocks_raise_it_exactly_as_the_protocol_does()
+    public void Full_blocks_raise_the_fee_exactly_as_the_protocol_does()
     {
         long excess = 0;
         for (var block = 0; block < 100; block++)
         {
-            excess = BaseFee.NextExcessBlobGas(excess, Most, Target);
+            excess = BaseFee.NextExcessBlobGas(excess, Max, Target);
         }
 
         var fee = BlobMarket.Fee(Prague.Next(0, 100, 1e9, 1))[0];
@@ -63,7 +65,7 @@ public class BlobMarketTests
     }
 
     [Fact]
-    public void Without_demand_it_falls_to_one_wei_and_in_a_halt_it_stays()
+    public void The_fee_falls_to_one_wei_without_demand_and_is_constant_in_a_halt()
     {
         Assert.Equal(0, Prague.Next(3, 1000, 0, 1)[0]);
         Assert.Equal(3, Prague.Next(3, 1000, 5, 0)[0]);
@@ -71,7 +73,7 @@ public class BlobMarketTests
     }
 
     [Fact]
-    public void Ticks_may_be_cut_anywhere() =>
+    public void Splitting_a_tick_does_not_change_the_fee() =>
         Gen.Select(Gen.Double[0.01, 100], Gen.Double[0, 30], Gen.Int[1, 200], Gen.Int[1, 200])
             .Sample((demand, log, first, second) =>
             {

@@ -34,7 +34,7 @@ public class ConstantProductTests
         Assert.Equal(3.125e-4, ArbitrageLoss.ExpectedLoss(0.05, 1), 1e-7);
     }
 
-    // The fee enters as the spec's g = phi.
+    // The fee phi is the parameter that the specification calls g.
     [Fact]
     public void Trade_probability_equals_the_closed_form() => ReferenceCases.Check("A35",
         ArbitrageLoss.TradeProbability(0.05, 7200, 30e-4), ArbitrageLoss.TradeProbability(0.05, 7200, 5e-4),
@@ -59,9 +59,11 @@ public class ConstantProductTests
         Gen.Double[1e-3, 1e3].Sample(r => Assert.True(ConstantProduct.ImpermanentLoss(r)[0] is > -1 and <= 0));
     }
 
-    /// <summary>A hundredth of the reserve at a fee of 30 bps: 1.28 % below the spot.</summary>
+    /// <summary>
+    /// Selling 1 % of the reserve at a fee of 30 bps gives an average price 1.28 % below the spot price.
+    /// </summary>
     [Fact]
-    public void A_sale_moves_the_price_against_itself() =>
+    public void A_sale_executes_below_the_spot_price() =>
         Assert.Equal(19743.16068794123, ConstantProduct.Out(10, 1000, 2e6, 0.997)[0], 1e-9);
 
     [Fact]
@@ -133,7 +135,7 @@ public class ConstantProductTests
             Assert.True(profit <= trade.Profit[0] + 1e-9, $"{profit:R} > {trade.Profit[0]:R}");
         });
 
-    // Pathwise: without a fee the arbitrageur takes V (sqrt(R) - 1)^2 / 2 of a pool worth V when the price moves by R.
+    // Without a fee, the arbitrageur earns V (sqrt(R) - 1)^2 / 2 from a pool worth V when the price is multiplied by R.
     [Fact]
     public void Arbitrage_profit_without_fee_is_half_the_squared_move_of_the_root_price() =>
         Gen.Double[0.2, 5].Sample(move =>
@@ -144,16 +146,16 @@ public class ConstantProductTests
         });
 
     [Fact]
-    public void Moving_the_price_lands_on_the_price() =>
+    public void The_input_for_a_price_multiple_reaches_that_multiple() =>
         Gen.Select(Reserve, Gen.Double[1, 100], Gamma).Sample((reserve, multiple, gamma) =>
         {
             var paid = ConstantProduct.InputToMultiple(reserve, multiple, gamma)[0];
             var after = (reserve + paid) * (reserve + gamma * paid) / (reserve * reserve);
             Assert.Equal(multiple, after, 1e-9 * multiple);
-            var aside = ArbitrageLoss.QuoteToMultiple(reserve, multiple, gamma)[0];
-            var root = 1 + gamma * aside / reserve;
+            var quoteIn = ArbitrageLoss.QuoteToMultiple(reserve, multiple, gamma)[0];
+            var root = 1 + gamma * quoteIn / reserve;
             Assert.Equal(multiple, root * root, 1e-9 * multiple);
             var sold = ArbitrageLoss.BaseToMultiple(reserve, 1 / multiple, gamma)[0];
-            Assert.Equal(aside, sold, 1e-9 * (1 + aside));
+            Assert.Equal(quoteIn, sold, 1e-9 * (1 + quoteIn));
         });
 }

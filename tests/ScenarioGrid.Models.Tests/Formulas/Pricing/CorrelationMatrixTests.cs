@@ -5,10 +5,10 @@ namespace ScenarioGrid.Models.Tests.Formulas.Pricing;
 
 public class CorrelationMatrixTests
 {
-    private static readonly double[][] Impossible = [[1, 0.9, 0.9], [0.9, 1, -0.9], [0.9, -0.9, 1]];
+    private static readonly double[][] Invalid = [[1, 0.9, 0.9], [0.9, 1, -0.9], [0.9, -0.9, 1]];
 
     [Fact]
-    public void The_root_of_three_assets_is_the_Cholesky_factor()
+    public void The_Cholesky_factor_of_three_assets_matches_the_reference()
     {
         var root = CorrelationMatrix.Root([[1, 0.8, 0.6], [0.8, 1, 0.7], [0.6, 0.7, 1]])!;
 
@@ -17,17 +17,18 @@ public class CorrelationMatrixTests
     }
 
     [Fact]
-    public void A_matrix_that_no_assets_can_have_is_refused()
+    public void A_matrix_that_is_not_positive_semidefinite_is_rejected()
     {
-        // A and B move together, A and C too, yet B and C move apart: the smallest eigenvalue is -0.8.
-        Assert.Null(CorrelationMatrix.Root(Impossible));
-        Assert.Equal(-0.8, CorrelationMatrix.SmallestEigenvalue(Impossible), 1e-12);
+        // A is strongly correlated with B and C, but B and C are strongly anticorrelated. The smallest eigenvalue is
+        // -0.8.
+        Assert.Null(CorrelationMatrix.Root(Invalid));
+        Assert.Equal(-0.8, CorrelationMatrix.SmallestEigenvalue(Invalid), 1e-12);
     }
 
     [Fact]
-    public void The_pairs_to_blame_are_those_that_contradict_each_other()
+    public void The_inconsistent_pairs_are_identified()
     {
-        // The fourth asset is loosely tied to the first and has no part in it.
+        // The fourth asset is weakly correlated with the first and does not contribute to the inconsistency.
         double[][] four =
             [[1, 0.9, 0.9, 0.2], [0.9, 1, -0.9, 0], [0.9, -0.9, 1, 0], [0.2, 0, 0, 1]];
 
@@ -38,7 +39,7 @@ public class CorrelationMatrixTests
     [InlineData(-2e-10, false)]
     [InlineData(-5e-11, true)]
     [InlineData(5e-9, true)]
-    public void An_eigenvalue_below_0_by_more_than_rounding_is_refused(double smallest, bool isAllowed)
+    public void An_eigenvalue_below_0_by_more_than_rounding_error_is_rejected(double smallest, bool isAllowed)
     {
         // Two assets of correlation c have the eigenvalues 1 - c and 1 + c.
         double[][] pair = [[1, 1 - smallest], [1 - smallest, 1]];
@@ -47,7 +48,7 @@ public class CorrelationMatrixTests
     }
 
     [Fact]
-    public void Assets_that_move_as_one_are_told_apart_by_the_least_eigenvalue()
+    public void Perfectly_correlated_assets_are_separated_by_the_minimum_eigenvalue()
     {
         double[][] one = [[1, 1, 1], [1, 1, 1], [1, 1, 1]];
         var root = CorrelationMatrix.Root(one)!;
@@ -62,7 +63,7 @@ public class CorrelationMatrixTests
     }
 
     [Fact]
-    public void A_matrix_that_needs_no_clipping_is_not_touched()
+    public void A_positive_definite_matrix_is_not_clipped()
     {
         double[][] pair = [[1, 0.5], [0.5, 1]];
 
@@ -70,7 +71,7 @@ public class CorrelationMatrixTests
     }
 
     [Fact]
-    public void The_root_times_its_transpose_is_the_matrix() =>
+    public void The_factor_times_its_transpose_equals_the_matrix() =>
         Gen.Double[-1, 1].Array[4].Array[4].Sample(loadings =>
         {
             var matrix = CorrelationOf(loadings);
@@ -87,7 +88,7 @@ public class CorrelationMatrixTests
         });
 
     [Fact]
-    public void Stress_towards_one_keeps_a_matrix_possible() =>
+    public void Stressing_correlations_towards_1_keeps_a_matrix_valid() =>
         Gen.Select(Gen.Double[-1, 1].Array[4].Array[4], Gen.Double[0, 1]).Sample((loadings, weight) =>
         {
             var matrix = CorrelationOf(loadings);
@@ -98,7 +99,7 @@ public class CorrelationMatrixTests
         });
 
     /// <summary>
-    /// The correlation of four assets with these loadings on four factors and some noise of their own.
+    /// Returns the correlation matrix of four assets with the given loadings on four factors, plus idiosyncratic noise.
     /// </summary>
     private static double[][] CorrelationOf(double[][] loadings)
     {

@@ -5,9 +5,9 @@ namespace ScenarioGrid.Models.Tests.Formulas.Pricing;
 
 public class DepthShapeTests
 {
-    // The numbers of row Hy9: depth 1e4 d^2, order 25.
+    // The figures of reference case Hy9: a depth of 1e4 d^2 and an order of 25.
     [Fact]
-    public void An_order_moves_and_pays_what_the_impact_law_says()
+    public void Marginal_and_average_prices_match_the_power_law_impact()
     {
         foreach (var isAsk in new[] { true, false })
         {
@@ -22,7 +22,7 @@ public class DepthShapeTests
     }
 
     [Fact]
-    public void Cost_with_the_power_two_is_closed() => Gen.Double[0.01, 99].Sample(amount =>
+    public void The_cost_for_an_exponent_of_2_matches_the_closed_form() => Gen.Double[0.01, 99].Sample(amount =>
     {
         var side = new ShapedSide(new DepthShape(0.02, 2, isAsk: true), 2000, 100, 100);
         var end = Math.Sqrt(amount / 100);
@@ -31,7 +31,7 @@ public class DepthShapeTests
     });
 
     [Fact]
-    public void What_is_used_up_is_taken_from_the_best_prices() =>
+    public void Consumed_depth_is_removed_from_the_best_prices() =>
         Gen.Select(Gen.Double[0.5, 4], Gen.Double[0, 0.9], Gen.Double[0.91, 1], Gen.Bool).Sample(
             (power, used, end, isAsk) =>
             {
@@ -39,9 +39,9 @@ public class DepthShapeTests
                 ShapedSide whole = new(shape, 2000, 100, 100), rest = new(shape, 2000, 100, 100 * (1 - used));
                 Assert.Equal(100 * used, whole.BaseTo(rest.From)[0], 1e-10);
                 var u = new Vec(Math.Max(end, rest.From[0]));
-                var base1 = whole.BaseTo(u) - whole.BaseTo(rest.From);
+                var baseAmount = whole.BaseTo(u) - whole.BaseTo(rest.From);
                 var value = whole.ValueTo(u) - whole.ValueTo(rest.From);
-                Assert.Equal(base1[0], rest.BaseTo(u)[0], 1e-10);
+                Assert.Equal(baseAmount[0], rest.BaseTo(u)[0], 1e-10);
                 Assert.Equal(value[0], rest.ValueTo(u)[0], 1e-7);
             });
 

@@ -8,8 +8,9 @@ public class DeriveMarginTests
 {
     private const string CasesFile = "derive-portfolio-margin.jsonl";
 
-    /// <summary>The portfolios are Derive's test cases (v2-core), which may not be shipped. Each has its own
-    /// parameters.</summary>
+    /// <summary>
+    /// The portfolios are Derive's test cases (v2-core), which may not be redistributed. Each has its own parameters.
+    /// </summary>
     [SkippableFact]
     public void Both_margins_equal_those_of_every_published_portfolio()
     {
@@ -32,7 +33,7 @@ public class DeriveMarginTests
     }
 
     [Fact]
-    public void Random_portfolios_need_what_the_independent_rules_ask()
+    public void Margins_of_random_portfolios_match_an_independent_implementation()
     {
         var reference = PortfolioMarginRules.Tested;
         var regular = DeriveMarginRules.CreateScenarios(0.18).Where(scenario => scenario.Weight == 1);

@@ -26,14 +26,14 @@ public class FeeMarketTests
         })]);
     }
 
-    /// <summary>Against the recursion of the remarks, written with powers of the standard library.</summary>
+    /// <summary>The reference implements the documented recursion with Math.Pow.</summary>
     [Fact]
-    public void Slots_are_cleared_as_the_recursion_says() =>
+    public void Clearing_slots_matches_the_documented_recursion() =>
         Gen.Select(Gen.Double[0.01, 12], Gen.Double[0.3, 1], Gen.Int[1, 25]).Sample((demand, proposing, slots) =>
         {
             var state = Calm();
             Market.Clear(ref state, slots, demand, proposing);
-            var (fee, waiting, used) = Slow(demand, proposing, slots);
+            var (fee, waiting, used) = Simulate(demand, proposing, slots);
 
             Assert.Equal(fee, state.Fee[0], 1e-11 * fee);
             Assert.Equal(waiting, state.Waiting[0], 1e-10 * (1 + waiting));
@@ -41,7 +41,7 @@ public class FeeMarketTests
         });
 
     [Fact]
-    public void Going_to_the_level_at_once_gives_what_all_slots_give() =>
+    public void Fast_forwarding_matches_clearing_every_slot() =>
         Gen.Select(Gen.Double[0.05, 10], Gen.Double[0.5, 1], Gen.Int[26, 900]).Sample((demand, proposing, slots) =>
         {
             FeeMarket.State slot = Calm(), level = Calm();
@@ -56,7 +56,7 @@ public class FeeMarketTests
         }, iter: 50);
 
     [Fact]
-    public void A_slot_that_clears_the_backlog_is_not_the_level()
+    public void A_slot_that_clears_the_backlog_is_not_treated_as_equilibrium()
     {
         FeeMarket.State slot = Calm(), level = Calm();
         for (var i = 0; i < 32; i++)
@@ -69,7 +69,7 @@ public class FeeMarketTests
     }
 
     [Fact]
-    public void At_the_least_fee_many_slots_at_once_are_as_many_slots() =>
+    public void Fast_forwarding_at_the_minimum_fee_matches_clearing_every_slot() =>
         Gen.Select(Gen.Double[0.001, 0.4], Gen.Int[1, 400]).Sample((demand, slots) =>
         {
             var market = new FeeMarket(2, 8, 0.5, 20, Keep, feeMin: 5);
@@ -90,7 +90,7 @@ public class FeeMarketTests
         });
 
     [Fact]
-    public void What_is_asked_for_is_used_waits_or_is_dropped() =>
+    public void Demanded_gas_is_used_queued_or_dropped() =>
         Gen.Select(Gen.Double[0.1, 20], Gen.Double[0, 1], Gen.Double[0, 30]).Sample((demand, proposing, waiting) =>
         {
             var state = Calm() with { Waiting = waiting };
@@ -102,7 +102,7 @@ public class FeeMarketTests
         });
 
     [Fact]
-    public void In_a_halt_the_fee_stays_and_demand_waits_until_it_gives_up()
+    public void In_a_halt_the_fee_is_constant_and_demand_queues_until_it_is_dropped()
     {
         var state = Calm();
         Market.ClearToLevel(ref state, 100, 1, 0);
@@ -114,7 +114,7 @@ public class FeeMarketTests
     }
 
     [Fact]
-    public void The_fee_moves_by_an_eighth_at_most_and_stays_above_its_least() =>
+    public void The_fee_changes_by_at_most_an_eighth_and_respects_the_minimum() =>
         Gen.Select(Gen.Double[0, 50], Gen.Double[-8, 4]).Sample((demand, exponent) =>
         {
             var fee = Math.Pow(10, exponent);
@@ -124,7 +124,7 @@ public class FeeMarketTests
         });
 
     [Fact]
-    public void A_fixed_demand_gives_fixed_bits()
+    public void A_fixed_demand_gives_the_pinned_state()
     {
         var state = Calm();
         Market.Clear(ref state, 5, 3.7, 0.98);
@@ -134,9 +134,9 @@ public class FeeMarketTests
 
     private static readonly double[] Pinned = [35.641973588376949, 0.74909021789853514, 5.4673973506242728];
 
-    private static FeeMarket.State Calm() => new() { Fee = 20, Willing = 1 };
+private static FeeMarket.State Calm() => new() { Fee = 20, Willing = 1 };
 
-    private static (double Fee, double Waiting, double Used) Slow(double demand, double proposing, int slots)
+private static (double Fee, double Waiting, double Used) Simulate(double demand, double proposing, int slots)
     {
         var (fee, waiting, used) = (20.0, 0.0, 0.0);
         for (var slot = 0; slot < slots; slot++)

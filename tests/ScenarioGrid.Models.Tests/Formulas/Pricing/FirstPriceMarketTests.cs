@@ -15,7 +15,7 @@ public class FirstPriceMarketTests
     [InlineData(2.45, 1, 120.05)]
     [InlineData(0.5, 1, 5)]
     [InlineData(2, 0.8, 125)]
-    public void The_price_is_the_one_at_which_demand_fits_the_blocks(double demand, double proposing, double expected)
+    public void The_price_equates_demand_with_block_capacity(double demand, double proposing, double expected)
     {
         foreach (var slots in (int[])[1, 50])
         {
@@ -29,7 +29,7 @@ public class FirstPriceMarketTests
     }
 
     [Fact]
-    public void What_waited_through_a_halt_makes_the_first_block_dear()
+    public void The_backlog_of_a_halt_makes_the_first_block_expensive()
     {
         var state = Calm();
         Market.Clear(ref state, 100, 1, 0);
@@ -50,7 +50,7 @@ public class FirstPriceMarketTests
     }
 
     [Fact]
-    public void Hardly_any_demand_leaves_blocks_empty_at_the_least_fee()
+    public void Very_low_demand_leaves_blocks_empty_at_the_minimum_fee()
     {
         var state = Calm();
         Market.Clear(ref state, 10, 1e-9, 1);

@@ -4,13 +4,13 @@ using ScenarioGrid.Models.Tests.References;
 
 namespace ScenarioGrid.Models.Tests.Formulas.Pricing;
 
-/// <content>A book in its shape.</content>
+/// <content>Tests with a book that has a continuous depth profile.</content>
 public partial class HybridWalkTests
 {
     private static readonly double[] Powers = [0.5, 1, 1.7, 2, 3, 4];
 
     [Fact]
-    public void Shape_and_curve_end_at_one_marginal_price()
+    public void The_book_and_the_curve_end_at_the_same_marginal_price()
     {
         var bids = new ShapedSide(new DepthShape(0.01, 1.5, isAsk: false), 1999, 100, 90);
         var sale = new HybridWalk(60, 1000, 2e6, 0.9995, double.PositiveInfinity);
@@ -29,30 +29,34 @@ public partial class HybridWalkTests
     }
 
     [Fact]
-    public void Nothing_is_lost_and_no_better_price_is_passed() =>
-        Gen.Select(
+    public void Input_is_conserved_and_no_better_price_is_traded_through()
+    {
+        var cases = Gen.Select(
             Gen.Double[-4, 4], Gen.Double[-8, 6], Gen.Double[0, 1], Gen.Int[0, 5],
-            Gen.Double[0.97, 1.03], Gen.Double[1, 50], Gen.Bool).Sample(
-            (size, pool, used, power, gap, concentration, isAsk) =>
-            {
-                // A book of 100 coins, pools from a millionth of a coin to a million, orders up to a hundred books.
-                var side = new ShapedSide(new DepthShape(0.02, Powers[power], isAsk), 2000, 100, 100 * (1 - used));
-                double coins = Math.Pow(10, pool) * concentration, quote = coins * 2000 * gap;
-                var (x, y) = isAsk ? (quote, coins) : (coins, quote);
-                var amount = Math.Pow(10, size - 2) * 100 * (isAsk ? 2000 : 1);
-                var most = concentration > 2 ? x / (1 - 1 / concentration) : double.PositiveInfinity;
-                var walk = new HybridWalk(amount, x, y, 0.9995, most);
-                var traded = walk.Shape(side)[0];
-                walk.Rest();
-                Assert.True(walk.TradedThrough.None);
-                Assert.Equal(amount, (walk.Left + walk.CurveIn + walk.BookIn)[0], 1e-12 * amount);
-                Assert.Equal((isAsk ? walk.BookOut : walk.BookIn)[0], traded);
-                Assert.InRange(traded, 0, side.Base[0] * (1 + 1e-13));
-                Assert.True(double.IsPositiveInfinity(most) ? walk.Left[0] <= 1e-12 * amount : walk.Left[0] >= 0);
-            }, iter: 20_000);
+            Gen.Double[0.97, 1.03], Gen.Double[1, 50], Gen.Bool);
+        cases.Sample((size, pool, used, power, gap, concentration, isAsk) =>
+        {
+            // The book holds 100 tokens, pools hold 1e-8 to 1e6 tokens, and orders are up to 100 times the book.
+            var side = new ShapedSide(new DepthShape(0.02, Powers[power], isAsk), 2000, 100, 100 * (1 - used));
+            var tokens = Math.Pow(10, pool) * concentration;
+            var quote = tokens * 2000 * gap;
+            var (x, y) = isAsk ? (quote, tokens) : (tokens, quote);
+            var amount = Math.Pow(10, size - 2) * 100 * (isAsk ? 2000 : 1);
+            var maxReserve = concentration > 2 ? x / (1 - 1 / concentration) : double.PositiveInfinity;
+            var walk = new HybridWalk(amount, x, y, 0.9995, maxReserve);
+            var traded = walk.Shape(side)[0];
+            walk.Rest();
+            Assert.True(walk.TradedThrough.None);
+            Assert.Equal(amount, (walk.Left + walk.CurveIn + walk.BookIn)[0], 1e-12 * amount);
+            Assert.Equal((isAsk ? walk.BookOut : walk.BookIn)[0], traded);
+            Assert.InRange(traded, 0, side.Base[0] * (1 + 1e-13));
+            var unfilled = walk.Left[0];
+            Assert.True(double.IsPositiveInfinity(maxReserve) ? unfilled <= 1e-12 * amount : unfilled >= 0);
+        }, iter: 20_000);
+    }
 
     [Fact]
-    public void No_split_between_shape_and_curve_brings_more() =>
+    public void No_other_split_between_the_book_and_the_curve_gives_more_output() =>
         Gen.Select(Gen.Double[1, 120], Gen.Double[0, 50], Gen.Double[1, 3]).Sample((amount, used, power) =>
         {
             var side = new ShapedSide(new DepthShape(0.02, power, isAsk: false), 1999, 100, 100 - used);
@@ -73,7 +77,7 @@ public partial class HybridWalkTests
         }, iter: 200);
 
     [Fact]
-    public void Without_a_curve_the_shape_takes_what_it_can()
+    public void Without_a_curve_the_book_fills_up_to_its_depth()
     {
         var side = new ShapedSide(new DepthShape(0.02, 2, isAsk: false), 2000, 100, 100);
         foreach (var (amount, filled) in new[] { (25.0, 25.0), (250, 100) })

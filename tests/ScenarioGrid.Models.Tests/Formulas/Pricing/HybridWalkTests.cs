@@ -6,11 +6,11 @@ namespace ScenarioGrid.Models.Tests.Formulas.Pricing;
 public partial class HybridWalkTests
 {
     [Fact]
-    public void The_vector_walk_is_the_plain_match()
+    public void The_vectorised_execution_matches_the_scalar_reference()
     {
         foreach (var amount in new[] { 0.5, 5, 12, 30, 60, 93, 120, 400 })
         {
-            var plain = HybridMatch.Sell(amount, HybridMatchTests.Pool(0.0005), HybridMatchTests.Bids);
+            var expected = HybridMatch.Sell(amount, HybridMatchTests.Pool(0.0005), HybridMatchTests.Bids);
             var walk = new HybridWalk(amount, 1000, 2e6, 0.9995, double.PositiveInfinity);
             foreach (var bid in HybridMatchTests.Bids)
             {
@@ -18,24 +18,24 @@ public partial class HybridWalkTests
             }
 
             walk.Rest();
-            Assert.Equal(plain.Curve, walk.CurveIn[0], 1e-9);
-            Assert.Equal(plain.Book, walk.BookIn[0], 1e-9);
-            Assert.Equal(plain.Value, (walk.CurveOut + walk.BookOut)[0], 1e-8);
-            Assert.Equal(plain.Marginal, walk.Marginal[0], 1e-8);
+            Assert.Equal(expected.Curve, walk.CurveIn[0], 1e-9);
+            Assert.Equal(expected.Book, walk.BookIn[0], 1e-9);
+            Assert.Equal(expected.Value, (walk.CurveOut + walk.BookOut)[0], 1e-8);
+            Assert.Equal(expected.Marginal, walk.Marginal[0], 1e-8);
             Assert.True(walk.TradedThrough.None);
             Assert.Equal(2e9, (walk.ReserveIn * walk.ReserveOut)[0], 1e-5);
         }
     }
 
     [Fact]
-    public void A_walk_past_a_better_price_is_told()
+    public void A_trade_through_is_detected()
     {
-        // The curve is sent past the level by hand: the level still waits with a better rate.
+        // Push the curve past the level, while the level still offers a better rate.
         var walk = new HybridWalk(100, 1000, 2e6, 0.9995, double.PositiveInfinity);
         walk.Level(1040, 1999, 200);
         Assert.True(walk.TradedThrough.All);
 
-        // The level is filled though the curve pays more.
+        // Fill the level, although the curve offers a better rate.
         walk = new HybridWalk(10, 1000, 2e6, 0.9995, double.PositiveInfinity);
         walk.Level(0, 1900, 20);
         Assert.True(walk.TradedThrough.All);

@@ -5,8 +5,10 @@ namespace ScenarioGrid.Models.Tests.Formulas.Pricing;
 
 public class ImpliedVolatilityTests
 {
-    /// <summary>Prices by independent evaluation with 60 digits, rounded once, from 1e-270 to nearly the whole
-    /// forward.</summary>
+    /// <summary>
+    /// The prices were computed independently with 60 digits and rounded once. They range from 1e-270 to almost the
+    /// whole forward.
+    /// </summary>
     [Theory]
     [InlineData(1, 3.792, 892908.0, 1.9430189003340335e-270, 0.35142261754276766)]
     [InlineData(1, 157.509, 322.735, 2.2122933996314406e-232, 0.02209311923033758)]
@@ -22,22 +24,22 @@ public class ImpliedVolatilityTests
     [InlineData(1, 9.415, 4.30657, 5.120014478894002, 0.35844339031060507)]
     [InlineData(1, 5358.178, 5359.27, 724.8801895966, 0.3409741706836174)]
     [InlineData(1, 557.339, 557.171, 145.2497139530783, 0.665034769967565)]
-    public void It_is_as_exact_as_the_price(
+    public void The_result_is_as_precise_as_the_price_allows(
         double sign, double forward, double strike, double price, double expected) =>
         AssertNear(expected, sign, forward, strike, price);
 
-    /// <summary>Volatilities 0.6, 0.9, 1.1, 0.4, 0.8 and 1.5 of options that other solvers get wrong.</summary>
+    /// <summary>Some other solvers fail on these options.</summary>
     [Theory]
     [InlineData(1, 100, 150, 30 / 365.0, 0.06496296296317067, 0.6)]
     [InlineData(1, 2000, 6000, 14 / 365.0, 2.133089872928171e-08, 0.9)]
     [InlineData(-1, 60000, 20000, 7 / 365.0, 1.9422594208870132e-10, 1.1)]
     [InlineData(1, 100, 100.5, 60 / 31_536_000.0, 6.967246600059079e-08, 0.8)]
-    public void Known_volatilities_come_back(
+    public void Known_volatilities_are_recovered(
         double sign, double forward, double strike, double years, double price, double volatility) =>
         AssertNear(volatility * Math.Sqrt(years), sign, forward, strike, price);
 
     [Fact]
-    public void Interest_is_taken_out_before()
+    public void Volatilities_are_recovered_from_discounted_prices_after_compounding()
     {
         var call = ImpliedVolatility.Deviation(
             40.76661460220344 * Math.Exp(0.0125), 100 * Math.Exp(0.0125), 60, 1)[0];
@@ -48,7 +50,7 @@ public class ImpliedVolatilityTests
     }
 
     [Fact]
-    public void Prices_come_back() =>
+    public void The_solver_inverts_the_Black_76_formula() =>
         Gen.Select(Gen.Double[-3, 3], Gen.Double[0.01, 5], Gen.Bool).Sample((log, deviation, isCall) =>
         {
             var (strike, sign) = (100 * Math.Exp(-log), isCall ? 1 : -1);
@@ -57,7 +59,7 @@ public class ImpliedVolatilityTests
             var vega = 100 * Math.Exp(-0.5 * Math.Pow(log / deviation + 0.5 * deviation, 2)) * 0.3989422804014327;
             var allowed = 1e-14 * (100 + strike) / vega + 1e-13 * deviation;
             Assert.True(Math.Abs(found - deviation) < allowed || price < 1e-280,
-                $"{found} for {deviation}");
+                $"expected {deviation}, actual {found}");
         });
 
     [Theory]
@@ -69,10 +71,14 @@ public class ImpliedVolatilityTests
     [InlineData(110.01, 1, double.NaN)]
     [InlineData(100, -1, double.PositiveInfinity)]
     [InlineData(double.NaN, 1, double.NaN)]
-    public void Prices_at_the_edge_and_beyond_have_a_defined_answer(double price, double sign, double expected) =>
+    public void Prices_at_and_beyond_the_no_arbitrage_bounds_have_defined_results(
+        double price, double sign, double expected) =>
         Assert.Equal(expected, ImpliedVolatility.Deviation(price, 110, 100, sign)[0]);
 
-    /// <summary>At most 4 units in the last place of the price, and as many in the result.</summary>
+    /// <summary>
+    /// Asserts that the error is within the effect of 4 units in the last place (ulp) of the price, plus 4 ulp of the
+    /// result.
+    /// </summary>
     private static void AssertNear(double expected, double sign, double forward, double strike, double price)
     {
         var found = ImpliedVolatility.Deviation(price, forward, strike, sign)[0];
@@ -80,6 +86,6 @@ public class ImpliedVolatilityTests
         var vega = forward * Math.Exp(-0.5 * d * d) * 0.3989422804014327;
         var unit = (Math.BitIncrement(price) - price) / vega + Math.BitIncrement(expected) - expected;
         Assert.True(Math.Abs(found - expected) <= 4 * unit,
-            $"{found:R} for {expected:R}: {Math.Abs(found - expected) / unit:0.0} units");
+            $"expected {expected:R}, actual {found:R}, error {Math.Abs(found - expected) / unit:0.0} ulp");
     }
 }

@@ -6,7 +6,7 @@ namespace ScenarioGrid.Models.Tests.Formulas.Pricing;
 public class InputCurvesTests
 {
     [Fact]
-    public void A_pool_takes_and_pays_what_its_reserves_say() =>
+    public void The_curve_of_a_pool_matches_the_constant_product_formulas() =>
         Gen.Select(Gen.Double[1, 1e6], Gen.Double[1, 1e6], Gen.Double[0.9, 1], Gen.Double[0.01, 10]).Sample(
             (reserveIn, reserveOut, gamma, share) =>
             {

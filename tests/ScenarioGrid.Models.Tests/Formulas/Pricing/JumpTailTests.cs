@@ -11,9 +11,9 @@ public class JumpTailTests
 
     private static readonly JumpTail Tail = new(Day, 0.6, 12, new NormalJumps(-0.05, 0.12));
 
-    /// <summary>Independent evaluation with 36 digits.</summary>
+    /// <summary>The expected values were computed independently with 36 digits.</summary>
     [Fact]
-    public void Lognormal_prices_halve_the_worst_days()
+    public void Jumps_roughly_double_the_daily_expected_shortfall()
     {
         Assert.Equal(0.1133264979386, Tail.ValueAtRisk(0.01), 1e-12);
         Assert.Equal(0.1926559532258, Tail.Shortfall(0.01), 1e-12);
@@ -25,21 +25,20 @@ public class JumpTailTests
     [Theory]
     [InlineData(0.9, 0, 1)]
     [InlineData(0, 0, 1)]
-    public void Without_jumps_nothing_is_missed(double volatility, double intensity, double expected) => Assert.Equal(
-        expected, new JumpTail(Day, volatility, intensity, new NormalJumps(0, 0.1)).Multiple(0.01), 1e-12);
+    public void Without_jumps_the_shortfall_ratio_is_1(double volatility, double intensity, double expected) =>
+        Assert.Equal(expected, new JumpTail(Day, volatility, intensity, new NormalJumps(0, 0.1)).Multiple(0.01), 1e-12);
 
-    /// <summary>Beyond 745 jumps the chance of none is 0 in a double.</summary>
+    /// <summary>With more than 745 expected jumps, the probability of no jump underflows a double.</summary>
     [Theory]
     [InlineData(699)]
     [InlineData(701)]
     [InlineData(780)]
     [InlineData(10_000)]
-    public void Very_many_small_jumps_are_normal(double jumps) =>
+    public void Many_small_jumps_approach_a_normal_return(double jumps) =>
         Assert.InRange(new JumpTail(1, 0.1, jumps, new NormalJumps(0, 0.01)).Multiple(0.01), 1, 1.001);
 
-    /// <summary>Days of the market itself.</summary>
     [Fact]
-    public void The_market_has_such_days()
+    public void The_expected_shortfall_matches_simulated_days_of_the_Merton_market()
     {
         var p = new MertonJumpMarket.Parameters
         {

@@ -8,7 +8,7 @@ public class LadderRouteTests
     private const int Points = LiquidityLadder.Points;
 
     [Fact]
-    public void Two_constant_products_are_the_composed_one() =>
+    public void A_route_through_two_constant_product_pools_matches_their_composition() =>
         Gen.Select(Gen.Double[1, 1e6], Gen.Double[1, 1e6], Gen.Double[1, 1e6], Gen.Double[1, 1e6]).Sample(
             (x, between, other, y) =>
             {
@@ -22,47 +22,49 @@ public class LadderRouteTests
             });
 
     [Fact]
-    public void At_the_depth_of_a_point_the_prices_of_both_have_moved_as_far_together() =>
+    public void The_depth_at_each_point_moves_the_route_price_to_that_point() =>
         Gen.Select(Gen.Double[0, 1000].Array[Points], Gen.Double[0, 1000].Array[Points], Gen.Double[0.01, 100]).Sample(
             (one, two, exchange) =>
             {
                 // A tenth of the bins are gaps.
-                double[] first = Rising(one), second = Rising(two);
+                double[] first = CumulativeDepths(one), second = CumulativeDepths(two);
                 var depths = Depths(first, second, exchange);
                 for (var point = 0; point < Points; point++)
                 {
                     var root = LiquidityLadder.SellRoots[point];
-                    double before = Moved(first, second, exchange, depths[point] * (1 - 1e-9) - 1e-9);
-                    double after = Moved(first, second, exchange, depths[point] * (1 + 1e-9) + 1e-9);
+                    double before = RouteRootAfter(first, second, exchange, depths[point] * (1 - 1e-9) - 1e-9);
+                    double after = RouteRootAfter(first, second, exchange, depths[point] * (1 + 1e-9) + 1e-9);
                     Assert.True(before <= root * (1 + 1e-6) && after >= root * (1 - 1e-6),
-                        $"{point}: {before:R} to {after:R}, wanted {root:R}");
+                        $"point {point}: expected {root:R} to be between {before:R} and {after:R}");
                 }
             }, iter: 1000);
 
     [Fact]
-    public void A_second_venue_without_end_leaves_the_first_as_it_is()
+    public void An_infinitely_deep_second_venue_leaves_the_first_ladder_unchanged()
     {
         var first = Pool(100);
         Assert.All(Depths(first, Pool(1e15), 1).Zip(first), d => Assert.Equal(d.Second, d.First, 1e-9));
     }
 
     [Fact]
-    public void The_input_for_an_output_is_paid_that_output() =>
+    public void The_input_for_an_output_inverts_the_output_function() =>
         Gen.Select(Gen.Double[0, 1000].Array[Points], Gen.Double[0, 1]).Sample((steps, share) =>
         {
-            var ladder = Ladder(Rising(steps));
+            var ladder = Ladder(CumulativeDepths(steps));
             var input = share * ladder.Filled[^1];
             Assert.Equal(input[0], LadderRoute.InputFor(ladder, ladder.Out(input))[0],
                 1e-12 * ladder.Filled[^1][0]);
         });
 
-    private static double[] Rising(double[] steps)
+    private static double[] CumulativeDepths(double[] steps)
     {
         var sum = 0.0;
         return [.. steps.Select(s => sum += s < 100 ? 0 : s)];
     }
 
-    /// <summary>What moves a constant product to the points, at any price.</summary>
+    /// <summary>
+    /// Returns the inputs that move a constant-product pool to each point. They do not depend on the price.
+    /// </summary>
     private static double[] Pool(double reserve) =>
         [.. LiquidityLadder.SellRoots.ToArray().Select(r => reserve * (r - 1))];
 
@@ -75,7 +77,7 @@ public class LadderRouteTests
         return [.. inputs.ToArray().Select(d => d[0])];
     }
 
-    private static double Moved(double[] first, double[] second, double exchange, double input)
+    private static double RouteRootAfter(double[] first, double[] second, double exchange, double input)
     {
         LiquidityLadder one = Ladder(first), two = Ladder(second);
         Vec net = Math.Max(input, 0);

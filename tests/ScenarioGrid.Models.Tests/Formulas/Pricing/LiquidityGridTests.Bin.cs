@@ -3,7 +3,7 @@ using ScenarioGrid.Models.Tests.References;
 
 namespace ScenarioGrid.Models.Tests.Formulas.Pricing;
 
-/// <summary>One bin, and a position over one range.</summary>
+/// <summary>Tests of a single bin and of a position with a single range.</summary>
 public partial class LiquidityGridTests
 {
     private const double TwoTo96 = 79228162514264337593543950336.0;
@@ -51,7 +51,7 @@ public partial class LiquidityGridTests
     }
 
     [Fact]
-    public void The_value_of_a_range_is_that_of_its_coins_and_never_above_that_of_all_prices() =>
+    public void The_value_of_a_range_matches_its_tokens_and_never_exceeds_the_full_range_value() =>
         Gen.Select(Gen.Double[0.1, 10], Gen.Double[0.1, 1], Gen.Double[1.01, 10]).Sample((root, low, factor) =>
         {
             var high = low * factor;
@@ -65,7 +65,7 @@ public partial class LiquidityGridTests
         });
 
     [Fact]
-    public void A_swap_forth_and_back_returns_to_the_root() =>
+    public void A_swap_and_its_reverse_restore_the_price() =>
         Gen.Select(Gen.Double[0.1, 10], Gen.Double[1, 1e6], Gen.Double[1e-6, 5]).Sample((root, depth, share) =>
         {
             var paid = share * depth / root;

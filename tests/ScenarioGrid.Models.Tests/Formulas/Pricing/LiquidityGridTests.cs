@@ -7,20 +7,20 @@ public partial class LiquidityGridTests
 {
     private static readonly LiquidityGrid Full = Ticks([-887_220, 887_220], [2]);
 
-    /// <summary>Positions of depth 2 on all prices, below tick -60 and above tick 60.</summary>
+    /// <summary>Three positions with a depth of 2: the full range, below tick -60 and above tick 60.</summary>
     private static readonly LiquidityGrid Three = Ticks([-887_220, -60, 60, 887_220], [4, 2, 4]);
 
     private static readonly Gen<(double[] Edges, double[] Depths)> Bins = Gen.Select(
         Gen.Double[0.01, 0.5].Array[2, 20], Gen.Double[0.5, 100].Array[20], Gen.Int[0, 1].Array[20],
-        (steps, depths, holes) =>
+        (steps, depths, hasDepth) =>
         {
             double[] edges = [0.5, .. steps.Select((_, j) => 0.5 * Math.Exp(steps.Take(j + 1).Sum()))];
-            double[] kept = [.. steps.Select((_, j) => j == 1 ? 10 : depths[j] * holes[j])];
+            double[] kept = [.. steps.Select((_, j) => j == 1 ? 10 : depths[j] * hasDepth[j])];
             return (edges, kept);
         });
 
     [Fact]
-    public void Swaps_over_all_prices_equal_the_published_ones()
+    public void Full_range_swaps_match_the_published_values()
     {
         var sale = Full.SellBase(1, 0.997);
         ReferenceCases.Check("A11", sale.Out[0], Tick(sale));
@@ -38,8 +38,8 @@ public partial class LiquidityGridTests
         var (sale, purchase) = (Full.SellBase(1, 0.9995), Full.BuyBase(1, 0.9995));
         ReferenceCases.Check("A15", sale.Out[0], Tick(sale), purchase.Out[0], Tick(purchase));
         ReferenceCases.Check("A16", Full.SellBase(1, 0.99).Out[0]);
-        var dear = Full.SellBase(Math.Sqrt(10), 0.997);
-        ReferenceCases.Check("A17", dear.Out[0], Tick(dear));
+        var highPriceSale = Full.SellBase(Math.Sqrt(10), 0.997);
+        ReferenceCases.Check("A17", highPriceSale.Out[0], Tick(highPriceSale));
     }
 
     [Fact]
@@ -52,7 +52,7 @@ public partial class LiquidityGridTests
     }
 
     [Fact]
-    public void A_swap_that_runs_out_takes_what_it_can_use()
+    public void A_swap_that_exhausts_the_liquidity_takes_only_the_input_it_can_use()
     {
         var swap = Ticks([-10, 10], [2]).SellBase(1, 0.9995);
         ReferenceCases.Check("A20", swap.Taken[0] / 0.9995, swap.Out[0]);
@@ -60,8 +60,8 @@ public partial class LiquidityGridTests
     }
 
     [Fact]
-    public void Two_steps_are_one_step() => Gen.Select(Bins, Gen.Double[0, 1], Gen.Double[0, 50], Gen.Double[0, 50])
-        .Sample((bins, part, first, second) =>
+    public void Two_consecutive_swaps_equal_one_combined_swap() =>
+        Gen.Select(Bins, Gen.Double[0, 1], Gen.Double[0, 50], Gen.Double[0, 50]).Sample((bins, part, first, second) =>
         {
             var grid = new LiquidityGrid(bins.Edges, bins.Depths);
             var root = Math.Min(grid.Low + part * (grid.High - grid.Low), grid.High);
@@ -69,14 +69,14 @@ public partial class LiquidityGridTests
             var two = grid.SellBase(one.Root, second);
             Assert.Equal(both.Out[0], one.Out[0] + two.Out[0], 1e-9);
             Assert.Equal(both.Taken[0], one.Taken[0] + two.Taken[0], 1e-9);
-            var (up, ups) = (grid.BuyBase(root, first), grid.BuyBase(root, first + second));
-            var on = grid.BuyBase(up.Root, second);
-            Assert.Equal(ups.Out[0], up.Out[0] + on.Out[0], 1e-9);
-            Assert.Equal(ups.Taken[0], up.Taken[0] + on.Taken[0], 1e-9);
+            var (firstBuy, combinedBuy) = (grid.BuyBase(root, first), grid.BuyBase(root, first + second));
+            var secondBuy = grid.BuyBase(firstBuy.Root, second);
+            Assert.Equal(combinedBuy.Out[0], firstBuy.Out[0] + secondBuy.Out[0], 1e-9);
+            Assert.Equal(combinedBuy.Taken[0], firstBuy.Taken[0] + secondBuy.Taken[0], 1e-9);
         });
 
     [Fact]
-    public void What_a_swap_moves_is_the_change_of_what_is_held() =>
+    public void The_amounts_of_a_swap_equal_the_change_in_the_balances() =>
         Gen.Select(Bins, Gen.Double[0, 1], Gen.Double[0, 100]).Sample((bins, part, amount) =>
         {
             var grid = new LiquidityGrid(bins.Edges, bins.Depths);
@@ -95,7 +95,7 @@ public partial class LiquidityGridTests
         });
 
     [Fact]
-    public void A_sale_too_small_to_notice_does_not_lift_the_price()
+    public void A_tiny_sale_does_not_raise_the_price()
     {
         var grid = new LiquidityGrid([0.6420127083438707, 0.9089330197756683], [10]);
         var root = 0.8409127158186336;
@@ -129,7 +129,7 @@ public partial class LiquidityGridTests
         });
 
     [Fact]
-    public void A_gap_is_jumped_at_no_cost()
+    public void The_price_crosses_a_gap_at_no_cost()
     {
         var grid = new LiquidityGrid([1, 1.1, 1.5, 1.6], [10, 0, 10]);
         var swap = grid.BuyBase(1.05, 10 * 0.05 + 0.5);
@@ -142,15 +142,15 @@ public partial class LiquidityGridTests
     }
 
     [Fact]
-    public void Bins_that_make_no_grid_are_refused()
+    public void Invalid_bins_are_rejected()
     {
-        Assert.Contains("no bin has liquidity", Refused([1, 2], [0]), StringComparison.Ordinal);
-        Assert.Contains("bin 1 from 2 to 2", Refused([1, 2, 2], [1, 1]), StringComparison.Ordinal);
-        Assert.Contains("depth -1", Refused([1, 2], [-1]), StringComparison.Ordinal);
-        Assert.Contains("1 bins need 2", Refused([1], [1]), StringComparison.Ordinal);
+        Assert.Contains("no bin has liquidity", ErrorMessage([1, 2], [0]), StringComparison.Ordinal);
+        Assert.Contains("bin 1 from 2 to 2", ErrorMessage([1, 2, 2], [1, 1]), StringComparison.Ordinal);
+        Assert.Contains("depth -1", ErrorMessage([1, 2], [-1]), StringComparison.Ordinal);
+        Assert.Contains("1 bins need 2", ErrorMessage([1], [1]), StringComparison.Ordinal);
     }
 
-    private static string Refused(double[] edges, double[] depths) =>
+    private static string ErrorMessage(double[] edges, double[] depths) =>
         Assert.Throws<ArgumentException>(() => new LiquidityGrid(edges, depths)).Message;
 
     private static LiquidityGrid Ticks(int[] ticks, double[] depths) =>

@@ -5,7 +5,7 @@ namespace ScenarioGrid.Models.Tests.Formulas.Pricing;
 
 public class LiquidityLadderTests
 {
-    /// <summary>Moves of the price at the points for orders, as fractions of the spot.</summary>
+    /// <summary>Price moves at the points of a standard ladder, as fractions of the spot price.</summary>
     internal static readonly double[] Moves = [10e-4, 50e-4, 100e-4, 200e-4, 1000e-4];
 
     private static readonly Gen<double[]> Depths =
@@ -18,7 +18,7 @@ public class LiquidityLadderTests
     private delegate T Reading<out T>(LiquidityLadder ladder);
 
     [Fact]
-    public void Depths_of_a_constant_product_pool_give_the_pool_back() =>
+    public void The_ladder_of_a_constant_product_pool_reproduces_the_pool() =>
         Gen.Select(Gen.Double[1, 1e7], Gen.Double[1e-3, 1e5], Gen.Double[1e-6, 10], Gen.Bool).Sample(
             (x, price, share, isSell) =>
             {
@@ -26,22 +26,22 @@ public class LiquidityLadderTests
                 var (input, output) = isSell ? (x, y) : (y, x);
                 var depths = Roots(isSell).Select(r => input * (r - 1)).ToArray();
                 var amount = share * input;
-                double Near(double value) => 1e-11 * value;
+                double Tolerance(double value) => 1e-11 * value;
                 var paid = ConstantProduct.Out(amount, input, output, 1)[0];
                 var actual = Read(isSell, price, depths, l => l.Out(amount)[0]);
-                Assert.Equal(paid, actual, Near(paid));
+                Assert.Equal(paid, actual, Tolerance(paid));
                 var inverse = (input + amount) * (input + amount) / (input * output);
                 var after = isSell ? 1 / inverse : inverse;
                 var reached = Read(isSell, price, depths,
                     l => l.PriceAfter(amount)[0]);
-                Assert.Equal(after, reached, Near(after));
+                Assert.Equal(after, reached, Tolerance(after));
                 Assert.Equal(
                     amount, Read(isSell, price, depths, l => l.Until(after)[0]),
                     1e-11 * (amount + input));
             });
 
     [Fact]
-    public void The_points_are_met() =>
+    public void The_ladder_reproduces_the_depth_at_every_point() =>
         Gen.Select(Depths, Gen.Double[1e-3, 1e5], Gen.Bool).Sample((depths, price, isSell) =>
         {
             for (var bin = 0; bin < LiquidityLadder.Bins; bin++)
@@ -54,7 +54,7 @@ public class LiquidityLadderTests
         });
 
     [Fact]
-    public void More_input_gets_more_at_falling_prices() =>
+    public void Output_is_increasing_and_concave_in_the_input() =>
         Gen.Select(Depths, Gen.Double[1e-3, 1e5], Gen.Bool, Gen.Double[0, 3e5].Array[3]).Sample(
             (depths, price, isSell, amounts) =>
             {
@@ -97,7 +97,7 @@ public class LiquidityLadderTests
         });
 
     [Fact]
-    public void Input_beyond_all_liquidity_gets_nothing()
+    public void Input_beyond_all_liquidity_receives_no_output()
     {
         double[] depths = [10, 20, 30, 40, 40];
         var all = Read(true, 100, depths, l => l.Out(40)[0]);

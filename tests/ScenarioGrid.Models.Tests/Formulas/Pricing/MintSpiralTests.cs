@@ -5,7 +5,7 @@ namespace ScenarioGrid.Models.Tests.Formulas.Pricing;
 public class MintSpiralTests
 {
     [Fact]
-    public void The_market_clears_at_the_price_after_the_fall() => Gen.Double[0, 0.36].Sample(q =>
+    public void The_price_change_satisfies_the_clearing_equation() => Gen.Double[0, 0.36].Sample(q =>
     {
         var z = Fall(q);
         Assert.InRange(z, -1, 0);
@@ -25,7 +25,7 @@ public class MintSpiralTests
     });
 
     [Fact]
-    public void At_the_most_the_price_falls_by_a_factor_of_e_and_more_does_not_clear()
+    public void The_price_falls_by_at_most_a_factor_of_e()
     {
         Assert.Equal(-1, Fall(MintSpiral.Most), 1e-5);
         Assert.Equal(Fall(MintSpiral.Most), Fall(5));

@@ -4,21 +4,21 @@ namespace ScenarioGrid.Models.Tests.Formulas.Pricing;
 
 public class NotionalCurveTests
 {
-    // Pendle, AMM white paper, "Comparison with other AMMs": 1.09, 1.20 in two years 8.7226; 1.04, 1.07 in one 54.93;
-    // 100, 200 in a quarter 1.0161.
+    // From Pendle's AMM white paper, "Comparison with other AMMs". Annual growth factors of 1.09 and 1.20 over two
+    // years give 8.7226, 1.04 and 1.07 over one year give 54.93, and 100 and 200 over a quarter give 1.0161.
     [Theory]
     [InlineData(1.09, 1.20, 2, 8.72260649995)]
     [InlineData(1.04, 1.07, 1, 54.9306144334)]
     [InlineData(100, 200, 0.25, 1.01616208585)]
-    public void The_root_is_the_one_of_the_white_paper(double expected, double highest, double years, double scalar)
+    public void The_scalar_root_matches_the_white_paper(double expected, double highest, double years, double scalar)
     {
         var root = NotionalCurve.RootFor(Math.Pow(expected, years), Math.Pow(highest, years), years)[0];
 
         Assert.Equal(scalar, root / years, 1e-11 * scalar);
     }
 
-    // The same page: 102,936 tokens move a pool of a million dollars from 9 to 11 % two years before maturity, and
-    // 136.6 one of a thousand from 4 to 5 % a year before it.
+    // From the same page. Two years before maturity, 102,936 tokens move a pool of a million dollars from 9 to 11 %.
+    // One year before maturity, 136.6 tokens move a pool of a thousand dollars from 4 to 5 %.
     [Theory]
     [InlineData(1e6, 1.09, 1.11, 2, 8.72260649995, 102_936.458448)]
     [InlineData(1e3, 1.04, 1.05, 1, 54.9306144334, 136.601549083)]
@@ -33,7 +33,7 @@ public class NotionalCurveTests
     }
 
     [Fact]
-    public void Time_that_passes_without_a_trade_leaves_the_yield_where_it_is()
+    public void The_yield_is_constant_while_time_passes_without_trades()
     {
         foreach (var years in new[] { 1.0, 0.5, 0.1, 0.003 })
         {
@@ -43,19 +43,19 @@ public class NotionalCurveTests
     }
 
     [Fact]
-    public void What_is_bought_costs_what_was_paid() => Gen.Select(
+    public void The_amount_bought_for_a_payment_inverts_the_cost_of_that_amount() => Gen.Select(
         Gen.Double[0.01, 0.95], Gen.Double[0, 1], Gen.Double[0.003, 2], Gen.Double[1, 300]).Sample(
         (share, part, years, root) =>
         {
             var curve = new NotionalCurve(1e6 * share, 1e6 * (1 - share), 0.1, years, root);
-            var most = Math.Max(-curve.SoldAt(1)[0], 0);
-            var wanted = part * most;
+            var maxTokens = Math.Max(-curve.SoldAt(1)[0], 0);
+            var wanted = part * maxTokens;
             var paid = wanted / curve.ExchangeFor(-wanted)[0];
-            Assert.Equal(wanted, curve.BoughtFor(paid, most)[0], 1e-8 * most);
+            Assert.Equal(wanted, curve.BoughtFor(paid, maxTokens)[0], 1e-8 * maxTokens);
         });
 
     [Fact]
-    public void Many_small_trades_end_where_the_curve_says()
+    public void Many_small_trades_match_the_closed_form()
     {
         var curve = new NotionalCurve(5e5, 5e5, 0.1, 0.5, 40);
         var target = Math.Exp(0.15 * 0.5);
@@ -70,7 +70,7 @@ public class NotionalCurveTests
             paid += got;
         }
 
-        // Each of them sets the anchor anew, by what the pool holds then.
+        // Each trade recomputes the anchor from the pool's current balances.
         Assert.Equal(0.15, small.Rate[0], 2e-4);
         Assert.Equal(paid, (sold * price)[0], 2e-3 * paid);
         curve.Trade(sold, sold * price);

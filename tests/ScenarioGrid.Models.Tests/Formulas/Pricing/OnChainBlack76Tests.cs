@@ -7,9 +7,9 @@ public class OnChainBlack76Tests
 {
     private static readonly BigInteger Unit = OnChainMath.Unit;
 
-    // Computed by the bytecode of lyra-utils; exact is 82.805080668634503469.
+    // Computed by the bytecode of lyra-utils. The exact price is 82.805080668634503469.
     [Fact]
-    public void An_option_at_the_money_costs_what_the_contract_says()
+    public void An_at_the_money_price_matches_the_contract()
     {
         var (call, put, delta) = OnChainBlack76.Price(
             OnChainLibrary.LyraUtils, 604_800, Unit, Unit, 1500 * Unit, 1500 * Unit);
@@ -19,9 +19,10 @@ public class OnChainBlack76Tests
         Assert.Equal(527601693556211494, delta);
     }
 
-    // The same source, to 1e-12: 30 days, a discount of 0.99918, 25 %, 1000 against 1200.
+    // From the same source, to 1e-12: 30 days, a discount factor of 0.99918, a volatility of 25 %, a forward of 1000
+    // and a strike of 1200.
     [Fact]
-    public void An_option_far_from_the_money_costs_what_the_contract_says()
+    public void An_out_of_the_money_price_matches_the_contract()
     {
         var (call, put, _) = OnChainBlack76.Price(OnChainLibrary.LyraUtils, 2_592_000, 999178419873700600, Unit / 4,
             1000 * Unit, 1200 * Unit);
@@ -31,7 +32,7 @@ public class OnChainBlack76Tests
     }
 
     [Fact]
-    public void Calls_less_puts_are_the_forward_less_the_strike() =>
+    public void Prices_satisfy_put_call_parity() =>
         Gen.Select(Gen.Int[500, 4000], Gen.Int[3600, 31_536_000], Gen.Int[10, 200]).Sample((strike, seconds, percent) =>
         {
             foreach (var library in Enum.GetValues<OnChainLibrary>())
@@ -42,17 +43,17 @@ public class OnChainBlack76Tests
             }
         });
 
-    // Measured on the bytecode, for a forward of 2000: 0.571 USD at a year and 200 % for Premia v2, 1.7e-13 for
-    // lyra-utils.
+    // The errors were measured on the bytecode for a forward of 2000. Premia v2 is off by 0.571 USD at one year and 200
+    // % volatility, and lyra-utils by 1.7e-13.
     [Fact]
-    public void An_approximate_distribution_costs_half_a_dollar_a_token()
+    public void The_approximate_normal_distribution_causes_an_error_of_about_half_a_dollar()
     {
         Assert.Equal(0, OnChainBlack76.WorstError(OnChainLibrary.LyraUtils));
         Assert.Equal(0.571, 2000 * OnChainBlack76.WorstError(OnChainLibrary.Premia), 0.02);
     }
 
     [Fact]
-    public void A_volatility_beyond_all_bounds_makes_a_call_worth_the_forward()
+    public void An_extreme_volatility_makes_a_call_worth_the_forward()
     {
         var (call, put, _) = OnChainBlack76.Price(
             OnChainLibrary.LyraUtils, 31_536_000, Unit, 30 * Unit, 2000 * Unit, 1000 * Unit);

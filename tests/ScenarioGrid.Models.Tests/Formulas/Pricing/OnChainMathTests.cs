@@ -3,7 +3,7 @@ using ScenarioGrid.Models.Formulas.Pricing;
 
 namespace ScenarioGrid.Models.Tests.Formulas.Pricing;
 
-/// <summary>Results of the bytecode of Solady @ab96a830 and of lyra-utils, to the last digit.</summary>
+/// <summary>The expected values are exact results of the bytecode of Solady @ab96a830 and of lyra-utils.</summary>
 public class OnChainMathTests
 {
     [Theory]
@@ -14,13 +14,14 @@ public class OnChainMathTests
     [InlineData("50000000000000000000", "5184705528587072464148529318587763226117")]
     [InlineData("-41446531673892822312", "1")]
     [InlineData("-41446531673892822313", "0")]
-    public void Solady_exp(string x, string expected) => Assert.Equal(Of(expected), OnChainMath.Exp(Of(x)));
+    public void Exp_matches_Solady(string x, string expected) => Assert.Equal(Of(expected), OnChainMath.Exp(Of(x)));
 
     [Theory]
     [InlineData("10000000000000000000", "22026465794806716516861")]
     [InlineData("0", "999999999999999999")]
     [InlineData("-35000000000000000000", "630")]
-    public void Lyra_exp(string x, string expected) => Assert.Equal(Of(expected), OnChainMath.LyraExp(Of(x)));
+    public void Exp_matches_lyra_utils(
+        string x, string expected) => Assert.Equal(Of(expected), OnChainMath.LyraExp(Of(x)));
 
     [Theory]
     [InlineData("2718281828459045235", "999999999999999999")]
@@ -31,7 +32,8 @@ public class OnChainMathTests
     [InlineData("340282366920938463463374607431768211456", "47276307437780177293")]
     [InlineData("1000000000000000000000", "6907755278982137052")]
     [InlineData("500000000000000000", "-693147180559945310")]
-    public void Both_ln(string x, string expected) => Assert.Equal(Of(expected), OnChainMath.Log(Of(x)));
+    public void Log_matches_both_libraries(
+        string x, string expected) => Assert.Equal(Of(expected), OnChainMath.Log(Of(x)));
 
     [Theory]
     [InlineData("2", "1414213562")]
@@ -39,7 +41,8 @@ public class OnChainMathTests
     [InlineData("340282366920938463463374607431768211455", "18446744073709551615999999999")]
     [InlineData("500000000000000000", "707106781186547524")]
     [InlineData("0", "0")]
-    public void Both_sqrt(string x, string expected) => Assert.Equal(Of(expected), OnChainMath.Sqrt(Of(x)));
+    public void Sqrt_matches_both_libraries(
+        string x, string expected) => Assert.Equal(Of(expected), OnChainMath.Sqrt(Of(x)));
 
     [Theory]
     [InlineData("1000000000000000000", "841344746068542957")]
@@ -48,16 +51,18 @@ public class OnChainMathTests
     [InlineData("0", "499999999999999999")]
     [InlineData("10000000000000000000", "1000000000000000000")]
     [InlineData("38000000000000000000", "1000000000000000000")]
-    public void Lyra_normal(string x, string expected) => Assert.Equal(Of(expected), OnChainMath.Normal(Of(x)));
+    public void The_normal_distribution_matches_lyra_utils(
+        string x, string expected) => Assert.Equal(Of(expected), OnChainMath.Normal(Of(x)));
 
     [Theory]
     [InlineData("1000000000000000000", "241970724519143349")]
     [InlineData("500000000000000000", "352065326764299477")]
-    public void Lyra_density(string x, string expected) => Assert.Equal(Of(expected), OnChainMath.Density(Of(x)));
+    public void The_normal_density_matches_lyra_utils(
+        string x, string expected) => Assert.Equal(Of(expected), OnChainMath.Density(Of(x)));
 
     // 1.38e-4 is the largest error of 400 random values, measured on the bytecode of Premia v2.
     [Fact]
-    public void The_distribution_of_Premia_is_off_by_a_seven_thousandth()
+    public void The_error_of_the_Premia_approximation_is_about_one_seven_thousandth()
     {
         var worst = Enumerable.Range(-600, 1200).Max(k => Math.Abs(
             (double)(OnChainMath.NormalApproximate(k * OnChainMath.Unit / 100)

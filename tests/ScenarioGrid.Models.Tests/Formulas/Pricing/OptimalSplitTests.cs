@@ -41,7 +41,7 @@ public class OptimalSplitTests
     }
 
     [Fact]
-    public void The_optimum_meets_its_conditions() =>
+    public void The_split_satisfies_the_optimality_conditions() =>
         Gen.Select(Pools, Gen.Double[1e-3, 1e6]).Sample((pools, order) =>
         {
             var mu = 0.0;
@@ -57,16 +57,16 @@ public class OptimalSplitTests
         });
 
     [Fact]
-    public void The_fast_split_equals_the_plain_one() =>
+    public void The_vectorised_split_matches_the_scalar_reference() =>
         Gen.Select(Pools, Gen.Double[1e-3, 1e6]).Sample((pools, order) =>
         {
-            var plain = Plain(pools, order);
+            var expected = SolveBySorting(pools, order);
             var (amounts, _) = Run(pools, split => split.Optimal(order));
-            Assert.All(plain.Zip(amounts), pair =>
+            Assert.All(expected.Zip(amounts), pair =>
                 Assert.Equal(pair.First, pair.Second, 1e-9 * (order + pools.Max(p => p.In))));
         });
 
-    // Systems row 2 (d).
+    // See docs/systems.md, row 2 (d).
     [Fact]
     public void Pools_without_fee_at_one_price_act_as_one_merged_pool() =>
         Gen.Select(Gen.Double[1, 1e6].Array[2, 6], Gen.Double[0.01, 1e6], Gen.Double[0.1, 1e4]).Sample(
@@ -81,7 +81,7 @@ public class OptimalSplitTests
             });
 
     [Fact]
-    public void Legs_that_do_not_pay_their_gas_are_dropped() =>
+    public void Legs_that_do_not_cover_their_gas_are_dropped() =>
         Gen.Select(Pools, Gen.Double[1e-3, 1e5], Gen.Double[0, 1e4]).Sample((pools, order, gas) =>
         {
             var (amounts, paid) = Run(pools, split => split.Optimal(order, gas));
@@ -96,7 +96,7 @@ public class OptimalSplitTests
             });
             Assert.True(net <= exact + 1e-9 * freePaid);
 
-            // Dropping one leg after the other may end beside the best subset, but not where one more would help.
+            // Greedy removal may miss the best subset, but removing one more leg must never help.
             Pool[] kept = [.. pools.Where((_, v) => amounts[v] > 0)];
             Assert.All(kept.Where(_ => kept.Length > 1), leg =>
             {
@@ -114,7 +114,7 @@ public class OptimalSplitTests
         });
 
     [Fact]
-    public void The_limit_stops_every_leg_at_its_price() =>
+    public void The_slippage_limit_caps_every_leg_at_the_limit_price() =>
         Gen.Select(Pools, Gen.Double[1, 1e6], Gen.Double[0.001, 0.5]).Sample((pools, order, limit) =>
         {
             var floor = pools.Max(p => p.Gamma * p.Out / p.In) * (1 - limit);
@@ -167,8 +167,10 @@ public class OptimalSplitTests
         return ([.. split.Amounts.ToArray().Select(a => a[0])], split.TotalOut()[0]);
     }
 
-    /// <summary>By sorting: the first m venues by price, for the largest m at which all get something.</summary>
-    private static double[] Plain(Pool[] pools, double order)
+    /// <summary>
+    /// Solves the split by sorting. It uses the m best-priced venues, for the largest m at which no amount is negative.
+    /// </summary>
+    private static double[] SolveBySorting(Pool[] pools, double order)
     {
         var sorted = pools.OrderByDescending(p => p.Gamma * p.Out / p.In).ToArray();
         for (var m = sorted.Length; ; m--)

@@ -3,12 +3,14 @@ using ScenarioGrid.Models.Kernel;
 
 namespace ScenarioGrid.Models.Tests.Formulas.Pricing;
 
-/// <summary>Published values by E. G. Haug, "The Complete Guide to Option Pricing Formulas" (2007), as in QuantLib's
-/// tests; further digits by independent evaluation with 36 digits.</summary>
+/// <summary>
+/// The published values are from E. G. Haug, "The Complete Guide to Option Pricing Formulas" (2007), as used in
+/// QuantLib's tests. Further digits were computed independently with 36 digits.
+/// </summary>
 public class OptionGreeksTests
 {
     [Fact]
-    public void A_call_of_a_year_has_the_published_greeks()
+    public void A_one_year_call_has_the_published_greeks()
     {
         var call = Of(1, 100, 100, 1, 0.2, 0.05);
         double[] expected =
@@ -23,7 +25,7 @@ public class OptionGreeksTests
     }
 
     [Fact]
-    public void Each_greek_is_the_published_one()
+    public void Each_greek_matches_its_published_value()
     {
         var call = Of(1, 60, 65, 0.25, 0.30, 0.08);
         Assert.Equal(2.1333684449162, call.Value[0], 1e-12);
@@ -37,14 +39,16 @@ public class OptionGreeksTests
         Assert.Equal(-31.19235030427055, Of(-1, 430, 405, 1 / 12.0, 0.20, 0.07, 0.05).Theta[0], 1e-12);
     }
 
-    /// <summary>The nearer the end, the more an option at the money loses a day: independent evaluation.</summary>
+    /// <summary>
+    /// An at-the-money option loses more per day as expiry approaches. The expected values were computed independently.
+    /// </summary>
     [Theory]
     [InlineData(1, 100, 100, 30, 0.8, 0, 9.1298407818463, -0.15149816153652, 0.017280259050259)]
     [InlineData(1, 100, 100, 7, 0.8, 0, 4.4175409198319, -0.31521602644045, 0.035954328015864)]
     [InlineData(1, 100, 100, 1, 0.8, 0, 1.6704054267143, -0.83508068173721, 0.095251390260651)]
     [InlineData(-1, 2000, 1800, 14, 0.75, 0.04, 37.89470584332, -2.9859977737243, 9.8517862984785e-4)]
     [InlineData(1, 60000, 65000, 2, 0.55, 0.03, 23.881956924559, -37.117770340286, double.NaN)]
-    public void Decay_a_day_grows_towards_the_end(double sign, double price, double strike, double days,
+    public void Daily_time_decay_grows_towards_expiry(double sign, double price, double strike, double days,
         double volatility, double rate, double value, double theta, double gamma)
     {
         var option = Of(sign, price, strike, days / 365, volatility, rate);
@@ -53,25 +57,33 @@ public class OptionGreeksTests
         Assert.Equal(double.IsNaN(gamma) ? option.Gamma[0] : gamma, option.Gamma[0], 1e-14);
     }
 
-    /// <summary>How fast the delta of a hedged option drifts a day: independent evaluation.</summary>
+    /// <summary>
+    /// Charm is the drift of the delta while the price is constant. The expected values were computed independently.
+    /// </summary>
     [Fact]
-    public void A_hedge_drifts_while_nothing_moves()
+    public void Daily_charm_matches_the_reference_values()
     {
         Assert.Equal(-7.574908077e-4, Of(1, 100, 100, 30 / 365.0, 0.8).Charm[0] / 365, 1e-13);
         Assert.Equal(0.006547117025, Of(-1, 2000, 1800, 14 / 365.0, 0.75, 0.04).Charm[0] / 365, 1e-12);
     }
 
-    /// <summary>What a day leaves of a hedged call of 30 days: half of gamma times the variance of the square of the
-    /// move, whose kurtosis is 3, or 9 where tails are fat; independent evaluation.</summary>
+    /// <summary>
+    /// The daily hedging error of a delta-hedged 30-day call has a standard deviation of half the gamma times the
+    /// standard deviation of the squared move. The kurtosis of the move is 3, or 9 for fat tails. The expected values
+    /// were computed independently.
+    /// </summary>
     [Theory]
     [InlineData(3, 0.21425075471954)]
     [InlineData(9, 0.42850150943908)]
-    public void Gamma_tells_what_a_day_can_cost(double kurtosis, double deviation) => Assert.Equal(deviation,
-        0.5 * Of(1, 100, 100, 30 / 365.0, 0.8).Gamma[0] * 10_000 * 0.64 / 365 * Math.Sqrt(kurtosis - 1), 1e-12);
+    public void Gamma_determines_the_daily_hedging_error(double kurtosis, double deviation)
+    {
+        var gamma = Of(1, 100, 100, 30 / 365.0, 0.8).Gamma[0];
+        Assert.Equal(deviation, 0.5 * gamma * 10_000 * 0.64 / 365 * Math.Sqrt(kurtosis - 1), 1e-12);
+    }
 
-    /// <summary>One second from the end, and one hour with the strike a cent away.</summary>
+    /// <summary>The cases include one second to expiry, and one hour to expiry with the strike one cent away.</summary>
     [Fact]
-    public void Nothing_is_lost_near_expiry()
+    public void Values_keep_their_precision_near_expiry()
     {
         var second = Of(1, 100, 100, 1 / Tick.YearSeconds, 0.8);
         Assert.Equal(0.0056832498478089, second.Value[0], 1e-13);
@@ -80,25 +92,26 @@ public class OptionGreeksTests
         Assert.Equal(96.0780390778143, Of(1, 100, 0.001, 2, 0.3, 0.05, 0.02).Value[0], 1e-12);
     }
 
-    /// <summary>What the equation of Black and Scholes says of the decay of a hedged option.</summary>
     [Fact]
-    public void Decay_pays_for_gamma() =>
+    public void The_greeks_satisfy_the_Black_Scholes_equation() =>
         Gen.Select(Gen.Double[50, 200], Gen.Double[0.01, 3], Gen.Double[0.1, 2], Gen.Double[-0.05, 0.1],
             Gen.Double[0, 0.1], Gen.Bool).Sample((strike, years, volatility, rate, yield, isCall) =>
         {
             var option = Of(isCall ? 1 : -1, 100, strike, years, volatility, rate, yield);
-            var left = option.Theta[0] + 0.5 * volatility * volatility * 10_000 * option.Gamma[0]
+            var residual = option.Theta[0] + 0.5 * volatility * volatility * 10_000 * option.Gamma[0]
                 + (rate - yield) * 100 * option.Delta[0] - rate * option.Value[0];
-            Assert.Equal(0, left, 1e-12 * (100 + Math.Abs(option.Theta[0])));
+            Assert.Equal(0, residual, 1e-12 * (100 + Math.Abs(option.Theta[0])));
         });
 
-    /// <summary>An engine that knows no formula: a lattice whose error falls with the square of its steps (D. Leisen
-    /// and M. Reimer, "Binomial models for option valuation", 1996).</summary>
+    /// <summary>
+    /// The Leisen-Reimer binomial tree is an independent method whose error falls with the square of the number of
+    /// steps (D. Leisen and M. Reimer, "Binomial models for option valuation", 1996).
+    /// </summary>
     [Theory]
     [InlineData(1, 110, 0.25, 0.6)]
     [InlineData(-1, 95, 0.08, 0.9)]
     [InlineData(1, 70, 1, 1.2)]
-    public void A_lattice_agrees(double sign, double strike, double years, double volatility)
+    public void Value_and_delta_match_a_binomial_tree(double sign, double strike, double years, double volatility)
     {
         const int steps = 801;
         var (rate, yield) = (0.05, 0.02);
@@ -106,9 +119,9 @@ public class OptionGreeksTests
         {
             var deviation = volatility * Math.Sqrt(years);
             var d1 = (Math.Log(price / strike) + (rate - yield) * years) / deviation + deviation / 2;
-            double Chance(double z) => 0.5 + Math.Sign(z) * Math.Sqrt(
+            double Invert(double z) => 0.5 + Math.Sign(z) * Math.Sqrt(
                 0.25 - 0.25 * Math.Exp(-Math.Pow(z / (steps + 1 / 3.0 + 0.1 / (steps + 1)), 2) * (steps + 1 / 6.0)));
-            var (p, q) = (Chance(d1 - deviation), Chance(d1));
+            var (p, q) = (Invert(d1 - deviation), Invert(d1));
             var growth = Math.Exp((rate - yield) * years / steps);
             var (up, down) = (growth * q / p, growth * (1 - q) / (1 - p));
             double[] values = [.. Enumerable.Range(0, steps + 1).Select(k =>
@@ -132,7 +145,7 @@ public class OptionGreeksTests
     private static double[] All(OptionGreeks g) =>
         [g.Value[0], g.Delta[0], g.Gamma[0], g.Vega[0], g.Theta[0], g.Vanna[0], g.Volga[0], g.Charm[0]];
 
-    private static OptionGreeks Of(double sign, double price, double strike, double years, double volatility,
-        double rate = 0, double yield = 0) =>
+    private static OptionGreeks Of(
+        double sign, double price, double strike, double years, double volatility, double rate = 0, double yield = 0) =>
         OptionGreeks.Of(price, strike, years, volatility, rate, yield, sign);
 }

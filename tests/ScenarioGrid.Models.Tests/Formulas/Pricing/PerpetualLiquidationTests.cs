@@ -8,9 +8,9 @@ namespace ScenarioGrid.Models.Tests.Formulas.Pricing;
 public class PerpetualLiquidationTests
 {
     [Fact]
-    public void The_liquidation_price_is_that_of_the_published_cases()
+    public void The_liquidation_price_matches_the_published_cases()
     {
-        // Quote is equity less the value of the position itself.
+        // The quote balance is the equity minus the value of the position.
         Check("MA1", PerpetualLiquidation.LiquidationPrice(-3, 1000 + 3 * 3000, 0.05, 0));
         Check("MA2", PerpetualLiquidation.LiquidationPrice(-1.5, 1000 + 1.5 * 3000, 0.05, 175));
         Check("MA10",
@@ -19,7 +19,7 @@ public class PerpetualLiquidationTests
     }
 
     [Fact]
-    public void The_fillable_price_is_that_of_the_published_cases()
+    public void The_fillable_price_matches_the_published_cases()
     {
         Check("Hy11",
             PerpetualLiquidation.FillablePrice(0.1, 5000, 500, 499, 500),
@@ -35,7 +35,7 @@ public class PerpetualLiquidationTests
     }
 
     [Fact]
-    public void The_bankruptcy_value_is_that_of_the_published_cases() => Check("MA4",
+    public void The_bankruptcy_value_matches_the_published_cases() => Check("MA4",
         BankruptcyValue(-5000, -500, 499, 500),
         BankruptcyValue(-300, -30, 10, 50));
 
@@ -54,7 +54,7 @@ public class PerpetualLiquidationTests
     }
 
     [Fact]
-    public void A_loss_goes_down_the_line_until_it_is_paid()
+    public void A_loss_passes_down_the_waterfall_until_it_is_covered()
     {
         Vec loss = 1.6e6, fund = 1e6, vault = 0.25e6, profits = 5e6;
         fund -= Waterfall.Pay(ref loss, fund);
@@ -86,14 +86,16 @@ public class PerpetualLiquidationTests
     }
 
     [Fact]
-    public void Of_equal_ranks_the_first_is_closed_first()
+    public void A_tie_in_rank_closes_the_first_position_first()
     {
         Vec[] opposite = [3, 4, 5];
         Assert.Equal(0, PerpetualLiquidation.Deleverage(5, opposite, [1, 1, 1])[0]);
         Assert.Equal([0.0, 2, 5], opposite.Select(o => o[0]));
     }
 
-    /// <summary>Quote that closing must bring, or (below 0) may cost, for nobody else to lose.</summary>
+    /// <summary>
+    /// Returns the quote that closing must raise (or may cost, if negative) so that no other party takes a loss.
+    /// </summary>
     /// <param name="notionalChange">Change of net notional by the closing trade, dN.</param>
     /// <param name="maintenanceChange">Change of the maintenance requirement, dM.</param>
     /// <param name="collateral">Net collateral of the account, C.</param>

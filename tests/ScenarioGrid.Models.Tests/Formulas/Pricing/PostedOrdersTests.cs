@@ -8,10 +8,10 @@ public class PostedOrdersTests
     private const double Gamma = 0.9995;
 
     [Fact]
-    public void Orders_filled_leave_the_pool_on_its_curve() =>
+    public void Completely_filled_orders_leave_the_pool_on_its_curve() =>
         Gen.Select(Gen.Int[1, 40], Gen.Double[0.0001, 0.05]).Sample((count, spacing) =>
         {
-            var orders = Make(spacing, 40);
+            var orders = Create(spacing, 40);
             var end = 1000 * Math.Pow(1 + spacing, 0.5 * count);
             var expected = 2e6 - 2e9 / end;
             Assert.Equal(expected, orders.Output(1000, end - 1000)[0], 1e-9 * 2e6);
@@ -19,9 +19,9 @@ public class PostedOrdersTests
         });
 
     [Fact]
-    public void Prices_of_orders_are_evenly_apart_and_their_mean_is_that_of_the_curve()
+    public void Order_prices_are_geometrically_spaced_and_equal_the_mean_price_of_the_curve()
     {
-        var orders = Make(0.01, 4);
+        var orders = Create(0.01, 4);
         var first = Gamma * 2000 / Math.Sqrt(1.01);
         for (var k = 0; k < 4; k++)
         {
@@ -31,7 +31,7 @@ public class PostedOrdersTests
             Assert.Equal(rate, orders.LastRate(end)[0], 1e-9);
             Assert.Equal(rate, orders.NextRate(0.5 * (start + end))[0], 1e-9);
 
-            // An order at a level's price waits for the level; one that pays more does not.
+            // A book level has priority over a pool order at the same price, but not over one with a better price.
             Assert.Equal(end, orders.TargetOf(rate * (1 - 1e-6))[0], 1e-9);
             Assert.Equal(start, orders.TargetOf(rate)[0], 1e-9);
         }
@@ -45,14 +45,15 @@ public class PostedOrdersTests
         Gen.Select(Gen.Double[0, 0.99], Gen.Double[0.0001, 1], Gen.Double[0.0001, 0.02]).Sample(
             (from, part, spacing) =>
             {
-                var orders = Make(spacing, 50);
+                var orders = Create(spacing, 50);
                 var room = orders.Most[0] - 1000;
                 var start = 1000 + from * room;
                 var net = part * (orders.Most[0] - start);
                 var output = orders.Output(start, net);
                 Assert.Equal(net, orders.Input(start, output)[0], 1e-8 * net + 1e-9);
 
-                // From a point of the curve the chord lies above it, so the product of the reserves does not fall.
+                // The chord between two points of the curve lies above it, so the product of the reserves does not
+                // fall.
                 var whole = orders.Output(1000, start - 1000)[0];
                 Assert.True(start * (2e6 - whole) >= 2e9 * (1 - 1e-13));
             });
@@ -64,13 +65,13 @@ public class PostedOrdersTests
         var before = double.PositiveInfinity;
         foreach (var spacing in new[] { 0.1, 0.01, 0.001, 0.0001 })
         {
-            var gap = curve - Make(spacing, 1000).Output(1000, 7)[0];
+            var gap = curve - Create(spacing, 1000).Output(1000, 7)[0];
             Assert.InRange(gap, 0, before);
             Assert.InRange(gap, 0, 0.5 * spacing * curve);
             before = gap;
         }
     }
 
-    private static PostedOrders Make(double spacing, int count) =>
+    private static PostedOrders Create(double spacing, int count) =>
         new(1000, 2e9, Gamma, double.PositiveInfinity, spacing, count);
 }

@@ -2,7 +2,7 @@ using ScenarioGrid.Models.Formulas.Pricing;
 
 namespace ScenarioGrid.Models.Tests.Formulas.Pricing;
 
-/// <summary>Rows CR-8, CR-10 and CR-12: prices of EIP-1108, EIP-2537 and EIP-7623.</summary>
+/// <summary>Reference cases CR-8, CR-10 and CR-12: the gas costs of EIP-1108, EIP-2537 and EIP-7623.</summary>
 public class ProofSystemsTests
 {
     [Theory]
@@ -17,19 +17,20 @@ public class ProofSystemsTests
     [InlineData(2, 102_900)]
     [InlineData(3, 135_500)]
     [InlineData(10, 363_700)]
-    public void Pairings_over_the_longer_curve_cost_as_priced(int pairings, double gas) =>
+    public void BLS12_381_pairings_cost_the_gas_of_EIP_2537(int pairings, double gas) =>
         Assert.Equal(gas, ProofScheme.BlsPairingGas(pairings));
 
     [Theory]
     [InlineData(0, 260, 187_150, 212_310)]
     [InlineData(1000, 9000, 50_000, 391_000)]
     [InlineData(100, 2000, 30_000, 102_000)]
-    public void Data_has_a_price_of_its_own_where_there_is_much(double zero, double other, double run, double gas) =>
-        Assert.Equal(gas, ProofScheme.PostingGas(zero, other, run));
+    public void Transactions_with_much_calldata_pay_the_floor_of_EIP_7623(
+        double zero, double other, double execution, double gas) =>
+        Assert.Equal(gas, ProofScheme.PostingGas(zero, other, execution));
 
     [Theory]
     [InlineData(ProofSystem.GrothBls, ProofSystem.Groth)]
     [InlineData(ProofSystem.Groth, ProofSystem.Stark)]
-    public void More_bits_cost_a_forger_more(ProofSystem one, ProofSystem other) =>
+    public void More_security_bits_raise_the_cost_of_a_forgery(ProofSystem one, ProofSystem other) =>
         Assert.True(ProofScheme.Of(one).ForgeryUsd(0)[0] > 10 * ProofScheme.Of(other).ForgeryUsd(0)[0]);
 }

@@ -6,33 +6,37 @@ public class RestakingGraphTests
 {
     private const double Value = 18, Stake = 60;
 
-    /// <summary>Six operators of 10 each, and three services of 8, 7 and 3.</summary>
+    /// <summary>Six operators with a stake of 10 each, and three services worth 8, 7 and 3.</summary>
     private static readonly RestakingGraph Graph = new([.. Enumerable.Repeat(1 / 6.0, 6)],
     [
-        (8 / Value, 0.5, 0b001111), (7 / Value, 0.5, 0b111100), (3 / Value, 1 / 3.0, 0b010101),
+        new(8 / Value, 0.5, 0b001111), new(7 / Value, 0.5, 0b111100), new(3 / Value, 1 / 3.0, 0b010101),
     ]);
 
-    /// <summary>ST-12: by independent evaluation of all attacks.</summary>
+    /// <summary>Reference case ST-12, computed by independently enumerating all attacks.</summary>
     [Fact]
-    public void The_buffer_is_that_of_the_cheapest_attack_ST_12() =>
+    public void The_cheapest_attack_determines_the_buffer_ST_12() =>
         Assert.Equal(1 / 9.0, Graph.Cheapest * Stake / Value - 1, 1e-12);
 
-    /// <summary>ST-12: after operators 0 and 1 one more attacks two services, and half of the stake is lost; after 0
-    /// and 5 nobody gains.</summary>
+    /// <summary>
+    /// Reference case ST-12. After operators 0 and 1 lose their stake, a third operator attacks two services, and half
+    /// of the stake is lost in total. After operators 0 and 5 lose theirs, no attack is profitable.
+    /// </summary>
     [Theory]
     [InlineData(0b000011, 0.5, 11)]
     [InlineData(0b100001, 1 / 3.0, 0)]
-    public void A_first_loss_sets_off_others_ST_12(int lost, double stake, double taken)
+    public void An_initial_loss_can_trigger_a_cascade_ST_12(int lost, double stake, double taken)
     {
         var end = Graph.Cascade(lost, Value / Stake);
         Assert.Equal(stake, end.Stake, 1e-12);
         Assert.Equal(taken / Value, end.Value, 1e-12);
     }
 
-    /// <summary>ST-11: Durvasula and Roughgarden, abstract: with a buffer of 10 % a loss of 0.1 % ends at 1.1
-    /// %.</summary>
+    /// <summary>
+    /// Reference case ST-11, from the abstract of Durvasula and Roughgarden. With a 10 % buffer, an initial loss of 0.1
+    /// % leads to a total loss of at most 1.1 %.
+    /// </summary>
     [Fact]
-    public void A_buffer_bounds_what_is_lost_in_the_end_ST_11() =>
+    public void A_buffer_bounds_the_total_loss_ST_11() =>
         Assert.Equal(0.011, RestakingGraph.Bound(0.1, 0.001)[0], 1e-15);
 
     [Fact]
@@ -41,10 +45,11 @@ public class RestakingGraphTests
         {
             var (end, _) = Graph.Cascade(lost, Graph.Cheapest / (1 + buffer));
             var first = System.Numerics.BitOperations.PopCount((uint)lost) / 6.0;
-            Assert.True(end <= RestakingGraph.Bound(buffer, first)[0] + 1e-12, $"{end} after {first} with {buffer}");
+            Assert.True(end <= RestakingGraph.Bound(buffer, first)[0] + 1e-12,
+                $"total loss {end}, initial loss {first}, buffer {buffer}");
         });
 
     [Fact]
-    public void Too_many_operators_are_refused() => Assert.Throws<ArgumentOutOfRangeException>(
-        () => new RestakingGraph([.. Enumerable.Repeat(1 / 13.0, 13)], [(1, 0.5, 1)]));
+    public void Too_many_operators_are_rejected() => Assert.Throws<ArgumentOutOfRangeException>(
+        () => new RestakingGraph([.. Enumerable.Repeat(1 / 13.0, 13)], [new(1, 0.5, 1)]));
 }

@@ -7,35 +7,39 @@ public class RiskBudgetTests
 {
     private static readonly double[] Quarters = [0.25, 0.25, 0.25, 0.25];
 
-    /// <summary>Volatilities of 10 to 40 %, correlations 0.8 of the first two and -0.5 of the others: 38.4, 19.2, 24.3
-    /// and 18.2 % in Maillard, Roncalli and Teiletche (2010), more digits by independent evaluation.</summary>
+    /// <summary>
+    /// The example of Maillard, Roncalli and Teiletche (2010). Volatilities are 10 to 40 %, and the correlation is 0.8
+    /// between the first two assets and -0.5 between the last two. The published weights are 38.4, 19.2, 24.3 and 18.2
+    /// %. Further digits were computed independently.
+    /// </summary>
     private static readonly Vec[] Published = Matrix([0.1, 0.2, 0.3, 0.4], (0, 1, 0.8), (2, 3, -0.5));
 
-    /// <summary>Bitcoin, ether, a smaller token and a stable one (own assumption).</summary>
+    /// <summary>Bitcoin, ether, a smaller token and a stablecoin (assumed, not calibrated).</summary>
     private static readonly Vec[] Tokens = Matrix([0.55, 0.72, 0.95, 0.05],
         (0, 1, 0.82), (0, 2, 0.70), (1, 2, 0.78), (0, 3, 0.02), (1, 3, 0.01));
 
     [Fact]
-    public void Equal_risks_are_those_of_the_paper() => Check(Published, Quarters, 0.1029340369284,
+    public void Risk_parity_weights_match_the_paper() => Check(Published, Quarters, 0.1029340369284,
         0.383612506284, 0.191806253142, 0.2426178517566, 0.1819633888174);
 
-    /// <summary>One correlation for all pairs: weights go by the inverse volatility.</summary>
     [Fact]
-    public void Equal_correlations_leave_the_volatilities_alone() => Check(
+    public void Equal_correlations_give_inverse_volatility_weights() => Check(
         Matrix([0.1, 0.2, 0.3, 0.4], (0, 1, 0.5), (0, 2, 0.5), (0, 3, 0.5), (1, 2, 0.5), (1, 3, 0.5), (2, 3, 0.5)),
         Quarters, 0.1517893276881, 0.48, 0.24, 0.16, 0.12);
 
-    /// <summary>Equal parts of the three wild ones: independent evaluation.</summary>
+    /// <summary>
+    /// The portfolio has equal weights in the three volatile tokens. The expected value was computed independently.
+    /// </summary>
     [Fact]
-    public void Three_tokens_that_move_together_are_hardly_calmer_than_one()
+    public void Three_correlated_tokens_give_little_diversification()
     {
         var three = Matrix([0.55, 0.72, 0.95], (0, 1, 0.82), (0, 2, 0.70), (1, 2, 0.78));
         Assert.Equal(0.6807985507231, RiskBudget.Volatility(three, [1 / 3.0, 1 / 3.0, 1 / 3.0])[0], 1e-13);
     }
 
-    /// <summary>Independent evaluation.</summary>
+    /// <summary>The expected values were computed independently.</summary>
     [Fact]
-    public void A_stable_token_gets_most_of_the_money()
+    public void A_stablecoin_receives_most_of_the_weight()
     {
         Check(Tokens, Quarters, 0.08897535718039,
             0.05065369385064, 0.03777618241634, 0.03006970779421, 0.8815004159388);
@@ -43,9 +47,11 @@ public class RiskBudgetTests
             0.162955828416, 0.07667955333374, 0.03255575936409, 0.7278088588862);
     }
 
-    /// <summary>The weights of least variance are S^-1 1: independent evaluation.</summary>
+    /// <summary>
+    /// The minimum-variance weights are proportional to S^-1 1. The expected values were computed independently.
+    /// </summary>
     [Fact]
-    public void The_system_of_a_step_is_solved()
+    public void The_linear_solver_gives_the_minimum_variance_weights()
     {
         Vec[] weights = [1, 1, 1, 1];
         RiskBudget.Eliminate([.. Published], weights);
@@ -55,18 +61,18 @@ public class RiskBudgetTests
         Assert.Equal(0.07924058156931, 1 / Math.Sqrt(sum), 1e-13);
     }
 
-    /// <summary>Parts of the variance add up to it: where none is above a quarter, all four are one.</summary>
+    /// <summary>The four risk contributions add up to 1, so they are all equal if none exceeds a quarter.</summary>
     [Fact]
-    public void Every_token_bears_its_part()
+    public void Every_token_contributes_its_risk_budget()
     {
         Vec[] x = [1, 1, 1, 1];
         RiskBudget.Solve(Published, Quarters, x);
         Assert.Equal(0.25, RiskBudget.LargestPart(Published, x)[0], 1e-14);
     }
 
-    /// <summary>Tokens that are one, a thousandfold apart; and a solution from near in four steps.</summary>
+    /// <summary>The cold start has perfectly correlated tokens whose volatilities differ by a factor of 1000.</summary>
     [Fact]
-    public void A_solution_is_found_from_far_and_soon_from_near()
+    public void The_solver_converges_from_a_cold_start_and_within_four_steps_from_a_warm_start()
     {
         var same = Matrix([0.001, 1, 1], (0, 1, 1), (0, 2, 1), (1, 2, 1));
         Vec[] x = [1, 1, 1];

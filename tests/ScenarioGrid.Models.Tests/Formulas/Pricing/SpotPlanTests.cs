@@ -11,7 +11,7 @@ public class SpotPlanTests
         Gen.Enum<Averaging>().Where(a => a != Averaging.Median);
 
     [Fact]
-    public void Without_a_limit_it_is_the_closed_form()
+    public void Without_a_move_limit_the_spot_matches_the_closed_form()
     {
         Equal(ManipulationCost.GeometricSpot(1.35, 144, 10), Spot(Averaging.Geometric, 1.35, 144, 10));
         Equal(ManipulationCost.ArithmeticSpot(1.35, 144, 10), Spot(Averaging.Arithmetic, 1.35, 144, 10));
@@ -29,7 +29,7 @@ public class SpotPlanTests
     }
 
     [Fact]
-    public void What_is_recorded_under_a_limit_adds_up_block_by_block() =>
+    public void The_oracle_move_under_a_limit_matches_a_block_by_block_sum() =>
         Gen.Select(Means, Gen.Double[0, 3], Gen.Int[2, 200], Gen.Int[1, 80], Gen.Double[0.01, 1]).Sample(
             (averaging, log, window, held, limit) =>
             {
@@ -38,12 +38,12 @@ public class SpotPlanTests
                 for (var block = 1; block <= held; block++)
                 {
                     var recorded = Math.Min(block * limit, log);
-                    var seen = averaging is Averaging.Arithmetic or Averaging.ExponentialArithmetic
+                    var observation = averaging is Averaging.Arithmetic or Averaging.ExponentialArithmetic
                         ? Math.Exp(recorded) - 1
                         : recorded;
                     mean = averaging < Averaging.ExponentialGeometric
-                        ? mean + seen / window
-                        : mean + weight * (seen - mean);
+                        ? mean + observation / window
+                        : mean + weight * (observation - mean);
                 }
 
                 Equal(mean, SpotPlan.Moved((double)averaging, log, window, held, limit)[0], 1e-9);
@@ -58,8 +58,8 @@ public class SpotPlanTests
                 var wanted = averaging is Averaging.Arithmetic or Averaging.ExponentialArithmetic
                     ? target - 1
                     : Math.Log(target);
-                var most = SpotPlan.Moved((double)averaging, 40.0, window, held, limit)[0];
-                Assert.Equal(most >= wanted, reachable.All);
+                var maxMove = SpotPlan.Moved((double)averaging, 40.0, window, held, limit)[0];
+                Assert.Equal(maxMove >= wanted, reachable.All);
                 if (reachable.All)
                 {
                     Equal(wanted, SpotPlan.Moved((double)averaging, Math.Log(q), window, held, limit)[0], 1e-7);
@@ -68,7 +68,7 @@ public class SpotPlanTests
             });
 
     [Fact]
-    public void Logs_fall_as_they_rise() =>
+    public void Geometric_means_are_symmetric_for_upward_and_downward_pushes() =>
         Gen.Select(Gen.Double[1.01, 1.6], Gen.Int[2, 200], Gen.Int[1, 80], Gen.Double[0, 1]).Sample(
             (target, window, held, limit) => Assert.All(
                 new[] { Averaging.Geometric, Averaging.ExponentialGeometric }, averaging =>
@@ -80,7 +80,7 @@ public class SpotPlanTests
                 }));
 
     [Fact]
-    public void A_mean_of_prices_falls_to_no_less_than_a_spot_of_nothing_allows()
+    public void An_arithmetic_mean_cannot_fall_further_than_a_zero_spot_price_allows()
     {
         Equal(0.25, Spot(Averaging.Arithmetic, 0.95, 150, 10));
         Equal(0.4, Spot(Averaging.Median, 0.4, 31, 16));
@@ -90,7 +90,7 @@ public class SpotPlanTests
     }
 
     [Fact]
-    public void What_falls_under_a_limit_adds_up_and_reaches_the_target() =>
+    public void A_downward_push_under_a_limit_reaches_the_target_block_by_block() =>
         Gen.Select(Means, Gen.Double[0.5, 0.99], Gen.Int[2, 200], Gen.Int[1, 80], Gen.Double[0.01, 1]).Sample(
             (averaging, target, window, held, limit) =>
             {
@@ -106,17 +106,17 @@ public class SpotPlanTests
                 for (var block = 1; block <= held; block++)
                 {
                     var recorded = Math.Max(-block * limit, log);
-                    var seen = isOfPrice ? Math.Exp(recorded) - 1 : recorded;
+                    var observation = isOfPrice ? Math.Exp(recorded) - 1 : recorded;
                     mean = averaging < Averaging.ExponentialGeometric
-                        ? mean + seen / window
-                        : mean + weight * (seen - mean);
+                        ? mean + observation / window
+                        : mean + weight * (observation - mean);
                 }
 
                 Equal(isOfPrice ? target - 1 : Math.Log(target), mean, 1e-6);
             });
 
     [Fact]
-    public void A_limit_as_large_as_the_memory_of_the_mean_is_no_pole()
+    public void A_limit_equal_to_the_decay_rate_of_the_mean_causes_no_singularity()
     {
         foreach (var off in new[] { 0, 1e-9, 1e-7, 1e-5 })
         {
@@ -130,7 +130,8 @@ public class SpotPlanTests
         }
     }
 
-    // T18: 9116 ticks a block leave 35 % out of reach of a window of 150 blocks for one block, and for nine.
+    // Reference case T18. With a limit of 9116 ticks per block and a window of 150 blocks, a 35 % move takes at least
+    // ten blocks.
     [Fact]
     public void Truncation_puts_short_attacks_out_of_reach()
     {

@@ -8,7 +8,7 @@ public class StableBasketTests
     private static readonly Gen<double> Amplification = Gen.Double[0, 1].Select(u => 1.1 * Math.Pow(5e3, u));
 
     [Fact]
-    public void Lanes_equal_the_general_form_of_all_balances() =>
+    public void The_vectorised_curve_matches_the_general_n_coin_formulas() =>
         Gen.Select(Gen.Int[2, 8], Gen.Double[-6, 6], Amplification).Sample((n, tilt, a) =>
         {
             double x = 1000 * Math.Exp(tilt), y = 1000 * (n - 1), ann = a * n;
@@ -23,32 +23,33 @@ public class StableBasketTests
         }, iter: 2000);
 
     [Fact]
-    public void A_basket_of_one_is_the_pool_of_two_coins() =>
+    public void A_basket_of_two_coins_matches_the_two_coin_curve() =>
         Gen.Select(Gen.Double[-4, 4], Amplification, Gen.Double[1e-9, 5]).Sample((tilt, a, share) =>
         {
             double x = 1000 * Math.Exp(tilt), y = 1000;
             Vec ratio = 1, other = 1, d = StableBalances.Invariant([x, y], 2 * a);
             var (pair, basket) = (new StablePair(2 * a), new StableBasket(2 * a, 2));
-            Near(pair.Sell(share * x, x, y, d), basket.Sell(share * x, x, y, d));
-            Near(pair.Buy(share * y, x, y, d), basket.Buy(share * y, x, y, d));
-            Near(pair.At(Math.Exp(tilt), ref ratio), basket.At(Math.Exp(tilt), ref other));
+            AssertClose(pair.Sell(share * x, x, y, d), basket.Sell(share * x, x, y, d));
+            AssertClose(pair.Buy(share * y, x, y, d), basket.Buy(share * y, x, y, d));
+            AssertClose(pair.At(Math.Exp(tilt), ref ratio), basket.At(Math.Exp(tilt), ref other));
             Vec u = x / d[0], v = y / d[0], price = pair.Price(x, y, d);
-            Near((pair.Elasticity(u, v), pair.PricePerShare(u, v, price)),
+            AssertClose((pair.Elasticity(u, v), pair.PricePerShare(u, v, price)),
                 (basket.Elasticity(u, v), basket.PricePerShare(u, v, price)));
 
-            static void Near((Vec First, Vec Second) one, (Vec First, Vec Second) two)
+            static void AssertClose((Vec First, Vec Second) one, (Vec First, Vec Second) two)
             {
                 Assert.Equal(one.First[0], two.First[0], 1e-8 * one.First[0]);
                 Assert.Equal(one.Second[0], two.Second[0], 1e-8 * one.Second[0]);
             }
         });
 
-    // Three coins at A 2000, as in the 3pool: the contract's swaps, one coin after the other, in ever smaller slices.
+    // Three coins with A = 2000, as in Curve's 3pool. The reference alternates small contract swaps between the two
+    // other coins.
     [Theory]
     [InlineData(4e8, 2e8, 1e7)]
     [InlineData(1e8, 1e8, 9e7)]
     [InlineData(3e8, 1e8, 1e8)]
-    public void An_order_is_paid_what_the_contract_pays_in_small_swaps_to_each_coin(double x, double one, double input)
+    public void A_sale_matches_many_small_contract_swaps_into_each_other_coin(double x, double one, double input)
     {
         const int Slices = 2000;
         const double Ann = 6000;
@@ -66,7 +67,7 @@ public class StableBasketTests
     }
 
     [Fact]
-    public void A_swap_keeps_the_invariant_and_a_small_one_is_paid_at_the_price() =>
+    public void A_swap_preserves_the_invariant_and_a_small_swap_executes_at_the_spot_price() =>
         Gen.Select(Gen.Int[3, 8], Gen.Double[-3, 3], Amplification, Gen.Double[1e-6, 5]).Sample((n, tilt, a, share) =>
         {
             double x = 1000 * Math.Exp(tilt), y = 1000 * (n - 1);
@@ -83,7 +84,7 @@ public class StableBasketTests
         });
 
     [Fact]
-    public void The_point_of_a_price_is_on_the_curve_and_has_that_price() =>
+    public void The_balances_for_a_price_lie_on_the_curve_and_have_that_price() =>
         Gen.Select(Gen.Int[3, 8], Gen.Double[-12, 12], Amplification, Gen.Double[-0.1, 0.1]).Sample((n, log, a, next) =>
         {
             var basket = new StableBasket(a * n, n);
@@ -118,7 +119,7 @@ public class StableBasketTests
         });
 
     [Fact]
-    public void Extreme_prices_have_points_and_a_broken_pool_has_no_invariant()
+    public void Extreme_prices_give_finite_balances_and_an_empty_balance_gives_no_invariant()
     {
         foreach (var n in new[] { 3, 8 })
         {

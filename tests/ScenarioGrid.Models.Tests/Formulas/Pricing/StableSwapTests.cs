@@ -28,7 +28,7 @@ public class StableSwapTests
     }
 
     [Fact]
-    public void The_price_in_the_published_balances_of_2022_is_the_published_discount()
+    public void The_published_balances_of_2022_give_the_published_discount()
     {
         ReferenceCases.Check("A30", StableBalances.Price([68.3, 31.7], 0, 1, 100));
         ReferenceCases.Check("A31", StableBalances.Price([491_000, 111_300], 0, 1, 100));
@@ -37,7 +37,7 @@ public class StableSwapTests
     }
 
     [Fact]
-    public void The_price_in_the_published_balances_of_the_3pool_of_2023_is_the_published_one()
+    public void The_published_3pool_balances_of_2023_give_the_published_price()
     {
         double[] balances = [73.79, 13.16, 13.05];
         ReferenceCases.Check("A38",
@@ -53,9 +53,9 @@ public class StableSwapTests
         ReferenceCases.Check("A33", [.. shares.Select(s => StableBalances.Price([s, 1 - s], 0, 1, 4000))]);
     }
 
-    // curve-contract @574f4402, tests/simulation.py, in its own integers of 18 decimals.
+    // The reference is tests/simulation.py of curve-contract @574f4402, in integers with 18 decimals.
     [Fact]
-    public void Doubles_equal_the_integers_of_the_contract() =>
+    public void Floating_point_results_match_the_integer_arithmetic_of_the_contract() =>
         Gen.Select(Gen.Int[2, 8], Gen.Int[1, 5000], Gen.Double[-2, 2].Array[8], Gen.Double[0.001, 0.5]).Sample(
             (n, a, spread, share) =>
             {
@@ -70,7 +70,7 @@ public class StableSwapTests
             }, iter: 300);
 
     [Fact]
-    public void Lanes_of_two_coins_equal_the_general_form() =>
+    public void The_vectorised_two_coin_curve_matches_the_general_formulas() =>
         Gen.Select(Gen.Double[-6, 6], Amplification, Gen.Double[1e-9, 10]).Sample((tilt, ann, share) =>
         {
             double x = 1000 * Math.Exp(tilt), y = 1000;
@@ -84,7 +84,7 @@ public class StableSwapTests
         });
 
     [Fact]
-    public void A_swap_keeps_the_invariant_and_a_small_one_is_paid_at_the_price() =>
+    public void A_swap_preserves_the_invariant_and_a_small_swap_executes_at_the_spot_price() =>
         Gen.Select(Gen.Double[-4, 4], Amplification, Gen.Double[1e-6, 5]).Sample((tilt, ann, share) =>
         {
             double x = 1000 * Math.Exp(tilt), y = 1000;
@@ -96,7 +96,7 @@ public class StableSwapTests
         });
 
     [Fact]
-    public void The_point_of_a_price_is_on_the_curve_and_has_that_price() =>
+    public void The_balances_for_a_price_lie_on_the_curve_and_have_that_price() =>
         Gen.Select(Gen.Double[-12, 12], Amplification).Sample((log, ann) =>
         {
             var price = Math.Exp(log);
@@ -105,9 +105,10 @@ public class StableSwapTests
             Assert.Equal(price, Pair(ann).Price(x, y, 1.0)[0], 1e-9 * Math.Max(price, 1 / price) * price);
         }, iter: 10_000);
 
-    // The specification's own way: 60 halvings of the amount paid in, until the marginal price is the wanted one.
+    // The reference is the specification's method: 60 bisection steps on the input, until the marginal price equals the
+    // target.
     [Fact]
-    public void The_point_of_a_price_equals_60_bisections() =>
+    public void The_balances_for_a_price_match_a_bisection_search() =>
         Gen.Select(Gen.Double[-3, 0], Amplification).Sample((log, ann) =>
         {
             double low = 0, high = 100, price = Math.Exp(log);
@@ -143,11 +144,12 @@ public class StableSwapTests
     [Theory]
     [InlineData(0.8, false)]
     [InlineData(0.92, true)]
-    public void At_an_amplification_of_100_a_run_feeds_itself_from_nine_tenths_on(double share, bool feedsItself)
+    public void At_an_amplification_of_100_a_run_is_self_reinforcing_above_a_share_of_nine_tenths(
+        double share, bool selfReinforcing)
     {
         var price = StableBalances.Price([share, 1 - share], 0, 1, 200);
         var d = StableBalances.Invariant([share, 1 - share], 200);
-        Assert.Equal(feedsItself, Pair(200).PricePerShare(share / d, (1 - share) / d, price)[0] > 1);
+        Assert.Equal(selfReinforcing, Pair(200).PricePerShare(share / d, (1 - share) / d, price)[0] > 1);
     }
 
     [Fact]
@@ -162,7 +164,7 @@ public class StableSwapTests
         });
 
     [Fact]
-    public void Extreme_prices_have_points_and_a_broken_pool_has_no_invariant()
+    public void Extreme_prices_give_finite_balances_and_an_empty_balance_gives_no_invariant()
     {
         foreach (var price in new[] { 1e-300, 1e-12, 1e-5, 1, 1e5, 1e12, double.PositiveInfinity })
         {

@@ -5,7 +5,7 @@ namespace ScenarioGrid.Models.Tests.Formulas.Pricing;
 
 public class StaleQuoteTests
 {
-    /// <summary>A year late at a volatility of 80 %: 0.8 sqrt(2/pi).</summary>
+    /// <summary>With a latency of one year and a volatility of 80 %, the mean move is 0.8 sqrt(2/pi).</summary>
     [Fact]
     public void The_mean_move_is_that_of_a_normal_return() =>
         Assert.Equal(0.638307648642292, StaleQuote.MeanMove(0.8, 31_536_000)[0], 1e-14);

@@ -5,9 +5,9 @@ namespace ScenarioGrid.Models.Tests.Formulas.Pricing;
 
 public class TwapManipulationTests
 {
-    // Bentley's example: window 144 blocks, oracle 1.35 times, 50,000 a side.
+    // Bentley's example has a window of 144 blocks, an oracle multiple of 1.35 and 50,000 on each side of the pool.
     [Fact]
-    public void Geometric_mean_costs_what_is_published()
+    public void The_cost_for_a_geometric_mean_matches_the_published_values()
     {
         ReferenceCases.Check("T1", Block(ManipulationCost.GeometricSpot(1.35, 144, 10)));
         ReferenceCases.Check("T2", [
@@ -18,26 +18,26 @@ public class TwapManipulationTests
     }
 
     [Fact]
-    public void Arithmetic_mean_costs_what_the_formula_gives() => ReferenceCases.Check("T4", [
+    public void The_cost_for_an_arithmetic_mean_matches_the_formula() => ReferenceCases.Check("T4", [
         .. Block(ManipulationCost.ArithmeticSpot(1.35, 144, 1)),
         .. Block(ManipulationCost.ArithmeticSpot(1.35, 144, 10)),
     ]);
 
     [Fact]
-    public void Crossover_to_one_block_equals_the_computed_root() => ReferenceCases.Check(
+    public void The_crossover_to_a_single_block_attack_matches_the_computed_root() => ReferenceCases.Check(
         "T17", [.. new[] { 2, 5, 10, 30 }.Select(ManipulationCost.SingleBlockCrossover)]);
 
-    // One block adds 60.8 of the 3001 ticks that 35 % need.
+    // One block moves the mean by 60.8 ticks, and a 35 % move needs 3001.
     [Fact]
     public void Truncation_keeps_one_block_from_moving_the_mean()
     {
-        var most = Math.Pow(ManipulationCost.GeometricShift(1.0001, 9116, 9116), 9116);
-        ReferenceCases.Check("T18", most);
-        Equal(1.0061, ManipulationCost.GeometricShift(most, 1, 150), 1e-4);
+        var maxMultiple = Math.Pow(ManipulationCost.GeometricShift(1.0001, 9116, 9116), 9116);
+        ReferenceCases.Check("T18", maxMultiple);
+        Equal(1.0061, ManipulationCost.GeometricShift(maxMultiple, 1, 150), 1e-4);
     }
 
     [Fact]
-    public void Reserves_follow_from_the_traces_of_the_attack_on_Inverse()
+    public void The_traces_of_the_Inverse_Finance_attack_imply_the_pool_reserves()
     {
         var (weth, inv) = ManipulationCost.ImpliedReserves(300, 374.385477, 0.997, 50);
         ReferenceCases.Check("T19", weth, inv, weth / inv);
@@ -64,7 +64,7 @@ public class TwapManipulationTests
     }
 
     [Fact]
-    public void Liquidity_needed_makes_the_attack_break_even() =>
+    public void The_required_liquidity_makes_the_attack_break_even() =>
         Equal(1e6, ManipulationCost.Loss(ManipulationCost.SideNeeded(1e6, 2), 2), 1e-14);
 
     private static double[] Block(double spot) => [

@@ -6,7 +6,7 @@ namespace ScenarioGrid.Models.Tests.Formulas.Pricing;
 public class UserFlowTests
 {
     [Fact]
-    public void Trades_times_their_mean_are_the_value_asked_for()
+    public void Trade_sizes_and_their_sum_have_the_moments_of_a_capped_lognormal()
     {
         var flow = new UserFlow(5e7, 1000, 1e6);
         var mean = 1e6 / flow.Trades;
@@ -35,8 +35,8 @@ public class UserFlowTests
     }
 
     [Fact]
-    public void No_trades_have_no_value() => Assert.Equal(0, new UserFlow(5e7, 1000, 1e6).Sum(0.0, 0.5)[0]);
+    public void Zero_trades_have_zero_value() => Assert.Equal(0, new UserFlow(5e7, 1000, 1e6).Sum(0.0, 0.5)[0]);
 
     [Fact]
-    public void No_value_means_no_users() => Assert.True(new UserFlow(5e7, 1000, 0).IsOff);
+    public void Zero_volume_turns_the_flow_off() => Assert.True(new UserFlow(5e7, 1000, 0).IsOff);
 }

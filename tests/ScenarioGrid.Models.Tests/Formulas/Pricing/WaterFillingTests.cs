@@ -23,11 +23,11 @@ public class WaterFillingTests
     private delegate T Reading<out T>(OptimalSplit split);
 
     [Fact]
-    public void The_common_price_leaves_no_venue_with_a_better_one() =>
+    public void No_venue_offers_a_better_price_than_the_common_marginal_price() =>
         Cases.Sample(c => Assert.InRange(Residual(c.Venues, c.Order), 0, 1e-9), iter: 20_000);
 
     [Fact]
-    public void An_order_that_is_but_rounding_ends_at_the_price_of_the_venue_that_is_not_full() =>
+    public void A_tiny_order_ends_at_the_price_of_the_venue_that_has_capacity() =>
         Gen.Select(Venues, Gen.Double[0, 1e-3], Gen.Double[-16, -9]).Sample((venue, better, log) =>
         {
             var open = venue with { Depths = null, Cap = 1e4 * venue.Size };
@@ -51,7 +51,7 @@ public class WaterFillingTests
         });
 
     [Fact]
-    public void No_exchange_between_two_venues_pays() =>
+    public void Moving_input_between_two_venues_never_increases_the_output() =>
         Gen.Select(Cases, Gen.Int[0, 6], Gen.Int[0, 6], Gen.Double[0, 1]).Sample((c, from, to, share) =>
         {
             (from, to) = (from % c.Venues.Length, to % c.Venues.Length);
@@ -68,10 +68,10 @@ public class WaterFillingTests
         });
 
     [Fact]
-    public void The_slow_obvious_split_is_met() =>
+    public void The_split_matches_a_bisection_search() =>
         Cases.Sample(c =>
         {
-            // Plain bisection on the price that all venues end at.
+            // Bisect on the common marginal price of all venues.
             double low = 0, high = 1e9;
             double Taken(double w) => c.Venues.Sum(v => Math.Min(v.Cap ?? double.PositiveInfinity, v.Until(w)));
             for (var step = 0; step < 200; step++)
@@ -81,8 +81,8 @@ public class WaterFillingTests
             }
 
             var paid = Solve(c.Venues, s => s.Optimal(c.Order)).Out;
-            var plain = c.Venues.Sum(v => v.Paid(Math.Min(v.Cap ?? double.PositiveInfinity, v.Until(low))));
-            Assert.Equal(plain, paid, 1e-8 * plain + 1e-11 * c.Venues.Sum(v => v.Size));
+            var expected = c.Venues.Sum(v => v.Paid(Math.Min(v.Cap ?? double.PositiveInfinity, v.Until(low))));
+            Assert.Equal(expected, paid, 1e-8 * expected + 1e-11 * c.Venues.Sum(v => v.Size));
         }, iter: 300);
 
     [Fact]
@@ -102,7 +102,7 @@ public class WaterFillingTests
         });
 
     [Fact]
-    public void No_rule_beats_the_optimum_and_every_rule_sends_what_a_venue_can_take() =>
+    public void No_routing_rule_beats_the_optimum_and_every_rule_uses_the_available_capacity() =>
         Cases.Sample(c =>
         {
             var venues = c.Venues.Select(v => v with { Cap = null }).ToArray();
@@ -121,7 +121,7 @@ public class WaterFillingTests
                 Assert.InRange(amounts.Sum(), 0, c.Order * (1 + 1e-9));
                 if (r == 7 && amounts.Sum() == 0)
                 {
-                    // Nobody has depth within 100 basis points.
+                    // No venue has depth within 100 basis points.
                     continue;
                 }
 
@@ -134,14 +134,14 @@ public class WaterFillingTests
         Cases.Sample(c =>
         {
             var (amounts, paid) = Solve(c.Venues, s => s.Optimal(c.Order));
-            var (turned, same) = Solve([.. c.Venues.Reverse()], s => s.Optimal(c.Order));
+            var (reversed, same) = Solve([.. c.Venues.Reverse()], s => s.Optimal(c.Order));
             Assert.Equal(paid, same, 1e-11 * paid);
-            Assert.All(amounts.Zip(turned.Reverse()), p => Assert.Equal(
+            Assert.All(amounts.Zip(reversed.Reverse()), p => Assert.Equal(
                 p.First, p.Second, 1e-9 * (c.Order + c.Venues.Sum(v => v.Size))));
         });
 
     [Fact]
-    public void Gas_drops_the_legs_that_do_not_pay_it() =>
+    public void Accounting_for_gas_never_lowers_the_net_output() =>
         Gen.Select(Cases, Gen.Double[0, 1]).Sample((c, level) =>
         {
             var gas = level * level * c.Order * 0.05;
@@ -155,7 +155,7 @@ public class WaterFillingTests
         });
 
     [Fact]
-    public void Delay_sends_orders_elsewhere()
+    public void The_cost_of_a_delay_shifts_input_to_the_other_venue()
     {
         Venue[] venues = [new(1000, 1, 0.997, null, null), new(1000, 1, 0.997, null, null)];
         Vec[] gas = [0.0, 0.0], keep = [0.99, 1.0];
@@ -226,11 +226,11 @@ public class WaterFillingTests
 
     private sealed class Ladder(double price, double[] d)
     {
-        public double InputUntil(double u) => Make().InputUntil(u)[0];
+        public double InputUntil(double u) => Create().InputUntil(u)[0];
 
-        public double Out(double input) => Make().Out(input)[0];
+        public double Out(double input) => Create().Out(input)[0];
 
-        private LiquidityLadder Make()
+        private LiquidityLadder Create()
         {
             var ladder = new LiquidityLadder(
                 new Vec[LiquidityLadder.MemorySize], isSell: true, price, [d[0], d[1], d[2], d[3], d[4]]);

@@ -18,7 +18,7 @@ public class WeightedPoolTests
         WeightedPool.Out(15, 100, 100, 50.0 / 40, 1)[0], WeightedPool.In(15, 100, 100, 50.0 / 40, 1)[0]);
 
     [Fact]
-    public void Equal_weights_are_a_constant_product() =>
+    public void Equal_weights_give_a_constant_product_pool() =>
         Gen.Select(Gen.Double[1e-6, 1e9], Reserve, Reserve, Gen.Double[0.9, 1]).Sample((input, x, y, gamma) =>
         {
             var expected = ConstantProduct.Out(input, x, y, gamma)[0];
@@ -42,7 +42,7 @@ public class WeightedPoolTests
             var outgoing = WeightedPool.Out(share * x, x, y, w / (1 - w), gamma)[0];
             var before = WeightedInvariant.Of([x, y], [w, 1 - w]);
 
-            // The less is left of a reserve, the more the rounding of what went out is of it.
+            // The smaller the remaining reserve, the larger its relative rounding error.
             var rounding = 1e-13 + 1e-15 * y / (y - outgoing);
             Assert.True(WeightedInvariant.Of([x * (1 + share), y - outgoing], [w, 1 - w]) >= before * (1 - rounding));
         });
@@ -69,7 +69,7 @@ public class WeightedPoolTests
 
     // CFMMRouter.jl, geom_arb_delta: ((g m eta R2 R1^eta)^(1/(eta + 1)) - R1)/g with eta = w1/w2 and m = p2/p1.
     [Fact]
-    public void Arbitrage_equals_that_of_the_router_of_Diamandis() =>
+    public void Arbitrage_matches_the_formula_of_CFMMRouter() =>
         Gen.Select(Gen.Double[0.1, 10], Weight, Gen.Double[0.9, 1]).Sample((fair, w, gamma) =>
         {
             const double Coins = 100, Quote = 300;
@@ -79,7 +79,7 @@ public class WeightedPoolTests
             var trade = WeightedPool.ArbitrageTo(Coins, Quote, w, gamma, fair);
             Assert.Equal(pays, trade.QuoteIn[0], 1e-9 * (1 + pays));
 
-            // At the edge of the band the trade itself is a rounding.
+            // At the edge of the no-arbitrage band, the trade is only a rounding error.
             Assert.InRange(trade.Profit[0], -1e-15 * (Quote + Coins * fair), double.PositiveInfinity);
         });
 
@@ -95,20 +95,20 @@ public class WeightedPoolTests
         });
 
     [Fact]
-    public void Impermanent_loss_with_equal_weights_is_that_of_the_constant_product_and_a_heavy_base_loses_less() =>
+    public void Impermanent_loss_matches_the_constant_product_at_equal_weights_and_is_lower_at_80_20() =>
         Gen.Double[1e-3, 1e3].Sample(ratio =>
         {
             var even = ConstantProduct.ImpermanentLoss(ratio)[0];
             Assert.Equal(even, WeightedPool.ImpermanentLoss(ratio, 0.5)[0], 1e-12);
 
-            // Unless the base loses nearly all of its price: then the heavy pool holds more of it.
+            // The exception is a collapse of the base price, because the 80/20 pool holds more of the base.
             var worst = ratio > 0.2 ? even : -1;
             Assert.InRange(WeightedPool.ImpermanentLoss(ratio, 0.8)[0], worst - 1e-12, 1e-12);
             Assert.Equal(ArbitrageLoss.LossRate(ratio), WeightedPool.LossRate(ratio, 0.5)[0], 1e-9 * ratio * ratio);
         });
 
     [Fact]
-    public void Empty_pools_and_wrong_weights_are_refused()
+    public void Empty_pools_and_invalid_weights_are_rejected()
     {
         Assert.Contains("balance 1 is 0", Assert.Throws<ArgumentException>(
             () => WeightedInvariant.Of([1, 0], [0.5, 0.5])).Message, StringComparison.Ordinal);

@@ -18,7 +18,7 @@ public class BarBridgeTests
         });
 
     [Fact]
-    public void Every_pair_of_ticks_is_as_likely()
+    public void Every_pair_of_ticks_is_equally_likely()
     {
         var counts = new Dictionary<(double, double), int>();
         for (var a = 0; a < 300; a++)

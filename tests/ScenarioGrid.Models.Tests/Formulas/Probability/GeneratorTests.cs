@@ -8,7 +8,7 @@ public class GeneratorTests
     private static readonly Gen<double[]> Rates = Gen.Double[0.01, 2000].Array[9];
 
     [Fact]
-    public void Two_states_over_a_day_are_those_of_the_closed_form()
+    public void A_two_state_chain_matches_the_closed_form()
     {
         double[] rates = [0, 2, 30, 0], transition = new double[4], share = new double[2];
         Generator.Transition(rates, 2, 1.0 / 365, transition);
@@ -18,10 +18,10 @@ public class GeneratorTests
     }
 
     [Fact]
-    public void Rows_add_up_to_1_and_nothing_is_below_0() =>
+    public void Rows_add_up_to_1_and_no_probability_is_negative() =>
         Gen.Select(Rates, Gen.Double[0, 1]).Sample((rates, years) =>
         {
-            var p = After(rates, years);
+            var p = Transition(rates, years);
             Assert.All(p, x => Assert.InRange(x, 0, 1 + 1e-9));
             for (var row = 0; row < 3; row++)
             {
@@ -30,10 +30,12 @@ public class GeneratorTests
         });
 
     [Fact]
-    public void Two_times_one_after_the_other_are_the_whole_time() =>
+    public void Transitions_satisfy_the_Chapman_Kolmogorov_equation() =>
         Gen.Select(Rates, Gen.Double[0, 0.01], Gen.Double[0, 0.01]).Sample((rates, first, second) =>
         {
-            double[] a = After(rates, first), b = After(rates, second), both = After(rates, first + second);
+            var a = Transition(rates, first);
+            var b = Transition(rates, second);
+            var both = Transition(rates, first + second);
             for (var i = 0; i < 9; i++)
             {
                 var product = Enumerable.Range(0, 3).Sum(k => a[i / 3 * 3 + k] * b[k * 3 + i % 3]);
@@ -42,11 +44,11 @@ public class GeneratorTests
         });
 
     [Fact]
-    public void The_long_run_is_what_a_long_time_leads_to_and_does_not_change() => Rates.Sample(rates =>
+    public void The_stationary_distribution_is_the_long_run_limit_and_is_invariant() => Rates.Sample(rates =>
     {
         var share = new double[3];
         Generator.Stationary(rates, 3, share);
-        var (p, day) = (After(rates, 1000), After(rates, 1.0 / 365));
+        var (p, day) = (Transition(rates, 1000), Transition(rates, 1.0 / 365));
         for (var state = 0; state < 3; state++)
         {
             Assert.Equal(share[state], p[state], 1e-7);
@@ -55,18 +57,18 @@ public class GeneratorTests
     });
 
     [Fact]
-    public void No_time_changes_nothing() =>
-        Assert.Equal([1, 0, 0, 0, 1, 0, 0, 0, 1], After([0, 2, 3, 4, 0, 5, 6, 7, 0], 0));
+    public void A_zero_time_gives_the_identity_matrix() =>
+        Assert.Equal([1, 0, 0, 0, 1, 0, 0, 0, 1], Transition([0, 2, 3, 4, 0, 5, 6, 7, 0], 0));
 
     [Fact]
-    public void Bad_rates_are_refused()
+    public void Invalid_rates_are_rejected()
     {
-        Assert.Throws<ArgumentOutOfRangeException>(() => After([0, -1, 0, 0, 0, 0, 0, 0, 0], 1));
+        Assert.Throws<ArgumentOutOfRangeException>(() => Transition([0, -1, 0, 0, 0, 0, 0, 0, 0], 1));
         Assert.Throws<ArgumentOutOfRangeException>(() => Generator.Stationary(new double[400], 20, new double[20]));
         Assert.Throws<ArgumentException>(() => Generator.Stationary([0, 1, 0, 0], 2, new double[2]));
     }
 
-    private static double[] After(double[] rates, double years)
+    private static double[] Transition(double[] rates, double years)
     {
         var result = new double[9];
         Generator.Transition(rates, 3, years, result);

@@ -12,7 +12,7 @@ public class IncompleteBetaTests
     public void Inverse_undoes_Lower() =>
         Gen.Select(Gen.Double[0.5, 500], Gen.Double[0.5, 500], Gen.Double[1e-6, 0.999]).Sample((a, b, p) =>
         {
-            // The neighbours of x must enclose p as far as rounding of x lets them.
+            // The values just below and above x must bracket p, up to rounding error.
             var x = IncompleteBeta.Inverse(a, b, p);
             var low = IncompleteBeta.Lower(a, b, x * (1 - 1e-13));
             var high = IncompleteBeta.Lower(a, b, Math.Min(1, x * (1 + 1e-13)));
@@ -27,7 +27,7 @@ public class IncompleteBetaTests
     });
 
     [Fact]
-    public void Arguments_out_of_range_are_refused()
+    public void Arguments_out_of_range_are_rejected()
     {
         Assert.Throws<ArgumentOutOfRangeException>(() => IncompleteBeta.Lower(0, 1, 0.5));
         Assert.Throws<ArgumentOutOfRangeException>(() => IncompleteBeta.Lower(1, 1, -0.5));

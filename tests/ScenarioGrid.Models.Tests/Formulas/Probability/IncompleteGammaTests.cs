@@ -18,7 +18,7 @@ public class IncompleteGammaTests
             Assert.Equal(1, IncompleteGamma.Lower(a, x) + IncompleteGamma.Upper(a, x), 1e-13));
 
     [Fact]
-    public void Arguments_out_of_range_are_refused()
+    public void Arguments_out_of_range_are_rejected()
     {
         Assert.Throws<ArgumentOutOfRangeException>(() => IncompleteGamma.Lower(0, 1));
         Assert.Throws<ArgumentOutOfRangeException>(() => IncompleteGamma.Upper(1, -1));

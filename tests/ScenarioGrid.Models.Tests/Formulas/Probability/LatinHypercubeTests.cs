@@ -51,7 +51,7 @@ public class LatinHypercubeTests
     }
 
     [Fact]
-    public void Points_outside_the_design_are_refused()
+    public void Points_outside_the_design_are_rejected()
     {
         Assert.Throws<ArgumentOutOfRangeException>(() => new LatinHypercube(0, 1, seed: 1));
         Assert.Throws<ArgumentOutOfRangeException>(() => new LatinHypercube(5, 1, seed: 1).Slice(5, 0));

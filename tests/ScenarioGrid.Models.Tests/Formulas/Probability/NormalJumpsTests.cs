@@ -21,7 +21,7 @@ public class NormalJumpsTests
     }
 
     [Fact]
-    public void None_is_said_only_where_every_count_is_0() =>
+    public void The_no_jump_shortcut_applies_only_when_every_count_is_0() =>
         Gen.Select(Gen.Double[0, 2], Gen.Double[0.0001, 0.9999]).Sample((mean, uniform) => Assert.True(
             !NormalJumps.AreNone(mean, uniform) || Counts.Poisson(mean, uniform) == 0));
 

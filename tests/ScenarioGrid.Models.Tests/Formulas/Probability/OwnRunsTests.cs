@@ -10,30 +10,30 @@ public class OwnRunsTests
     [InlineData(0.1, 1)]
     [InlineData(0.3, 3)]
     [InlineData(0.9, 12)]
-    public void A_run_begins_with_the_power_of_the_share(double share, int length)
+    public void A_run_starts_with_the_probability_share_to_the_power_of_its_length(double share, int length)
     {
-        var chance = Math.Pow(share, length);
-        Vec none = 0;
-        Assert.True(OwnRuns.Begin(share, length, 1, chance * 0.999, ref none).All);
-        Assert.True(OwnRuns.Begin(share, length, 1, chance * 1.001, ref none).None);
+        var probability = Math.Pow(share, length);
+        Vec slotsToSkip = 0;
+        Assert.True(OwnRuns.Begin(share, length, 1, probability * 0.999, ref slotsToSkip).All);
+        Assert.True(OwnRuns.Begin(share, length, 1, probability * 1.001, ref slotsToSkip).None);
     }
 
     [Fact]
-    public void Blocks_of_a_run_that_was_too_short_are_passed_over()
+    public void The_slots_of_a_run_that_was_too_short_are_skipped()
     {
-        // A uniform of 0.3 says that at least one block in a row is his (0.5), but not two (0.25).
-        Vec passedOver = 0;
-        Assert.True(OwnRuns.Begin(0.5, 2, 1, 0.3, ref passedOver).None);
-        Assert.Equal(1, passedOver[0]);
-        Assert.True(OwnRuns.Begin(0.5, 2, 1, 1e-9, ref passedOver).None);
-        Assert.Equal(0, passedOver[0]);
+        // A uniform variate of 0.3 gives the proposer one block (below 0.5) but not two in a row (above 0.25).
+        Vec slotsToSkip = 0;
+        Assert.True(OwnRuns.Begin(0.5, 2, 1, 0.3, ref slotsToSkip).None);
+        Assert.Equal(1, slotsToSkip[0]);
+        Assert.True(OwnRuns.Begin(0.5, 2, 1, 1e-9, ref slotsToSkip).None);
+        Assert.Equal(0, slotsToSkip[0]);
     }
 
     [Fact]
-    public void Who_has_all_blocks_always_begins_and_who_has_none_never()
+    public void A_share_of_1_always_starts_a_run_and_a_share_of_0_never_does()
     {
-        Vec none = 0;
-        Assert.True(OwnRuns.Begin(1, 100, 5, 0.999, ref none).All);
-        Assert.True(OwnRuns.Begin(0, 1, 5, 1e-9, ref none).None);
+        Vec slotsToSkip = 0;
+        Assert.True(OwnRuns.Begin(1, 100, 5, 0.999, ref slotsToSkip).All);
+        Assert.True(OwnRuns.Begin(0, 1, 5, 1e-9, ref slotsToSkip).None);
     }
 }

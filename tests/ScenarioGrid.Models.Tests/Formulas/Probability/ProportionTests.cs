@@ -2,21 +2,23 @@ using ScenarioGrid.Models.Formulas.Probability;
 
 namespace ScenarioGrid.Models.Tests.Formulas.Probability;
 
-/// <summary>Numbers: independent evaluation of the formulas in Python (mpmath, 40 digits).</summary>
+/// <summary>The expected values were computed independently in Python (mpmath, 40 digits).</summary>
 public class ProportionTests
 {
-    /// <summary>BA-3: Clopper-Pearson upper bounds at 95 %.</summary>
+    /// <summary>Reference case BA-3: Clopper-Pearson upper bounds at 95 % confidence.</summary>
     [Theory]
     [InlineData(0, 300, 0.00993608194446)]
     [InlineData(3, 1000, 0.00773524471848)]
-    public void Clopper_Pearson_upper_bounds_BA_3(int x, int n, double expected) =>
+    public void Upper_bounds_match_the_reference_values_BA_3(int x, int n, double expected) =>
         Reference.AssertClose(expected, Proportion.UpperBound(x, n, 0.95), 1e-11);
 
     [Fact]
-    public void At_the_upper_bound_so_few_successes_have_the_remaining_probability() =>
-        Gen.Select(Gen.Int[1, 2_000], Gen.Int[0, 2_000], Gen.Double[0.5, 0.999]).Where((n, x, _) => x < n).Sample(
-            (n, x, confidence) => Reference.AssertClose(
-                1 - confidence, BinomialTail.AtMost(n, x, Proportion.UpperBound(x, n, confidence)), 1e-10));
+    public void At_the_upper_bound_the_lower_tail_equals_one_minus_the_confidence()
+    {
+        var cases = Gen.Select(Gen.Int[1, 2_000], Gen.Int[0, 2_000], Gen.Double[0.5, 0.999]).Where((n, x, _) => x < n);
+        cases.Sample((n, x, confidence) => Reference.AssertClose(
+            1 - confidence, BinomialTail.AtMost(n, x, Proportion.UpperBound(x, n, confidence)), 1e-10));
+    }
 
     [Fact]
     public void Bounds_enclose_the_share_and_mirror_each_other() =>
@@ -28,7 +30,7 @@ public class ProportionTests
         });
 
     [Fact]
-    public void Bad_counts_are_refused()
+    public void Invalid_arguments_are_rejected()
     {
         Assert.Throws<ArgumentOutOfRangeException>(() => Proportion.UpperBound(4, 3, 0.95));
         Assert.Throws<ArgumentOutOfRangeException>(() => Proportion.UpperBound(1, 3, 1));

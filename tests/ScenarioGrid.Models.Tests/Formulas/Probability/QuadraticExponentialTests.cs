@@ -10,7 +10,9 @@ public class QuadraticExponentialTests
 {
     private const int Count = 20_000;
 
-    /// <summary>The first is the squared normal, the second the exponential with an atom at 0.</summary>
+    /// <summary>
+    /// The first case uses the quadratic branch. The second uses the exponential branch, which has an atom at 0.
+    /// </summary>
     [Theory]
     [InlineData(0.25, 0.64, 3, 0.7, 1.5, -0.3)]
     [InlineData(0.25, 0.01, 3, 0.05, 1.5, -0.3)]
@@ -45,7 +47,7 @@ public class QuadraticExponentialTests
     [Fact]
     public void A_vector_of_mixed_paths_gives_each_path_its_own_value()
     {
-        // Half of the paths are near 0 and so exponential, the others are squared normals.
+        // Half of the paths start near 0 and use the exponential branch. The others use the quadratic branch.
         var scheme = new QuadraticExponential(0.02, 3, 0.7, 4, -0.5);
         double[] starts = [0, 3, 0.001, 2, 0, 5, 0.01, 1];
         for (var start = 0; start < starts.Length; start++)
@@ -60,7 +62,7 @@ public class QuadraticExponentialTests
     }
 
     [Fact]
-    public void Without_a_finite_expected_price_there_is_no_number()
+    public void An_infinite_expected_price_gives_NaN()
     {
         var scheme = new QuadraticExponential(0.05, 1000, 1, 10, 0.99);
         Vec variance = 1;

@@ -2,8 +2,10 @@ using System.Globalization;
 
 namespace ScenarioGrid.Models.Tests.Formulas.Probability;
 
-/// <summary>Reads the tables of Probability/Data (made by generate.py there) and compares with a relative
-/// tolerance.</summary>
+/// <summary>
+/// Compares results with the tables in Probability/Data, using a relative tolerance. The script generate.py in that
+/// folder creates the tables.
+/// </summary>
 internal static class Reference
 {
     public static void Check(
@@ -29,7 +31,7 @@ internal static class Reference
             $"{what}: expected {expected:R}, actual {actual:R}, relative error {error:E2}, allowed {relative:E2}");
     }
 
-    /// <summary>Expected numbers against computed ones, one relative tolerance.</summary>
+    /// <summary>Asserts that each computed number is within a relative tolerance of the expected one.</summary>
     public static void AssertAllClose(double[] expected, IEnumerable<double> actual, double relative)
     {
         var values = actual.ToArray();

@@ -4,7 +4,7 @@ namespace ScenarioGrid.Models.Tests.Formulas.Probability;
 
 public class SobolSequenceTests
 {
-    // First ten points in three dimensions as printed on the page of Joe and Kuo with their generator.
+    // The first ten points in three dimensions, as published on Joe and Kuo's web page with their generator.
     [Fact]
     public void The_first_points_are_those_of_Joe_and_Kuo()
     {
@@ -24,22 +24,22 @@ public class SobolSequenceTests
     [InlineData(null)]
     [InlineData(1ul)]
     [InlineData(20200312ul)]
-    public void Every_block_of_a_power_of_two_meets_every_interval_once_in_every_dimension(ulong? seed)
+    public void Every_aligned_power_of_two_block_has_one_point_per_interval_in_every_dimension(ulong? seed)
     {
         var sobol = new SobolSequence(SobolSequence.DimensionsMax, seed);
         for (var dimension = 0; dimension < sobol.Dimensions; dimension++)
         {
             foreach (var (bits, start) in new[] { (1, 0), (3, 8), (6, 128), (10, 3 << 10) })
             {
-                var met = Enumerable.Range(start, 1 << bits)
+                var occupied = Enumerable.Range(start, 1 << bits)
                     .Select(i => (int)(sobol.Coordinate(i, dimension) * (1 << bits))).Distinct().Count();
-                Assert.Equal(1 << bits, met);
+                Assert.Equal(1 << bits, occupied);
             }
         }
     }
 
     [Fact]
-    public void No_two_dimensions_are_alike()
+    public void No_two_dimensions_are_identical()
     {
         var sobol = new SobolSequence(SobolSequence.DimensionsMax, seed: null);
         var columns = Enumerable.Range(0, sobol.Dimensions)
@@ -55,7 +55,7 @@ public class SobolSequenceTests
     }
 
     [Fact]
-    public void Points_and_dimensions_beyond_the_table_are_refused()
+    public void Points_and_dimensions_beyond_the_table_are_rejected()
     {
         Assert.Throws<ArgumentOutOfRangeException>(() => new SobolSequence(49, seed: 1));
         Assert.Throws<ArgumentOutOfRangeException>(() => new SobolSequence(1, seed: 1).Word(1L << 32, 0));

@@ -5,9 +5,9 @@ namespace ScenarioGrid.Models.Tests.Formulas.Probability;
 
 public class SortingNetworkTests
 {
-    // By the principle of zeros and ones a network that sorts all of them sorts everything.
+    // By the zero-one principle, a network that sorts every sequence of zeros and ones sorts any sequence.
     [Fact]
-    public void Every_row_of_zeros_and_ones_is_sorted()
+    public void Every_sequence_of_zeros_and_ones_is_sorted()
     {
         for (var rows = 1; rows <= 13; rows++)
         {

@@ -6,11 +6,11 @@ namespace ScenarioGrid.Models.Tests.Formulas.Probability;
 public class StirlingTests
 {
     [Fact]
-    public void The_error_of_the_formula_is_what_the_gamma_function_has_besides() =>
+    public void Stirlings_formula_plus_its_error_equals_the_log_gamma_function() =>
         Reference.Check("logGamma", 1e-15, x => LogGamma(x[0]), absolute: 1e-14);
 
     [Fact]
-    public void Binomial_terms_hold_the_exact_coefficient() =>
+    public void Binomial_terms_match_the_exact_coefficient() =>
         Gen.Select(Gen.Int[1, 400], Gen.Int[0, 400]).Where((n, k) => k <= n).Sample((n, k) =>
         {
             var exact = BigInteger.One;

@@ -15,7 +15,7 @@ public class StudentTTests
             var p = StudentT.Cdf(-Math.Abs(t), degrees);
             Assert.Equal(-Math.Abs(t), StudentT.Quantile(p, degrees), 1e-11);
 
-            // Near 1 a double holds the tail probability less finely.
+            // For a probability near 1, a double represents the tail less precisely.
             Assert.Equal(-StudentT.Quantile(p, degrees), StudentT.Quantile(1 - p, degrees), 1e-12 + 1e-14 / p);
         });
 

@@ -4,7 +4,7 @@ namespace ScenarioGrid.Models.Tests.Formulas.Probability;
 
 public class ZipfTests
 {
-    /// <summary>The harmonic number of 4 is 25/12, that of the second order of 3 is 49/36.</summary>
+    /// <summary>The harmonic number H(4) is 25/12, and the second-order harmonic number H(3, 2) is 49/36.</summary>
     [Fact]
     public void Shares_are_powers_of_the_rank_over_the_harmonic_number()
     {
@@ -23,7 +23,7 @@ public class ZipfTests
         });
 
     [Fact]
-    public void A_negative_exponent_is_refused() =>
+    public void A_negative_exponent_is_rejected() =>
         Assert.Throws<ArgumentOutOfRangeException>(() => Zipf.Shares(3, -1));
 
     private static void Equal(double[] expected, double[] actual) =>

@@ -10,13 +10,13 @@ public class BoundedLoadTests
         ReferenceCases.Check("Q23", BoundedLoad.Capacity(1000, 1, 64, 1.25)[0]);
 
     [Fact]
-    public void No_server_ever_passes_the_capacity_whatever_the_keys() =>
+    public void No_server_exceeds_its_capacity_for_any_keys() =>
         Gen.Int[0, 63].Array[1000].Sample(homes =>
         {
             var loads = new int[64];
             for (var m = 1; m <= homes.Length; m++)
             {
-                // Half of the keys point at one server.
+                // Half of the keys hash to the same server.
                 var home = m % 2 == 0 ? 7 : homes[m - 1];
                 var capacity = BoundedLoad.Capacity(m, 1, 64, 1.25)[0];
                 while (loads[home] >= capacity)
@@ -30,7 +30,7 @@ public class BoundedLoadTests
         }, iter: 20);
 
     [Fact]
-    public void Large_servers_take_more() =>
+    public void Servers_with_more_weight_have_more_capacity() =>
         Assert.Equal((25.0, 13.0),
             (BoundedLoad.Capacity(100, 2, 10, 1.25)[0], BoundedLoad.Capacity(100, 1, 10, 1.25)[0]));
 }

@@ -1,10 +1,12 @@
 namespace ScenarioGrid.Models.Tests.Formulas.Queueing;
 
-/// <summary>The slow obvious form: one queue after the other, one event after the other, no vectors.</summary>
+/// <summary>A scalar discrete-event simulation of power-of-d-choices load balancing, used as a reference.</summary>
 internal static class ChoiceSimulation
 {
-    /// <summary>Mean time in mean service times, by Little's law, of servers with the shortest of a few distinct
-    /// random queues; the first tenth of the events warms up.</summary>
+    /// <summary>
+    /// Returns the mean time in the system, in mean service times, by Little's law. Each request joins the shortest of
+    /// several distinct random queues. The first tenth of the events is discarded as warm-up.
+    /// </summary>
     public static double MeanTime(int servers, int choices, double load, int events, ulong seed = 1)
     {
         var queues = new int[servers];

@@ -8,19 +8,20 @@ public class GammaTimeTests
     private const double Z99 = 2.3263478740408408;
 
     [Fact]
-    public void An_exponential_time_has_its_quantiles()
+    public void Quantiles_of_an_exponential_time_are_approximated_closely()
     {
         Assert.Equal(-Math.Log(0.01), GammaTime.Quantile(1, 1, Z99)[0], 0.01 * 4.6);
         Assert.Equal(Math.Log(2), GammaTime.Quantile(1, 1, 0)[0], 0.02 * 0.7);
     }
 
-    /// <summary>Chi-square with 10 degrees of freedom: 23.209 at 99 %.</summary>
+    /// <summary>The 99th percentile of the chi-square distribution with 10 degrees of freedom is 23.209.</summary>
     [Fact]
-    public void Many_services_have_the_quantile_of_their_sum() =>
+    public void A_sum_of_five_service_times_has_the_chi_square_quantile() =>
         Assert.Equal(23.209 / 2, GammaTime.Quantile(5, 5, Z99)[0], 0.02);
 
     [Fact]
-    public void A_certain_time_is_its_own_quantile() => Assert.Equal(3, GammaTime.Quantile(3, 0, Z99)[0], 1e-4);
+    public void The_quantile_of_a_constant_time_is_that_time() =>
+        Assert.Equal(3, GammaTime.Quantile(3, 0, Z99)[0], 1e-4);
 
     [Fact]
     public void Quantiles_are_never_negative_and_scale_with_time() =>

@@ -5,7 +5,7 @@ namespace ScenarioGrid.Models.Tests.Formulas.Queueing;
 public class PhaseServiceTests
 {
     [Fact]
-    public void Mean_and_variation_are_those_asked_for() => Gen.Double[0.05, 25].Sample(variability =>
+    public void The_mixture_has_the_requested_mean_and_variability() => Gen.Double[0.05, 25].Sample(variability =>
     {
         var service = new PhaseService(variability);
         var (p, less, more) = (service.ChanceOfMore, service.Less, service.More);
@@ -17,13 +17,13 @@ public class PhaseServiceTests
     });
 
     [Fact]
-    public void Variation_one_is_one_exponential_phase()
+    public void A_variability_of_1_gives_one_exponential_phase()
     {
         var service = new PhaseService(1);
         Assert.Equal((1.0, 1.0), (service.Mean, service.More));
     }
 
     [Fact]
-    public void A_service_without_variation_is_refused() =>
+    public void A_variability_below_the_minimum_is_rejected() =>
         Assert.Throws<ArgumentOutOfRangeException>(() => new PhaseService(0.01));
 }

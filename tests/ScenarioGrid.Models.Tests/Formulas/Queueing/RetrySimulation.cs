@@ -1,32 +1,38 @@
 namespace ScenarioGrid.Models.Tests.Formulas.Queueing;
 
-/// <summary>The slow obvious form: one request after the other, and clients that try again when an answer takes too
-/// long, while the servers go on with what they gave up.</summary>
+/// <summary>
+/// A scalar discrete-event simulation of a retry storm, used as a reference. Clients retry when a response takes too
+/// long, while the servers continue to process the abandoned requests.
+/// </summary>
 internal static class RetrySimulation
 {
-    /// <summary>Time until a request waits so long, from empty lines.</summary>
-    /// <param name="servers">Servers.</param>
-    /// <param name="isOneLine">One line for all servers, or one each, chosen by chance.</param>
-    /// <param name="service">Requests a second that a server completes.</param>
-    /// <param name="fresh">First tries a second.</param>
-    /// <param name="timeout">Seconds until a client gives a try up.</param>
-    /// <param name="backoff">Mean of the random pause before the first try again, doubled for each further one.</param>
-    /// <param name="retries">Tries after the first.</param>
-    /// <param name="longest">Seconds that end the run.</param>
-    /// <param name="end">Time at which it ends anyway.</param>
-    /// <param name="random">Randomness.</param>
+    /// <summary>
+    /// Returns the time at which a response time first exceeds <paramref name="longest"/>, starting from empty queues.
+    /// </summary>
+    /// <param name="servers">Number of servers.</param>
+    /// <param name="isOneLine">True for one shared queue. False for one queue per server, chosen at random.</param>
+    /// <param name="service">Requests per second that one server completes.</param>
+    /// <param name="fresh">Arrival rate of first attempts, per second.</param>
+    /// <param name="timeout">Seconds after which a client abandons an attempt.</param>
+    /// <param name="backoff">
+    /// Mean of the random pause before the first retry. It doubles for each further retry.
+    /// </param>
+    /// <param name="retries">Maximum number of retries per request.</param>
+    /// <param name="longest">Response time in seconds that counts as a collapse.</param>
+    /// <param name="end">Time that is returned if there is no collapse before it.</param>
+    /// <param name="random">Random number generator.</param>
     public static double TimeToCollapse(
         int servers, bool isOneLine, double service, double fresh, double timeout, double backoff, int retries,
         double longest, double end, Random random)
     {
-        var tries = new PriorityQueue<int, double>();
-        tries.Enqueue(0, Exponential(fresh));
+        var attempts = new PriorityQueue<int, double>();
+        attempts.Enqueue(0, Exponential(fresh));
         var free = new double[servers];
-        while (tries.TryDequeue(out var number, out var now) && now < end)
+        while (attempts.TryDequeue(out var number, out var now) && now < end)
         {
             if (number == 0)
             {
-                tries.Enqueue(0, now + Exponential(fresh));
+                attempts.Enqueue(0, now + Exponential(fresh));
             }
 
             ref var server = ref free[isOneLine ? Array.IndexOf(free, free.Min()) : random.Next(servers)];
@@ -38,7 +44,7 @@ internal static class RetrySimulation
 
             if (server - now > timeout && number < retries)
             {
-                tries.Enqueue(number + 1, now + timeout + Exponential(1 / (backoff * (1 << number))));
+                attempts.Enqueue(number + 1, now + timeout + Exponential(1 / (backoff * (1 << number))));
             }
         }
 

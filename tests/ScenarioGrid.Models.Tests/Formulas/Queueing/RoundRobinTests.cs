@@ -15,17 +15,17 @@ public class RoundRobinTests
         ReferenceCases.Check("Q14", TurnQueue.MeanTime(0.9, 4, 1), TurnQueue.MeanTime(0.95, 16, 1));
 
     [Fact]
-    public void One_server_in_turn_is_a_single_server() => Gen.Double[0.01, 0.98].Sample(load =>
+    public void Round_robin_with_one_server_matches_the_single_server_formula() => Gen.Double[0.01, 0.98].Sample(load =>
         Assert.Equal(SingleServer.MeanTime(load, 1), TurnQueue.MeanTime(load, 1, 1), 1e-6 / (1 - load)));
 
     [Fact]
-    public void Turns_are_better_than_chance_and_worse_than_one_line() =>
+    public void Round_robin_is_faster_than_random_routing_and_slower_than_a_shared_queue() =>
         Gen.Select(Gen.Double[0.05, 0.95], Gen.Int[2, 64]).Sample((load, servers) => Assert.InRange(
             TurnQueue.MeanTime(load, servers, 1), 1 + Erlang.MeanWait(servers, servers * load, 1),
             SingleServer.MeanTime(load, 1)));
 
     [Fact]
-    public void The_short_iteration_of_the_kernel_is_as_good()
+    public void The_fixed_step_iteration_matches_the_reference_root()
     {
         foreach (var load in new[] { 0.0, 0.1, 0.6, 0.9, 0.97, 1.2 })
         {
