@@ -66,7 +66,7 @@ public class OptimalSplitTests
                 Assert.Equal(pair.First, pair.Second, 1e-9 * (order + pools.Max(p => p.In))));
         });
 
-    // See docs/systems.md, row 2 (d).
+    // A property of load balancing, which is row 2 of docs/systems.md.
     [Fact]
     public void Pools_without_fee_at_one_price_act_as_one_merged_pool() =>
         Gen.Select(Gen.Double[1, 1e6].Array[2, 6], Gen.Double[0.01, 1e6], Gen.Double[0.1, 1e4]).Sample(
