@@ -2,7 +2,7 @@ using System.Collections.ObjectModel;
 
 namespace ScenarioGrid.Assessment;
 
-/// <summary>The weight of a finding.</summary>
+/// <summary>The severity of a finding.</summary>
 public enum FindingSeverity
 {
     /// <summary>Background that helps to interpret the result.</summary>
@@ -50,7 +50,7 @@ public enum FindingCode
 
 /// <summary>One fact about a run, as a code with figures. Reports turn findings into sentences.</summary>
 /// <param name="Code">The kind of finding.</param>
-/// <param name="Severity">The weight of the finding.</param>
+/// <param name="Severity">The severity of the finding.</param>
 public sealed record Finding(FindingCode Code, FindingSeverity Severity)
 {
     /// <summary>The instance, parameter, measure, limit or stress case that the finding is about, if any.</summary>

@@ -1,7 +1,9 @@
 namespace ScenarioGrid.Frontiers;
 
-/// <summary>Cells split by medians into boxes that know their least values, their errors and their first
-/// position.</summary>
+/// <summary>
+/// A k-d tree over the objective values of cells. Each node stores the minimum values, the range of standard errors and
+/// the earliest sort position of its cells.
+/// </summary>
 internal sealed class BoxTree
 {
     private const int LeafSize = 8;
@@ -23,16 +25,16 @@ internal sealed class BoxTree
         Nodes = [.. _nodes];
     }
 
-    /// <summary>Boxes of rows without errors or positions.</summary>
+    /// <summary>Creates a tree for rows without standard errors or sort positions.</summary>
     public BoxTree(double[][] rows)
         : this(rows, Array.ConvertAll(rows, r => new double[r.Length]), new int[rows.Length])
     {
     }
 
-    /// <summary>Nodes with the root first; a node without children has Left = 0.</summary>
+    /// <summary>The nodes, with the root first. A leaf has Left = 0.</summary>
     public Node[] Nodes { get; }
 
-    /// <summary>Cell numbers; a node holds those from Begin to End.</summary>
+    /// <summary>The cell indices. A node contains those from Begin up to, but excluding, End.</summary>
     public int[] Cells { get; }
 
     private int Build(int begin, int end, int depth)
@@ -56,8 +58,8 @@ internal sealed class BoxTree
     private Node Bounds(int begin, int end)
     {
         var width = _rows[0].Length;
-        var (least, errorMin, errorMax) = (new double[width], new double[width], new double[width]);
-        Array.Fill(least, double.PositiveInfinity);
+        var (minValues, errorMin, errorMax) = (new double[width], new double[width], new double[width]);
+        Array.Fill(minValues, double.PositiveInfinity);
         Array.Fill(errorMin, double.PositiveInfinity);
         var first = int.MaxValue;
         for (var i = begin; i < end; i++)
@@ -66,13 +68,13 @@ internal sealed class BoxTree
             first = Math.Min(first, _position[cell]);
             for (var j = 0; j < width; j++)
             {
-                least[j] = Math.Min(least[j], _rows[cell][j]);
+                minValues[j] = Math.Min(minValues[j], _rows[cell][j]);
                 errorMin[j] = Math.Min(errorMin[j], _errors[cell][j]);
                 errorMax[j] = Math.Max(errorMax[j], _errors[cell][j]);
             }
         }
 
-        return new Node(begin, end, 0, 0, first, least, errorMin, errorMax);
+        return new Node(begin, end, 0, 0, first, minValues, errorMin, errorMax);
     }
 
     internal readonly record struct Node(

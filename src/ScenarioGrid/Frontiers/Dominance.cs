@@ -1,6 +1,6 @@
 namespace ScenarioGrid.Frontiers;
 
-/// <summary>Which points no other point dominates.</summary>
+/// <summary>Pareto dominance and the computation of the non-dominated set.</summary>
 /// <remarks>
 /// A point dominates another when it is at least as good on every objective and better on at least one. In the
 /// lexicographic order only an earlier point can dominate a later one, so one sweep suffices: with a running minimum
@@ -12,18 +12,22 @@ public static class Dominance
     /// <summary>Marks the points that no other point dominates.</summary>
     /// <param name="points">One row per point, one column per objective.</param>
     /// <param name="directions">Direction of each objective.</param>
-    /// <param name="keepDuplicates">Keep every copy of a non-dominated point; else only the first.</param>
+    /// <param name="keepDuplicates">
+    /// True to keep every copy of a non-dominated point, false to keep only the first.
+    /// </param>
     /// <returns>One flag per point, in the order of the points.</returns>
-    /// <exception cref="ArgumentException">A row has another length, or a value is not a number.</exception>
+    /// <exception cref="ArgumentException">A row has the wrong length.</exception>
     public static bool[] NonDominated(
         IReadOnlyList<double[]> points, IReadOnlyList<Direction> directions, bool keepDuplicates = true) =>
         NonDominated(Rows.Minimised(points, directions), keepDuplicates);
 
-    /// <summary>True when the first point is at least as good on every objective and better on one.</summary>
+    /// <summary>
+    /// Returns true if the first point is at least as good on every objective and better on at least one.
+    /// </summary>
     public static bool Dominates(double[] first, double[] second, IReadOnlyList<Direction> directions) =>
         Dominates(Rows.Minimised(first, directions, 0), Rows.Minimised(second, directions, 1));
 
-    /// <summary>The same for rows in which lower is better.</summary>
+    /// <summary>Marks the non-dominated rows, where lower is better in every column.</summary>
     internal static bool[] NonDominated(double[][] rows, bool keepDuplicates)
     {
         var kept = new bool[rows.Length];
@@ -41,10 +45,10 @@ public static class Dominance
         var order = Rows.Order(rows);
         for (var i = 0; i < order.Length;)
         {
-            // Equal rows stand together; they do not dominate each other, so one answer holds for all of them.
+            // Equal rows are adjacent and do not dominate each other, so they share one result.
             var row = rows[order[i]];
-            var free = !sweep.Dominated(row);
-            if (free)
+            var isKept = !sweep.IsDominated(row);
+            if (isKept)
             {
                 sweep.Add(row);
             }
@@ -52,7 +56,7 @@ public static class Dominance
             var group = i;
             for (; i < order.Length && Rows.Compare(rows[order[i]], row) == 0; i++)
             {
-                kept[order[i]] = free && (keepDuplicates || i == group);
+                kept[order[i]] = isKept && (keepDuplicates || i == group);
             }
         }
 
@@ -75,45 +79,49 @@ public static class Dominance
         return better;
     }
 
-    /// <summary>What the distinct rows passed so far dominate.</summary>
+    /// <summary>A structure that tests whether any of the rows added so far dominates a row.</summary>
     private interface ISweep
     {
-        bool Dominated(double[] row);
+        bool IsDominated(double[] row);
 
         void Add(double[] row);
     }
 
-    /// <summary>One or two objectives: an earlier row dominates when its last value is not above.</summary>
+    /// <summary>
+    /// The sweep for one or two objectives. An earlier row dominates if its last value is not greater.
+    /// </summary>
     private sealed class PlaneSweep : ISweep
     {
-        private double _least;
+        private double _min;
         private bool _any;
 
-        public bool Dominated(double[] row) => _any && _least <= row[^1] || _any && row.Length == 1;
+        public bool IsDominated(double[] row) => _any && _min <= row[^1] || _any && row.Length == 1;
 
-        public void Add(double[] row) => (_least, _any) = (_any ? Math.Min(_least, row[^1]) : row[^1], true);
+        public void Add(double[] row) => (_min, _any) = (_any ? Math.Min(_min, row[^1]) : row[^1], true);
     }
 
-    /// <summary>Three objectives: the least third value among rows whose second is not above, by a Fenwick
-    /// tree.</summary>
+    /// <summary>
+    /// The sweep for three objectives. A Fenwick tree yields the minimum third value among the rows whose second value
+    /// is not greater.
+    /// </summary>
     private sealed class SpaceSweep : ISweep
     {
-        private readonly double[] _seconds;
-        private readonly double[] _least;
+        private readonly double[] _secondValues;
+        private readonly double[] _min;
         private readonly bool[] _any;
 
         public SpaceSweep(double[][] rows)
         {
-            _seconds = [.. rows.Select(r => r[1]).Distinct().Order()];
-            _least = new double[_seconds.Length + 1];
-            _any = new bool[_seconds.Length + 1];
+            _secondValues = [.. rows.Select(r => r[1]).Distinct().Order()];
+            _min = new double[_secondValues.Length + 1];
+            _any = new bool[_secondValues.Length + 1];
         }
 
-        public bool Dominated(double[] row)
+        public bool IsDominated(double[] row)
         {
-            for (var i = Array.BinarySearch(_seconds, row[1]) + 1; i > 0; i -= i & -i)
+            for (var i = Array.BinarySearch(_secondValues, row[1]) + 1; i > 0; i -= i & -i)
             {
-                if (_any[i] && _least[i] <= row[2])
+                if (_any[i] && _min[i] <= row[2])
                 {
                     return true;
                 }
@@ -124,26 +132,26 @@ public static class Dominance
 
         public void Add(double[] row)
         {
-            for (var i = Array.BinarySearch(_seconds, row[1]) + 1; i < _least.Length; i += i & -i)
+            for (var i = Array.BinarySearch(_secondValues, row[1]) + 1; i < _min.Length; i += i & -i)
             {
-                (_least[i], _any[i]) = (_any[i] ? Math.Min(_least[i], row[2]) : row[2], true);
+                (_min[i], _any[i]) = (_any[i] ? Math.Min(_min[i], row[2]) : row[2], true);
             }
         }
     }
 
-    /// <summary>Four objectives and more: a search for any row in the box below, by a tree of bounding boxes.</summary>
+    /// <summary>The sweep for four or more objectives, which searches a k-d tree for a dominating row.</summary>
     private sealed class TreeSweep(double[][] rows) : ISweep
     {
         private readonly BoxTree _tree = new(rows);
 
-        public bool Dominated(double[] row) => Dominated(row, 0);
+        public bool IsDominated(double[] row) => IsDominated(row, 0);
 
-        // Dominance is transitive, so that a row which is itself dominated is as good a witness as any.
+        // The tree already holds all rows. Dominance is transitive, so it is harmless that some are dominated.
         public void Add(double[] row)
         {
         }
 
-        private bool Dominated(double[] row, int node)
+        private bool IsDominated(double[] row, int node)
         {
             ref readonly var box = ref _tree.Nodes[node];
             for (var j = 0; j < row.Length; j++)
@@ -156,7 +164,7 @@ public static class Dominance
 
             if (box.Left != 0)
             {
-                return Dominated(row, box.Left) || Dominated(row, box.Right);
+                return IsDominated(row, box.Left) || IsDominated(row, box.Right);
             }
 
             for (var i = box.Begin; i < box.End; i++)

@@ -5,29 +5,37 @@ using ScenarioGrid.Measures;
 namespace ScenarioGrid.Frontiers;
 
 /// <summary>
-/// What the measured cells of a campaign come to: frontier, recommendation, and what each setting does.
+/// The analysis of a campaign's evaluated cells: the Pareto frontier, the recommendation and the sensitivity to each
+/// parameter.
 /// </summary>
 /// <param name="Objectives">The objectives, in the order of the campaign.</param>
 /// <param name="Cells">Every cell that has a result, by number.</param>
-/// <param name="IsOnFrontier">For each of <see cref="Cells"/>: not beaten beyond noise by any other cell.</param>
-/// <param name="MembershipProbability">For each of <see cref="Cells"/>: how probably it is on the frontier, given its
-/// standard errors.</param>
-/// <param name="Recommendation">The cell to choose; null without objectives or without cells.</param>
-/// <param name="Effects">For each objective what each swept setting does to it in the cells of the sweep; null
-/// where a value is not finite.</param>
+/// <param name="IsOnFrontier">
+/// For each of <see cref="Cells"/>, true if no other cell dominates it significantly.
+/// </param>
+/// <param name="MembershipProbability">
+/// For each of <see cref="Cells"/>, the probability that it is on the frontier, given the sampling error.
+/// </param>
+/// <param name="Recommendation">The recommended configuration, or null if there are no objectives or no cells.</param>
+/// <param name="Effects">
+/// The sensitivity of each objective to the swept parameters. An entry is null if it cannot be computed, for example
+/// because a value is not finite.
+/// </param>
 /// <param name="Failed">Cells that failed, with the reason.</param>
 public sealed record Frontier(
     IReadOnlyList<Objective> Objectives, IReadOnlyList<MeasuredCell> Cells, IReadOnlyList<bool> IsOnFrontier,
     IReadOnlyList<double> MembershipProbability, Recommendation? Recommendation, IReadOnlyList<Sensitivity?> Effects,
     IReadOnlyList<CellResult> Failed)
 {
-    /// <summary>Draws behind each membership probability.</summary>
+    /// <summary>Number of bootstrap draws for the membership probabilities.</summary>
     private const int MembershipDraws = 200;
 
-    /// <summary>Cells above which membership probabilities are not computed (they are then 0 or 1).</summary>
+    /// <summary>
+    /// Maximum number of cells for which membership probabilities are estimated. Above it, they are 0 or 1.
+    /// </summary>
     internal const int MembershipCellsMax = 5000;
 
-    /// <summary>Judges the results of a campaign.</summary>
+    /// <summary>Computes the frontier, recommendation and sensitivities from a campaign's results.</summary>
     /// <param name="campaign">The campaign.</param>
     /// <param name="grid">Its cells.</param>
     /// <param name="results">Results, one per cell, in any order.</param>
@@ -45,20 +53,27 @@ public sealed record Frontier(
         double[][] errors = [.. cells.Select(c => Difference.Errors(c.Objectives, objectives))];
         var kept = UncertainDominance.NonDominated(
             values, errors, directions, (a, b, o) => Difference.Of(cells[a], cells[b], objectives, o).Error);
+        double[] EstimateMembership()
+        {
+            double[][] indifference =
+                [.. values.Select(v => v.Select((o, j) => Difference.Least(o, objectives[j].Highest)).ToArray())];
+            return Membership.Probabilities(
+                [.. cells.Select(c => c.Objectives)], directions, MembershipDraws, campaign.Seed,
+                [.. cells.Select(c => c.Noise)], indifference);
+        }
+
+        List<MeasuredCell> swept = [.. cells.Where(c => c.IsSwept)];
         return frontier with
         {
             IsOnFrontier = kept,
             MembershipProbability = cells.Count <= MembershipCellsMax
-                ? Membership.Probabilities([.. cells.Select(c => c.Objectives)], directions, MembershipDraws,
-                    campaign.Seed, [.. cells.Select(c => c.Noise)],
-                    [.. values.Select(v => v.Select((o, j) => Difference.Least(o, objectives[j].Highest)).ToArray())])
+                ? EstimateMembership()
                 : [.. kept.Select(k => k ? 1.0 : 0.0)],
-            Effects = [.. objectives.Select(
-                (_, o) => Effect([.. cells.Where(c => c.IsSwept)], grid, o))],
+            Effects = [.. objectives.Select((_, o) => Effect(swept, grid, o))],
         };
     }
 
-    /// <summary>The recommendation alone: who stands on the frontier, and what settings do, is not looked at.</summary>
+    /// <summary>Computes only the recommendation, without frontier membership or sensitivities.</summary>
     public static Frontier Choice(Campaign campaign, CellGrid grid, IEnumerable<CellResult> results)
     {
         ArgumentNullException.ThrowIfNull(campaign);
@@ -73,60 +88,77 @@ public sealed record Frontier(
             Words = MeasureWords.Of(campaign, o.Measure, o.Statistic),
             Highest = campaign.HighestOf(o.Measure, o.Statistic),
         }).ToList();
-        return new Frontier(objectives, cells, new bool[cells.Count], new double[cells.Count],
-            cells.Count == 0 || objectives.Count == 0 ? null : Recommendation.Of(
-                cells, [.. grid.Axes.Select(a => a.Name)], objectives,
-                (axis, value) => grid.Axes[axis].Label(value),
-                (o, value) => QuantityFormat.Text(
-                    value, campaign.UnitOf(campaign.Objectives[o].Measure, campaign.Objectives[o].Statistic)),
-                campaign.Current is { } current ? grid.Settings(current) : null,
-                [.. grid.Axes.Select(a => a.Unit is not null)]),
-            [], [.. sorted.Where(r => r.Error is not null)]);
+        var recommendation = cells.Count == 0 || objectives.Count == 0
+            ? null
+            : ChooseCell(campaign, grid, cells, objectives);
+        return new Frontier(
+            objectives, cells, new bool[cells.Count], new double[cells.Count], recommendation, [],
+            [.. sorted.Where(r => r.Error is not null)]);
     }
 
-    /// <summary>A result as the choice between cells sees it.</summary>
+    private static Recommendation ChooseCell(
+        Campaign campaign, CellGrid grid, List<MeasuredCell> cells, List<Objective> objectives)
+    {
+        string FormatSetting(int axis, double value) => grid.Axes[axis].Label(value);
+        string FormatOutcome(int o, double value) => QuantityFormat.Text(
+            value, campaign.UnitOf(campaign.Objectives[o].Measure, campaign.Objectives[o].Statistic));
+
+        var currentSettings = campaign.Current is { } current ? grid.Settings(current) : null;
+        return Recommendation.Of(
+            cells, [.. grid.Axes.Select(a => a.Name)], objectives, FormatSetting, FormatOutcome, currentSettings,
+            [.. grid.Axes.Select(a => a.Unit is not null)]);
+    }
+
+    /// <summary>Evaluates a cell's result against the objectives and limits of the campaign.</summary>
     public static MeasuredCell Measured(Campaign campaign, CellGrid grid, CellResult result)
     {
-        Estimate[] judged = [.. campaign.Judged().Select(
+        Estimate[] criteria = [.. campaign.Judged().Select(
             j => result.At(j.Measure, j.Statistic, campaign.Statistics.Count))];
-        var worlds = new List<MeasuredWorld>();
+        var cases = new List<MeasuredWorld>();
         foreach (var (w, estimates) in result.Worlds.Index().Where(w => w.Item.Length > 0))
         {
-            var thresholds = WorldVerdict.Of(campaign, estimates);
-            worlds.Add(new MeasuredWorld(campaign.Worlds.All[w].Name, estimates[..campaign.Objectives.Count],
-                thresholds, WorldVerdict.Holds(campaign.Worlds, thresholds)));
+            var limits = WorldVerdict.Of(campaign, estimates);
+            cases.Add(new MeasuredWorld(campaign.Worlds.All[w].Name, estimates[..campaign.Objectives.Count],
+                limits, WorldVerdict.Holds(campaign.Worlds, limits)));
         }
 
-        var objectives = judged[..campaign.Objectives.Count];
-        var isAsked = campaign.Worlds.IsAsked;
+        var objectives = criteria[..campaign.Objectives.Count];
+        var isUserDefined = campaign.Worlds.IsAsked;
         return new MeasuredCell(
-            result.Cell, grid.Settings(result.Cell), objectives, WorldVerdict.Of(campaign, judged))
+            result.Cell, grid.Settings(result.Cell), objectives, WorldVerdict.Of(campaign, criteria))
         {
             Name = campaign.NameOf(result.Cell),
             IsSwept = result.Cell < grid.Swept,
-            Worlds = worlds,
+            Worlds = cases,
             InfeasibleAttacks = AttackFeasibility.FindInfeasible(campaign, result),
             Noise = [.. result.Noise.Take(objectives.Length)],
-            IsHeld = !isAsked || worlds.Count(w => !w.Holds) <= campaign.Worlds.BrokenMost,
-            Means = isAsked ? [.. objectives.Select((o, j) => Mean([o, .. worlds.Select(w => w.Objectives[j])]))]
+            IsHeld = !isUserDefined || cases.Count(w => !w.Holds) <= campaign.Worlds.BrokenMost,
+            Means = isUserDefined
+                ? [.. objectives.Select((o, j) => Mean([o, .. cases.Select(w => w.Objectives[j])]))]
                 : objectives,
-            MeanNoise = [.. result.Noise.Skip(isAsked ? judged.Length : 0).Take(objectives.Length)],
-            IsRefuted = isAsked && campaign.Worlds.BrokenMost
-                < worlds.Count(w => w.Thresholds.Any(t => t.Verdict == Verdict.Fail)),
+            MeanNoise = [.. result.Noise.Skip(isUserDefined ? criteria.Length : 0).Take(objectives.Length)],
+            IsRefuted = isUserDefined && campaign.Worlds.BrokenMost
+                < cases.Count(w => w.Thresholds.Any(t => t.Verdict == Verdict.Fail)),
         };
     }
 
-    /// <summary>The mean over worlds, which share their random numbers: its error is at most the mean of
-    /// theirs.</summary>
-    private static Estimate Mean(Estimate[] worlds)
+    /// <summary>
+    /// Averages estimates over cases. The cases share random numbers, so the mean of their standard errors is used as
+    /// an upper bound.
+    /// </summary>
+    private static Estimate Mean(Estimate[] cases)
     {
-        double Of(Func<Estimate, double> part) => worlds.Aggregate(0.0, (sum, w) => sum + part(w)) / worlds.Length;
+        double Average(Func<Estimate, double> select) =>
+            cases.Aggregate(0.0, (sum, e) => sum + select(e)) / cases.Length;
         return new Estimate(
-            Of(w => w.Value), Of(w => w.Low), Of(w => w.High), Of(w => w.StandardError), worlds.Min(w => w.Paths));
+            Average(e => e.Value), Average(e => e.Low), Average(e => e.High), Average(e => e.StandardError),
+            cases.Min(e => e.Paths));
     }
 
-    /// <summary>What the swept settings do in the cells of the sweep: those beside it would weigh some levels
-    /// more.</summary>
+    /// <summary>
+    /// Computes the sensitivity of an objective over the swept cells. Extra cells such as presets are excluded, because
+    /// they would overweight some levels.
+    /// </summary>
     private static Sensitivity? Effect(List<MeasuredCell> cells, CellGrid grid, int objective)
     {
         var swept = grid.SweptAxes;

@@ -1,10 +1,11 @@
 namespace ScenarioGrid.Frontiers;
 
-/// <summary>The volume that a set of points dominates up to a reference point: one number for the quality of a
-/// frontier.</summary>
+/// <summary>
+/// The hypervolume indicator of a frontier's quality: the volume that its points dominate, up to a reference point.
+/// </summary>
 /// <remarks>
-/// Exact. Two objectives by one sweep, three by sweeping slices of the third over the two-dimensional staircase,
-/// more by the exclusive volumes of While, Bradstreet and Barone, "A fast way of calculating exact hypervolumes"
+/// The computation is exact. Two objectives need one sweep. Three are swept in slices over a two-dimensional staircase.
+/// More use the exclusive volumes of While, Bradstreet and Barone, "A fast way of calculating exact hypervolumes"
 /// (IEEE TEC 16, 2012). A point that is not better than the reference on every objective contributes nothing.
 /// </remarks>
 public static class Hypervolume
@@ -12,9 +13,13 @@ public static class Hypervolume
     /// <summary>Largest number of objectives.</summary>
     public const int ObjectivesMax = 6;
 
-    /// <summary>Volume dominated by the points, in the product of the units of the objectives.</summary>
+    /// <summary>
+    /// Computes the volume that the points dominate. Its unit is the product of the objectives' units.
+    /// </summary>
     /// <param name="points">One row per point.</param>
-    /// <param name="reference">The point up to which volume counts, worse than any of interest; finite.</param>
+    /// <param name="reference">
+    /// The point that bounds the volume. It must be finite and worse than every point of interest.
+    /// </param>
     /// <param name="directions">Direction of each objective, 1 to 6 of them.</param>
     public static double Of(
         IReadOnlyList<double[]> points, double[] reference, IReadOnlyList<Direction> directions)
@@ -23,12 +28,15 @@ public static class Hypervolume
         return Volume(rows, corner);
     }
 
-    /// <summary>What the volume loses when one point is taken away, for each point.</summary>
+    /// <summary>
+    /// Computes each point's exclusive contribution, which is the volume lost when the point is removed.
+    /// </summary>
     /// <param name="points">One row per point.</param>
-    /// <param name="reference">The point up to which volume counts.</param>
+    /// <param name="reference">The point that bounds the volume.</param>
     /// <param name="directions">Direction of each objective.</param>
-    /// <param name="ignoreDominated">Take dominated points away first: then they cannot stand in for a lost
-    /// point.</param>
+    /// <param name="ignoreDominated">
+    /// True to remove dominated points first, so that they cannot compensate for a removed point.
+    /// </param>
     public static double[] Contributions(
         IReadOnlyList<double[]> points, double[] reference, IReadOnlyList<Direction> directions,
         bool ignoreDominated = false)
@@ -80,7 +88,9 @@ public static class Hypervolume
         return true;
     }
 
-    /// <summary>Volume of rows that do not dominate each other and lie inside the corner.</summary>
+    /// <summary>
+    /// Computes the volume of mutually non-dominated rows that are all better than the reference point.
+    /// </summary>
     private static double Exact(double[][] rows, double[] corner) => (rows.Length, corner.Length) switch
     {
         (0, _) => 0,
@@ -118,8 +128,10 @@ public static class Hypervolume
         return area;
     }
 
-    /// <summary>Adds slices from the best third value to the corner; the area of each is that of the rows above
-    /// it.</summary>
+    /// <summary>
+    /// Sums slices along the third objective, from its best value to the reference point. The area of a slice is the
+    /// area dominated by the rows swept so far.
+    /// </summary>
     private static double Space(double[][] rows, double[] corner)
     {
         var order = Enumerable.Range(0, rows.Length).ToArray();
@@ -153,8 +165,7 @@ public static class Hypervolume
             return 0;
         }
 
-        // Walk the steps to the right that the new one covers; each gives the strip between its neighbour and its
-        // height.
+        // Visit the steps to the right that the new step dominates, and add the newly covered strip for each.
         var from = at > 0 && stairs[at - 1].X == x ? at - 1 : at;
         var (added, left, height) = (0.0, x, at > 0 ? stairs[at - 1].Y : corner[1]);
         var to = at;
@@ -181,7 +192,7 @@ public static class Hypervolume
 
     private static double Exclusive(double[][] rows, double[] corner)
     {
-        // Worst last objective first makes the limited sets small.
+        // Sorting by the last objective keeps the limit sets of the WFG algorithm small.
         var order = Rows.Order([.. rows.Select(r => Enumerable.Reverse(r).ToArray())]);
         var volume = 0.0;
         for (var i = order.Length - 1; i >= 0; i--)

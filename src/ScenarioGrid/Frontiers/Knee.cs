@@ -1,6 +1,8 @@
 namespace ScenarioGrid.Frontiers;
 
-/// <summary>The bend of a frontier: the point after which gaining on one objective costs much on another.</summary>
+/// <summary>
+/// The knee of a Pareto frontier: the point beyond which a small gain in one objective causes a large loss in another.
+/// </summary>
 /// <remarks>
 /// The frontier is normalised to [0, 1] per objective, best 0. Its extremes are then the unit corners, and the plane
 /// through them is sum x_i = 1 (the line through both ends for two objectives). The knee lies furthest below that
@@ -8,23 +10,30 @@ namespace ScenarioGrid.Frontiers;
 /// </remarks>
 public static class Knee
 {
-    /// <summary>Below this distance a frontier counts as straight or bulging outwards: it has no knee.</summary>
+    /// <summary>
+    /// Minimum distance of a knee from the plane. Below it, the frontier is treated as having no knee.
+    /// </summary>
     public const double DistanceMin = 0.01;
 
-    /// <summary>Signed distance of each point below the plane through the extremes; negative above it.</summary>
+    /// <summary>
+    /// Returns the signed distance of each point below the plane through the extremes. It is negative above the plane.
+    /// </summary>
     /// <param name="points">The points of a frontier, one row each.</param>
     /// <param name="directions">Direction of each objective.</param>
     public static double[] Distances(IReadOnlyList<double[]> points, IReadOnlyList<Direction> directions) =>
         [.. Rows.Normalised(Rows.Minimised(points, directions)).Select(BelowPlane)];
 
-    /// <summary>Euclidean distance of each normalised point to the ideal, which is best on every objective at
-    /// once.</summary>
+    /// <summary>
+    /// Returns the Euclidean distance of each normalised point to the ideal point, which has the best value of every
+    /// objective.
+    /// </summary>
     public static double[] IdealDistances(IReadOnlyList<double[]> points, IReadOnlyList<Direction> directions) =>
         [.. Rows.Normalised(Rows.Minimised(points, directions)).Select(Length)];
 
-    /// <summary>Number of the knee point: furthest below the plane, or nearest to the ideal if the frontier has no
-    /// bend.</summary>
-    /// <returns>The point (ties go to the lower number), and whether it is a bend.</returns>
+    /// <summary>
+    /// Finds the point furthest below the plane or, if the frontier has no knee, the point nearest to the ideal.
+    /// </summary>
+    /// <returns>The index of the point (the lowest in a tie), and whether it is a knee.</returns>
     public static (int Point, bool IsBend) Find(IReadOnlyList<double[]> points, IReadOnlyList<Direction> directions)
     {
         var distances = Distances(points, directions);
@@ -33,22 +42,21 @@ public static class Knee
         return (Array.IndexOf(scores, scores.Min()), isBend);
     }
 
-    /// <summary>What one unit of an objective costs in another, between neighbours along the frontier.</summary>
+    /// <summary>Computes the marginal rates of substitution between adjacent points of the frontier.</summary>
     /// <param name="points">The points of a frontier.</param>
-    /// <param name="gain">Column that the frontier is walked along, ascending.</param>
-    /// <param name="cost">Column whose change is divided.</param>
-    /// <returns>Neighbours and change of cost per unit of gain; points with equal gain are skipped.</returns>
-    public static IReadOnlyList<(int From, int To, double Rate)> MarginalRates(
-        IReadOnlyList<double[]> points, int gain, int cost)
+    /// <param name="gain">The column by which the points are sorted, in ascending order.</param>
+    /// <param name="cost">The column whose change is divided by the change in gain.</param>
+    /// <returns>The rate for each pair of adjacent points. Pairs with equal gain are skipped.</returns>
+    public static IReadOnlyList<MarginalRate> MarginalRates(IReadOnlyList<double[]> points, int gain, int cost)
     {
         var order = Enumerable.Range(0, points.Count).OrderBy(i => points[i][gain]).ThenBy(i => i).ToArray();
-        var rates = new List<(int, int, double)>();
+        var rates = new List<MarginalRate>();
         for (var i = 1; i < order.Length; i++)
         {
             var (from, to) = (points[order[i - 1]], points[order[i]]);
             if (to[gain] > from[gain])
             {
-                rates.Add((order[i - 1], order[i], (to[cost] - from[cost]) / (to[gain] - from[gain])));
+                rates.Add(new MarginalRate(order[i - 1], order[i], (to[cost] - from[cost]) / (to[gain] - from[gain])));
             }
         }
 
@@ -77,3 +85,6 @@ public static class Knee
         return Math.Sqrt(sum);
     }
 }
+
+/// <summary>The change in cost per unit of gain between two adjacent points of a frontier.</summary>
+public readonly record struct MarginalRate(int From, int To, double Rate);

@@ -3,30 +3,36 @@ using ScenarioGrid.Measures;
 
 namespace ScenarioGrid.Frontiers;
 
-/// <summary>A cell with everything a choice between cells needs.</summary>
+/// <summary>
+/// A cell with its objective estimates and limit verdicts, which are the inputs to the recommendation.
+/// </summary>
 /// <param name="Index">Number of the cell in the sweep.</param>
 /// <param name="Settings">Value of each swept parameter, in base units, in the order of the sweep.</param>
-/// <param name="Objectives">Estimate of each objective in the expected world, in the order of the objectives.</param>
-/// <param name="Thresholds">Outcome of each threshold in the expected world, in the order of the thresholds.</param>
+/// <param name="Objectives">The base case estimate of each objective, in campaign order.</param>
+/// <param name="Thresholds">The base case verdict of each limit, in campaign order.</param>
 public sealed record MeasuredCell(
     long Index, double[] Settings, Estimate[] Objectives, ThresholdVerdict[] Thresholds)
 {
-    /// <summary>What people call it, "package gauntlet-2024" or "today"; null for most cells.</summary>
+    /// <summary>Display name of a preset or of the current configuration. It is null for other cells.</summary>
     public string? Name { get; init; }
 
-    /// <summary>"cell 6", or "cell 6, package gauntlet-2024".</summary>
+    /// <summary>Label with the cell number, followed by the display name if there is one.</summary>
     public string Title => string.Create(
         CultureInfo.InvariantCulture, $"cell {Index}{(Name is null ? "" : ", ")}{Name}");
 
-    /// <summary>False for a cell that stands beside the sweep.</summary>
+    /// <summary>False for an extra cell outside the sweep, such as a preset.</summary>
     public bool IsSwept { get; init; } = true;
 
-    /// <summary>The other worlds that it met, in the order of the campaign; cells that fail in the expected one meet
-    /// none.</summary>
+    /// <summary>
+    /// The results of the stress cases, in campaign order. It is empty if the stress cases were skipped because the
+    /// cell fails the base case.
+    /// </summary>
     public IReadOnlyList<MeasuredWorld> Worlds { get; init; } = [];
 
-    /// <summary>True when every threshold passes on its confidence bound in the expected world, and in as many of the
-    /// worlds that the campaign names as it asks for; true without thresholds.</summary>
+    /// <summary>
+    /// True if every limit passes at 95 % confidence in the base case and in the required number of user-defined stress
+    /// cases. It is also true if there are no limits.
+    /// </summary>
     public bool Passes => IsHeld && Array.TrueForAll(Thresholds, t => t.Verdict == Verdict.Pass);
 
     /// <summary>The attacks that cannot take effect in this cell because of how the scenario is set up, for example a
@@ -36,71 +42,97 @@ public sealed record MeasuredCell(
     /// <summary>True if the scenario lets every attack take effect in this cell.</summary>
     public bool IsTested => InfeasibleAttacks.Count == 0;
 
-    /// <summary>False where a world that the campaign names breaks it.</summary>
+    /// <summary>True if the cell passes the required number of user-defined stress cases.</summary>
     public bool IsHeld { get; init; } = true;
 
-    /// <summary>True where more of these worlds break it beyond noise than may.</summary>
+    /// <summary>True if more user-defined stress cases fail at 95 % confidence than the campaign allows.</summary>
     public bool IsRefuted { get; init; }
 
-    /// <summary>What all thresholds come to: undecided where the cell does not pass and nothing refutes it.</summary>
-    public Verdict Verdict => Passes ? Verdict.Pass
-        : IsRefuted || Array.Exists(Thresholds, t => t.Verdict == Verdict.Fail) ? Verdict.Fail
-        : Verdict.Undecided;
+    /// <summary>
+    /// Overall verdict of all limits. It is undecided if the cell neither passes nor fails at 95 % confidence.
+    /// </summary>
+    public Verdict Verdict
+    {
+        get
+        {
+            if (Passes)
+            {
+                return Verdict.Pass;
+            }
 
-    /// <summary>How far the estimates are from the nearest limit in any world, over the limit's size.</summary>
+            var fails = IsRefuted || Array.Exists(Thresholds, t => t.Verdict == Verdict.Fail);
+            return fails ? Verdict.Fail : Verdict.Undecided;
+        }
+    }
+
+    /// <summary>Smallest headroom of any limit in any case, relative to the limit's magnitude.</summary>
     public double Margin => Thresholds.Concat(Worlds.SelectMany(w => w.Thresholds))
         .Select(t => t.Margin).DefaultIfEmpty().Min();
 
-    /// <summary>The objectives of cells in the expected world, then in each of the others that all of them met: a world
-    /// that some cell cannot be in does not compare them.</summary>
+    /// <summary>
+    /// Returns the objective estimates, indexed by case, cell and objective. The base case comes first, followed by the
+    /// stress cases in which all of the cells were evaluated.
+    /// </summary>
     public static IReadOnlyList<Estimate[][]> Together(IReadOnlyList<MeasuredCell> cells)
     {
         ArgumentNullException.ThrowIfNull(cells);
-        var met = cells.Select(c => c.Worlds.ToDictionary(w => w.Name, w => w.Objectives)).ToArray();
+        var byName = cells.Select(c => c.Worlds.ToDictionary(w => w.Name, w => w.Objectives)).ToArray();
         return
         [
             [.. cells.Select(c => c.Objectives)],
-            .. cells[0].Worlds.Where(w => Array.TrueForAll(met, m => m.ContainsKey(w.Name)))
-                .Select(w => met.Select(m => m[w.Name]).ToArray()),
+            .. cells[0].Worlds.Where(w => Array.TrueForAll(byName, m => m.ContainsKey(w.Name)))
+                .Select(w => byName.Select(m => m[w.Name]).ToArray()),
         ];
     }
 
-    /// <summary>The cells without worlds that changed nothing, which would count as worlds that broke nothing: no cell
-    /// breaks there, and two of them are equal to the last digit in every cell, although what they come to is
-    /// random.</summary>
+    /// <summary>
+    /// Removes stress cases that had no effect, so that they do not count as passed. Cases are considered ineffective
+    /// if every cell passes them and two of them give identical results in every cell, although those results have
+    /// sampling error.
+    /// </summary>
     public static IEnumerable<MeasuredCell> WithoutIdleWorlds(IReadOnlyList<MeasuredCell> cells)
     {
         ArgumentNullException.ThrowIfNull(cells);
-        var worlds = cells.SelectMany(c => c.Worlds.Select(w => (Cell: c.Index, World: w))).GroupBy(w => w.World.Name)
-            .Where(w => w.All(c => c.World.Holds && !c.World.IsDoubtful)
-                && w.Any(c => c.World.Objectives.Any(o => o.StandardError > 0)))
-            .Select(w => w.ToArray()).ToArray();
-        var idle = worlds.Where(a => worlds.Any(b => b != a && b.Length == a.Length && a.Zip(b).All(
-            c => c.First.Cell == c.Second.Cell
-                && c.First.World.Objectives.SequenceEqual(c.Second.World.Objectives)
-                && c.First.World.Thresholds.SequenceEqual(c.Second.World.Thresholds))))
-            .Select(w => w[0].World.Name).ToHashSet();
-        return idle.Count == 0 ? cells
-            : cells.Select(c => c with { Worlds = [.. c.Worlds.Where(w => !idle.Contains(w.Name))] });
+        static bool IsClearPass(MeasuredWorld result) => result.Holds && !result.IsDoubtful;
+        static bool IsRandom(MeasuredWorld result) => result.Objectives.Any(o => o.StandardError > 0);
+        static bool AreEqual((long Cell, MeasuredWorld Result) a, (long Cell, MeasuredWorld Result) b) =>
+            a.Cell == b.Cell
+            && a.Result.Objectives.SequenceEqual(b.Result.Objectives)
+            && a.Result.Thresholds.SequenceEqual(b.Result.Thresholds);
+
+        var byCase = cells.SelectMany(c => c.Worlds.Select(w => (Cell: c.Index, Result: w)))
+            .GroupBy(r => r.Result.Name);
+        var passed = byCase.Where(g => g.All(r => IsClearPass(r.Result)) && g.Any(r => IsRandom(r.Result)))
+            .Select(g => g.ToArray()).ToArray();
+        var ineffective = passed
+            .Where(a => passed.Any(b => b != a && b.Length == a.Length && a.Zip(b, AreEqual).All(same => same)))
+            .Select(results => results[0].Result.Name).ToHashSet();
+        return ineffective.Count == 0 ? cells
+            : cells.Select(c => c with { Worlds = [.. c.Worlds.Where(w => !ineffective.Contains(w.Name))] });
     }
 
-    /// <summary>How many of the other worlds it holds in: where an estimate is beyond its limit, it does not, although
-    /// so few paths prove nothing.</summary>
+    /// <summary>
+    /// Number of stress cases passed. A case in which a point estimate violates its limit does not count, even if the
+    /// violation is not significant.
+    /// </summary>
     public int Held => Worlds.Count(w => w.Holds && !w.IsDoubtful);
 
-    /// <summary>The noise of each of <see cref="Objectives"/> by group of paths (<see cref="SharedNoise"/>); empty
-    /// where it is not known.</summary>
+    /// <summary>
+    /// Batch residuals of each of <see cref="Objectives"/> (see <see cref="SharedNoise"/>), or empty if unavailable.
+    /// </summary>
     public IReadOnlyList<float[]> Noise { get; init; } = [];
 
-    /// <summary>The same of each of <see cref="Means"/>.</summary>
+    /// <summary>Batch residuals of each of <see cref="Means"/>.</summary>
     public IReadOnlyList<float[]> MeanNoise
     {
         get => field ?? Noise;
         init;
     }
 
-    /// <summary>What is compared when a cell is chosen: each objective as its mean over the worlds that the campaign
-    /// names, the expected one among them; where it names none, in the expected world.</summary>
+    /// <summary>
+    /// The estimates by which cells are ranked. Each is an objective's mean over the base case and the user-defined
+    /// stress cases. Without such cases, it is the base case estimate.
+    /// </summary>
     public IReadOnlyList<Estimate> Means
     {
         get => field ?? Objectives;
@@ -108,19 +140,23 @@ public sealed record MeasuredCell(
     }
 }
 
-/// <summary>What a cell comes to in a world that is not the expected one.</summary>
-/// <param name="Name">What is different there.</param>
+/// <summary>The result of a cell in one stress case.</summary>
+/// <param name="Name">The name of the stress case.</param>
 /// <param name="Objectives">Estimate of each objective.</param>
-/// <param name="Thresholds">Outcome of each threshold.</param>
-/// <param name="Holds">True when it counts as holding there: surely, where the campaign names its worlds; else unless
-/// it surely breaks.</param>
+/// <param name="Thresholds">The verdict of each limit.</param>
+/// <param name="Holds">
+/// True if the case is accepted. A user-defined case must pass at 95 % confidence. A default case is accepted unless it
+/// fails at 95 % confidence.
+/// </param>
 public sealed record MeasuredWorld(string Name, Estimate[] Objectives, ThresholdVerdict[] Thresholds, bool Holds)
 {
-    /// <summary>True where so few paths prove nothing: an estimate is beyond its limit and may not be, or the other way
-    /// round.</summary>
+    /// <summary>
+    /// True if the result is inconclusive. Either the case is accepted although a point estimate violates its limit, or
+    /// it is not accepted although no limit fails significantly.
+    /// </summary>
     public bool IsDoubtful => Holds
         ? Array.Exists(Thresholds, t => t.Margin < 0) : !Array.Exists(Thresholds, t => t.Verdict == Verdict.Fail);
 
-    /// <summary>True where a threshold surely breaks.</summary>
+    /// <summary>True if a limit fails at 95 % confidence.</summary>
     public bool Breaks => !Holds && !IsDoubtful;
 }

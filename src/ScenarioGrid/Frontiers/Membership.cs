@@ -3,25 +3,30 @@ using ScenarioGrid.Models.Kernel;
 
 namespace ScenarioGrid.Frontiers;
 
-/// <summary>How sure the frontier and a ranking are, given noise of the estimates and freedom of the weights.</summary>
+/// <summary>
+/// The robustness of the frontier to sampling error, and of a ranking to the weights of the objectives.
+/// </summary>
 /// <remarks>
-/// Draws are functions of (seed, cell, objective, draw) by Philox, so the answer depends on nothing else. Estimates are
-/// resampled as normals; what cells have in common, since they share their shocks, moves them together
-/// (<see cref="SharedNoise"/>).
+/// Each random draw is a Philox function of (seed, cell, objective, draw), so the results are reproducible. Estimates
+/// are resampled from normal distributions (a parametric bootstrap). The batch residuals (<see cref="SharedNoise"/>)
+/// preserve the correlation between cells that common random numbers cause.
 /// </remarks>
 public static class Membership
 {
     private const uint NormalDraws = 1, WeightDraws = 2, SharedDraws = 3;
 
-    /// <summary>Share of resampled worlds in which each cell is on the frontier, 0 to 1.</summary>
+    /// <summary>Returns the share of bootstrap draws in which each cell is on the frontier, from 0 to 1.</summary>
     /// <param name="cells">Objective estimates of each cell; a cell with an infinite standard error stays at its
     /// value.</param>
     /// <param name="directions">Direction of each objective.</param>
-    /// <param name="draws">Number of worlds, at least 1; the error of a share is below 0.5 / sqrt(draws).</param>
+    /// <param name="draws">
+    /// The number of draws, at least 1. The standard error of a share is at most 0.5 / sqrt(draws).
+    /// </param>
     /// <param name="seed">Seed of the campaign.</param>
-    /// <param name="shared">For each cell the noise of its objectives by group of paths; null for none.</param>
-    /// <param name="indifference">For each cell the errors that only say what is too little to choose by; null for
-    /// none.</param>
+    /// <param name="shared">The batch residuals of each cell's objectives, or null for independent cells.</param>
+    /// <param name="indifference">
+    /// Half of the indifference margin for each cell and objective, or null for none.
+    /// </param>
     public static double[] Probabilities(
         IReadOnlyList<Estimate[]> cells, IReadOnlyList<Direction> directions, int draws, ulong seed,
         IReadOnlyList<IReadOnlyList<float[]>>? shared = null, IReadOnlyList<double[]>? indifference = null)
@@ -29,25 +34,25 @@ public static class Membership
         ArgumentOutOfRangeException.ThrowIfLessThan(draws, 1);
         var key = PhiloxKey.Of(seed, "frontier-membership");
         var counts = new int[cells.Count];
-        var world = cells.Select(c => new double[c.Length]).ToArray();
-        var groups = new double[SharedNoise.Groups];
+        var resampled = cells.Select(c => new double[c.Length]).ToArray();
+        var batches = new double[SharedNoise.Groups];
         for (var draw = 0; draw < draws; draw++)
         {
-            for (var g = 0; g < groups.Length; g++)
+            for (var g = 0; g < batches.Length; g++)
             {
-                groups[g] = Gaussian.Inverse(Uniform(g, 0, draw, SharedDraws, key));
+                batches[g] = Gaussian.Inverse(Uniform(g, 0, draw, SharedDraws, key));
             }
 
-            for (var i = 0; i < world.Length; i++)
+            for (var i = 0; i < resampled.Length; i++)
             {
-                for (var j = 0; j < world[i].Length; j++)
+                for (var j = 0; j < resampled[i].Length; j++)
                 {
                     var (estimate, noise) = (cells[i][j], 0.0);
-                    if (shared?[i].ElementAtOrDefault(j) is { } known && Array.Exists(known, n => n != 0))
+                    if (shared?[i].ElementAtOrDefault(j) is { } residuals && Array.Exists(residuals, n => n != 0))
                     {
-                        for (var g = 0; g < groups.Length; g++)
+                        for (var g = 0; g < batches.Length; g++)
                         {
-                            noise += known[g] * groups[g];
+                            noise += residuals[g] * batches[g];
                         }
                     }
                     else if (estimate.StandardError is > 0 and < double.PositiveInfinity)
@@ -56,12 +61,12 @@ public static class Membership
                             * Gaussian.Inverse(Uniform(i, j, draw, NormalDraws, key));
                     }
 
-                    world[i][j] = estimate.Value + noise;
+                    resampled[i][j] = estimate.Value + noise;
                 }
             }
 
-            var kept = indifference is null ? Dominance.NonDominated(world, directions)
-                : UncertainDominance.NonDominated(world, indifference, directions);
+            var kept = indifference is null ? Dominance.NonDominated(resampled, directions)
+                : UncertainDominance.NonDominated(resampled, indifference, directions);
             for (var i = 0; i < kept.Length; i++)
             {
                 counts[i] += kept[i] ? 1 : 0;
@@ -71,10 +76,12 @@ public static class Membership
         return [.. counts.Select(c => (double)c / draws)];
     }
 
-    /// <summary>How much the order of cells depends on the weights of the objectives.</summary>
+    /// <summary>Measures how strongly the ranking of cells depends on the weights of the objectives.</summary>
     /// <param name="values">One row per cell, one column per objective.</param>
     /// <param name="directions">Direction of each objective.</param>
-    /// <param name="draws">Number of weight vectors, drawn evenly over all that sum to 1 (Dirichlet with ones).</param>
+    /// <param name="draws">
+    /// The number of weight vectors, drawn uniformly from the simplex (a flat Dirichlet distribution).
+    /// </param>
     /// <param name="seed">Seed of the campaign.</param>
     /// <returns>
     /// Mean Kendall tau-a between the order under equal weights and under drawn ones (1: weights do not matter), and
@@ -94,7 +101,8 @@ public static class Membership
         {
             for (var j = 0; j < weights.Length; j++)
             {
-                // Exponentials divided by their sum are even over the simplex; a common factor changes no order.
+                // Normalised exponential variates are uniform on the simplex. Normalising would not change the ranking,
+                // so it is omitted.
                 weights[j] = -LaneMath.Log(Uniform(0, j, draw, WeightDraws, key));
             }
 
@@ -106,8 +114,12 @@ public static class Membership
         return (sum / draws, [.. first.Select(f => f / draws)]);
     }
 
-    /// <summary>Kendall's tau-a: concordant minus discordant pairs over all pairs; 1 below two items.</summary>
-    /// <remarks>O(n^2) pairs are few for frontiers; a tie in either order counts as neither.</remarks>
+    /// <summary>
+    /// Computes Kendall's tau-a: (concordant - discordant pairs) / all pairs. Returns 1 for fewer than two items.
+    /// </summary>
+    /// <remarks>
+    /// The O(n^2) algorithm is fast enough for frontiers. Tied pairs are neither concordant nor discordant.
+    /// </remarks>
     internal static double KendallTau(double[] a, double[] b)
     {
         long balance = 0;
@@ -136,7 +148,7 @@ public static class Membership
         return scores;
     }
 
-    /// <summary>A uniform in (0, 1) on the grid (k + 1/2) 2^-52.</summary>
+    /// <summary>Returns a uniform variate in (0, 1) on the grid (k + 1/2) 2^-52.</summary>
     private static double Uniform(int cell, int objective, int draw, uint purpose, PhiloxKey key)
     {
         var words = Philox.Words(((uint)cell, (uint)objective, (uint)draw, purpose), (key.K0, key.K1));

@@ -1,17 +1,18 @@
 namespace ScenarioGrid.Frontiers;
 
-/// <summary>Finds the cells of a sweep that stand next to a cell: one setting is a step lower or higher, all others are
-/// equal.</summary>
+/// <summary>
+/// An index of adjacent cells in a sweep. Two cells are adjacent if they differ by one level of one parameter.
+/// </summary>
 internal sealed class Neighbourhood
 {
-    /// <summary>For each parameter the cells by all other settings, then by this one.</summary>
+    /// <summary>For each parameter, the cells sorted by all other parameters and then by that one.</summary>
     private readonly MeasuredCell[][] _lines;
 
     public Neighbourhood(IReadOnlyList<MeasuredCell> cells, int parameters) =>
         _lines = [.. Enumerable.Range(0, parameters)
             .Select(p => cells.Where(c => c.IsSwept).Order(Along(p)).ToArray())];
 
-    /// <summary>The next lower and the next higher cell along a parameter, as far as there are any.</summary>
+    /// <summary>Returns the next lower and next higher cell along a parameter, if they exist.</summary>
     public IEnumerable<MeasuredCell> Of(MeasuredCell cell, int parameter)
     {
         var (line, order) = (_lines[parameter], Along(parameter));
@@ -19,7 +20,7 @@ internal sealed class Neighbourhood
         var above = place < 0 ? ~place : place;
         var below = above - 1;
 
-        // Rounded points of a sample may have the same settings.
+        // A sampled design can contain duplicate settings after rounding.
         while (below >= 0 && order.Compare(line[below], cell) == 0)
         {
             below--;
@@ -34,8 +35,10 @@ internal sealed class Neighbourhood
             && !line[i].Settings.Where((s, p) => p != parameter && s != cell.Settings[p]).Any()).Select(i => line[i]);
     }
 
-    /// <summary>How many neighbours pass along some parameters. Beyond the end of the grid there is none: the end is no
-    /// safety.</summary>
+    /// <summary>
+    /// Counts the passing neighbours along the given parameters. A missing neighbour at the edge of the grid does not
+    /// count as passing.
+    /// </summary>
     public int PassingAround(MeasuredCell cell, IEnumerable<int> parameters) =>
         parameters.Sum(p => Of(cell, p).Count(c => c.Passes));
 

@@ -1,6 +1,6 @@
 namespace ScenarioGrid.Frontiers;
 
-/// <summary>Which way an objective is better.</summary>
+/// <summary>The direction in which an objective is optimised.</summary>
 public enum Direction
 {
     /// <summary>Lower is better.</summary>
@@ -11,15 +11,15 @@ public enum Direction
 }
 
 /// <summary>One objective of a campaign.</summary>
-/// <param name="Axis">What it stands for: robustness, scalability, efficiency, or a word of the campaign's own.</param>
+/// <param name="Axis">The objective's name: robustness, scalability, efficiency or a user-defined name.</param>
 /// <param name="Measure">The measure and statistic behind it, such as <c>vaults.badDebt.es99</c>.</param>
-/// <param name="Direction">Which way it is better.</param>
+/// <param name="Direction">The direction of optimisation.</param>
 public sealed record Objective(string Axis, string Measure, Direction Direction)
 {
-    /// <summary>What no value of the measure can be above.</summary>
+    /// <summary>Upper bound of the measure.</summary>
     public double Highest { get; init; } = double.PositiveInfinity;
 
-    /// <summary>What people call the measure: "bad debt in the worst 1 % of cases".</summary>
+    /// <summary>Display label of the measure and its statistic.</summary>
     public string Words
     {
         get => field ?? Measure;
@@ -27,12 +27,14 @@ public sealed record Objective(string Axis, string Measure, Direction Direction)
     }
 }
 
-/// <summary>Objective values as a frontier sees them: a row per cell, a column per objective, lower is
-/// better.</summary>
+/// <summary>
+/// Operations on a matrix of objective values, with one row per cell and one column per objective. Lower values are
+/// better.
+/// </summary>
 internal static class Rows
 {
     /// <summary>Copies the rows with maximised columns negated.</summary>
-    /// <exception cref="ArgumentException">A row has another length.</exception>
+    /// <exception cref="ArgumentException">A row has the wrong length.</exception>
     public static double[][] Minimised(IReadOnlyList<double[]> points, IReadOnlyList<Direction> directions)
     {
         var rows = new double[points.Count][];
@@ -60,7 +62,7 @@ internal static class Rows
             row[j] = (directions[j] == Direction.Minimise ? point[j] : -point[j]) + 0.0;
             if (double.IsNaN(row[j]))
             {
-                // A cell without data on an objective has nothing to show for itself there.
+                // A cell without data for an objective ranks last on it.
                 row[j] = double.PositiveInfinity;
             }
         }
@@ -82,7 +84,7 @@ internal static class Rows
         return 0;
     }
 
-    /// <summary>Row numbers in lexicographic order of the rows, equal rows by number.</summary>
+    /// <summary>Returns the row indices in lexicographic order of the rows. Equal rows are ordered by index.</summary>
     public static int[] Order(double[][] rows)
     {
         var order = new int[rows.Length];
@@ -95,8 +97,9 @@ internal static class Rows
         return order;
     }
 
-    /// <summary>Rows mapped so that the best value of each column is 0 and the worst 1; a column without range is
-    /// 0.</summary>
+    /// <summary>
+    /// Scales each column so that its best value is 0 and its worst is 1. A constant column becomes 0.
+    /// </summary>
     /// <remarks>An infinite value counts as 1 if it is bad and 0 if it is good, and does not stretch the
     /// range.</remarks>
     public static double[][] Normalised(double[][] rows)
@@ -114,8 +117,14 @@ internal static class Rows
             for (var i = 0; i < rows.Length; i++)
             {
                 var value = rows[i][j];
-                normal[i][j] = double.IsInfinity(value) ? (value > 0 ? 1 : 0)
-                    : worst > best ? (value - best) / (worst - best) : 0;
+                if (double.IsInfinity(value))
+                {
+                    normal[i][j] = value > 0 ? 1 : 0;
+                }
+                else
+                {
+                    normal[i][j] = worst > best ? (value - best) / (worst - best) : 0;
+                }
             }
         }
 

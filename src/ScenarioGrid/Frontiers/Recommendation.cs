@@ -5,14 +5,18 @@ namespace ScenarioGrid.Frontiers;
 /// <summary>The rule that picked the recommended cell.</summary>
 public enum ChoiceRule
 {
-    /// <summary>The bend of the frontier: largest distance below the plane through its extremes.</summary>
+    /// <summary>
+    /// The knee of the frontier, which is furthest below the plane through its extremes. With stress cases, the cell
+    /// with the lowest sum of normalised objectives.
+    /// </summary>
     Knee,
 
-    /// <summary>Nearest to the ideal, because the frontier has no bend or the cells differ on one objective only.
+    /// <summary>
+    /// The cell nearest to the ideal point, because the frontier has no knee or the cells differ in only one objective.
     /// </summary>
     NearestToIdeal,
 
-    /// <summary>The least violation, because no cell passes every threshold.</summary>
+    /// <summary>The cell with the smallest violation, because no cell passes every limit.</summary>
     LeastViolation,
 }
 
@@ -22,32 +26,32 @@ public enum ChoiceRule
 /// <param name="Sentence">The same in plain English.</param>
 public sealed record RunnerUp(MeasuredCell Cell, IReadOnlyList<ObjectiveChange> Changes, string Sentence);
 
-/// <summary>The cell to choose, why, and what the alternatives would change.</summary>
+/// <summary>The recommended configuration, with the reasons for it and the closest alternatives.</summary>
 /// <remarks>
 /// <para>
-/// Among the cells that pass every threshold on the confidence bound, those that hold in the most other worlds go on.
-/// Of these, the ones that no other beats are candidates, and their knee is chosen; ties go to the lower cell number.
-/// If another is hardly worse on anything and gains on the rest, stands further from a limit or changes less of what is
-/// set today, it is taken instead (<see cref="Refinement"/>).
+/// The selection starts from the cells that pass every limit at 95 % confidence and keeps those that pass the most
+/// stress cases. The non-dominated ones are the candidates, and their knee is chosen. Ties go to the lower cell number.
+/// A nearly equal cell is preferred if it gains on other objectives, has more headroom to its limits or changes fewer
+/// current settings (<see cref="Refinement"/>).
 /// </para>
 /// <para>
-/// Where the cells met other worlds, an objective is scaled in each world from the best cell to the worst and counts as
-/// its mean over the worlds, and the knee has the least sum of them. Where they met none, a cell is beaten only beyond
-/// noise (<see cref="UncertainDominance"/>), objectives on which the candidates differ only within noise do not count,
-/// and the knee is that of the candidates, or the one nearest to the ideal if they have no bend (<see cref="Knee"/>).
+/// With stress cases, each objective is normalised from the best to the worst cell in every case and averaged over the
+/// cases. The cell with the lowest sum is chosen. Without stress cases, dominance must be significant
+/// (<see cref="UncertainDominance"/>), and objectives in which the candidates do not differ significantly are ignored.
+/// The knee is then chosen or, if there is none, the candidate nearest to the ideal point (<see cref="Knee"/>).
 /// </para>
 /// <para>
-/// If no cell passes, the cell with the least sum of relative misses is named instead, and the reasons say so: misses
-/// of the confidence bounds first, then broken worlds, then misses of the estimates. Cells that miss alike are chosen
-/// from like passing ones.
+/// If no cell passes, the cell with the smallest sum of relative violations is reported instead. Violations by the
+/// confidence bounds are compared first, then failed stress cases, then violations by the point estimates. Cells with
+/// equal violations are ranked like passing cells.
 /// </para>
 /// </remarks>
-/// <param name="Cell">The recommended cell, or the nearest to passing.</param>
-/// <param name="Rule">How it was picked.</param>
-/// <param name="Candidates">Numbers of the cells it was picked from, ascending.</param>
-/// <param name="Passing">How many cells pass every threshold.</param>
-/// <param name="Reasons">Why, most important first.</param>
-/// <param name="RunnersUp">The next best, up to three.</param>
+/// <param name="Cell">The recommended cell, or the cell closest to passing.</param>
+/// <param name="Rule">The rule that selected it.</param>
+/// <param name="Candidates">The numbers of the candidate cells, in ascending order.</param>
+/// <param name="Passing">The number of cells that pass every limit.</param>
+/// <param name="Reasons">The reasons for the choice, most important first.</param>
+/// <param name="RunnersUp">Up to three next best cells.</param>
 public sealed record Recommendation(
     MeasuredCell Cell,
     ChoiceRule Rule,
@@ -58,17 +62,19 @@ public sealed record Recommendation(
 {
     private const int RunnersUpMax = 3;
 
-    /// <summary>True when the recommended cell passes every threshold.</summary>
+    /// <summary>True if the recommended cell passes every limit.</summary>
     public bool Passes => Rule != ChoiceRule.LeastViolation;
 
     /// <summary>Chooses a cell.</summary>
-    /// <param name="cells">All measured cells, at least one.</param>
+    /// <param name="cells">All evaluated cells, at least one.</param>
     /// <param name="parameters">Names of the swept parameters, in the order of the settings.</param>
     /// <param name="objectives">The objectives, at least one.</param>
-    /// <param name="setting">Writes a setting (parameter number, value) with its unit; else plain numbers.</param>
-    /// <param name="outcome">The same for an objective.</param>
-    /// <param name="today">The settings that are live, where they are known.</param>
-    /// <param name="hasOrder">For each parameter, whether levels side by side are alike; null where all are.</param>
+    /// <param name="setting">
+    /// Formats a parameter value with its unit, given the parameter's index. Null gives plain numbers.
+    /// </param>
+    /// <param name="outcome">Formats an objective value in the same way.</param>
+    /// <param name="today">The settings of the current configuration, or null if there is none.</param>
+    /// <param name="hasOrder">For each parameter, true if its levels are ordered. Null means that all are.</param>
     /// <exception cref="ArgumentException">There is no cell.</exception>
     public static Recommendation Of(
         IReadOnlyList<MeasuredCell> cells,
@@ -89,33 +95,28 @@ public sealed record Recommendation(
 
         // A cell that passes only because an attack cannot work in it must not displace one that withstood the attack.
         var eligible = passing.Any(c => c.IsTested) ? [.. passing.Where(c => c.IsTested)] : passing;
-        var held = eligible.Select(p => p.Held).DefaultIfEmpty().Max();
-        var safest = eligible.Where(c => c.Held == held).ToArray();
-        var (rule, ranked, telling) = safest.Length > 0
+        var mostCasesPassed = eligible.Select(p => p.Held).DefaultIfEmpty().Max();
+        var safest = eligible.Where(c => c.Held == mostCasesPassed).ToArray();
+        var (rule, ranked, deciding) = safest.Length > 0
             ? Balanced(safest, objectives)
             : LeastViolating(ordered, objectives);
         var rest = eligible.Except(safest).ToArray();
         var others = rest.Length > 0 ? Balanced(rest, objectives).Ranked : [];
         var near = new Neighbourhood(ordered, parameters.Count);
         int[] steps = [.. Enumerable.Range(0, parameters.Count).Where(p => hasOrder is null || hasOrder[p])];
-        var (chosen, why) = safest.Length > 0
+        var (chosen, reason) = safest.Length > 0
             ? Refinement.Of(ranked[0], safest, objectives, today, c => near.PassingAround(c, steps))
             : (ranked[0], null);
         var words = new Wording(parameters, objectives, setting, outcome);
-        return new Recommendation(
-            chosen,
-            rule,
-            [.. ranked.Append(chosen).Select(c => c.Index).Distinct().Order()],
-            passing.Length,
-            words.Reasons(chosen, rule, ordered, near, ranked.Count, telling, why),
-            [.. ranked.Where(c => c != chosen).Concat(others).Take(RunnersUpMax)
-                .Select(c => words.RunnerUp(c, chosen))]);
+        long[] candidates = [.. ranked.Append(chosen).Select(c => c.Index).Distinct().Order()];
+        var reasons = words.Reasons(chosen, rule, ordered, near, ranked.Count, deciding, reason);
+        RunnerUp[] runnersUp = [.. ranked.Where(c => c != chosen).Concat(others).Take(RunnersUpMax)
+            .Select(c => words.RunnerUp(c, chosen))];
+        return new Recommendation(chosen, rule, candidates, passing.Length, reasons, runnersUp);
     }
 
-    /// <returns>The rule, the candidates with the best first, and the numbers of the objectives that tell them
-    /// apart.</returns>
-    private static (ChoiceRule Rule, IReadOnlyList<MeasuredCell> Ranked, int[] Telling) Balanced(
-        MeasuredCell[] passing, IReadOnlyList<Objective> objectives)
+    /// <summary>Ranks the non-dominated cells by how well they balance the objectives.</summary>
+    private static Ranking Balanced(MeasuredCell[] passing, IReadOnlyList<Objective> objectives)
     {
         var directions = objectives.Select(o => o.Direction).ToArray();
         if (passing.All(c => c.Worlds.Count > 0))
@@ -124,54 +125,62 @@ public sealed record Recommendation(
         }
 
         var candidates = NonDominated(passing, objectives);
-        var telling = Telling(candidates, objectives);
-        int[] counting = telling.Length > 0 ? telling : [.. Enumerable.Range(0, objectives.Count)];
-        directions = [.. counting.Select(j => directions[j])];
-        double[][] points = [.. candidates.Select(c => counting.Select(j => c.Means[j].Value).ToArray())];
-        return Ranked(candidates, points, directions, telling);
+        var deciding = FindDiscriminatingObjectives(candidates, objectives);
+        int[] used = deciding.Length > 0 ? deciding : [.. Enumerable.Range(0, objectives.Count)];
+        directions = [.. used.Select(j => directions[j])];
+        double[][] points = [.. candidates.Select(c => used.Select(j => c.Means[j].Value).ToArray())];
+        return RankByKnee(candidates, points, directions, deciding);
     }
 
-    /// <summary>The same where the cells met other worlds: what one of them shows within noise, they show together, so
-    /// estimates decide. An objective counts as its mean over the worlds, in each scaled from the best cell to the
-    /// worst. The least sum is best: scaled over the candidates alone, a small difference between two of them would
-    /// count as much as one between ruin and none.</summary>
-    private static (ChoiceRule, IReadOnlyList<MeasuredCell>, int[]) BalancedOverWorlds(
-        MeasuredCell[] cells, IReadOnlyList<Objective> objectives)
+    /// <summary>
+    /// Ranks cells that have stress cases by the sum of their objectives, normalised within each case.
+    /// </summary>
+    /// <remarks>
+    /// Point estimates are compared, because differences that are not significant in one case add up over several.
+    /// Objectives are normalised over all cells. Normalising over the candidates alone would give a small difference
+    /// between two of them the same weight as a catastrophic one.
+    /// </remarks>
+    private static Ranking BalancedOverWorlds(MeasuredCell[] cells, IReadOnlyList<Objective> objectives)
     {
         Direction[] directions = [.. objectives.Select(o => o.Direction)];
         var means = cells.Select(_ => new double[directions.Length]).ToArray();
-        foreach (var there in MeasuredCell.Together(cells))
+        foreach (var estimates in MeasuredCell.Together(cells))
         {
-            var scaled = Rows.Normalised(Rows.Minimised([.. there.Select(Values)], directions));
-            bool[] isTold = [.. objectives.Select(
-                (o, j) => Difference.IsWide([.. there.Select(e => e[j].Value)], o))];
+            var scaled = Rows.Normalised(Rows.Minimised([.. estimates.Select(Values)], directions));
+            bool[] isMaterial = [.. objectives.Select(
+                (o, j) => Difference.IsWide([.. estimates.Select(e => e[j].Value)], o))];
             means = [.. means.Zip(scaled, (sum, row) =>
-                sum.Select((a, j) => a + (isTold[j] ? row[j] : 0)).ToArray())];
+                sum.Select((a, j) => a + (isMaterial[j] ? row[j] : 0)).ToArray())];
         }
 
         var kept = Dominance.NonDominated(means, keepDuplicates: true);
         means = [.. means.Where((_, i) => kept[i])];
         MeasuredCell[] candidates = [.. cells.Where((_, i) => kept[i])];
-        return (ChoiceRule.Knee, [.. Enumerable.Range(0, candidates.Length).OrderBy(i => means[i].Sum())
-            .ThenBy(i => i).Select(i => candidates[i])],
-            [.. Enumerable.Range(0, directions.Length).Where(j => means.Any(m => m[j] != means[0][j]))]);
+        var order = Enumerable.Range(0, candidates.Length).OrderBy(i => means[i].Sum()).ThenBy(i => i);
+        int[] deciding = [.. Enumerable.Range(0, directions.Length).Where(j => means.Any(m => m[j] != means[0][j]))];
+        return new Ranking(ChoiceRule.Knee, [.. order.Select(i => candidates[i])], deciding);
     }
 
-    /// <summary>The candidates by the knee or, without one, by the ideal.</summary>
-    private static (ChoiceRule Rule, IReadOnlyList<MeasuredCell> Ranked, int[] Telling) Ranked(
-        MeasuredCell[] candidates, double[][] points, Direction[] directions, int[] telling)
+    /// <summary>
+    /// Ranks the candidates by knee distance or, if there is no knee, by distance to the ideal point.
+    /// </summary>
+    private static Ranking RankByKnee(
+        MeasuredCell[] candidates, double[][] points, Direction[] directions, int[] deciding)
     {
-        var isBend = telling.Length > 1 && Knee.Find(points, directions).IsBend;
-        var scores = isBend
+        var hasKnee = deciding.Length > 1 && Knee.Find(points, directions).IsBend;
+        var scores = hasKnee
             ? [.. Knee.Distances(points, directions).Select(d => -d)]
             : Knee.IdealDistances(points, directions);
-        return (isBend ? ChoiceRule.Knee : ChoiceRule.NearestToIdeal, [.. Enumerable.Range(0, candidates.Length)
-            .OrderBy(i => scores[i]).ThenBy(i => i).Select(i => candidates[i])], telling);
+        var rule = hasKnee ? ChoiceRule.Knee : ChoiceRule.NearestToIdeal;
+        var order = Enumerable.Range(0, candidates.Length).OrderBy(i => scores[i]).ThenBy(i => i);
+        return new Ranking(rule, [.. order.Select(i => candidates[i])], deciding);
     }
 
-    /// <summary>Numbers of the objectives on which the cells differ beyond noise: scaled to the same range as the
-    /// others, noise would decide.</summary>
-    private static int[] Telling(MeasuredCell[] cells, IReadOnlyList<Objective> objectives) =>
+    /// <summary>
+    /// Returns the indices of the objectives in which the cells differ materially. Normalising any other objective
+    /// would amplify its sampling error.
+    /// </summary>
+    private static int[] FindDiscriminatingObjectives(MeasuredCell[] cells, IReadOnlyList<Objective> objectives) =>
         [.. Enumerable.Range(0, cells[0].Means.Count).Where(j =>
         {
             var (low, high) = (cells.MinBy(c => c.Means[j].Value)!, cells.MaxBy(c => c.Means[j].Value)!);
@@ -179,30 +188,42 @@ public sealed record Recommendation(
                 || Difference.OfMeans(c, high, objectives, j).Matters);
         })];
 
-    /// <summary>Who may still pass comes first; then who misses least in the expected world, then who holds in the most
-    /// others, then who misses least there; among cells that miss alike the frontier decides.</summary>
-    private static (ChoiceRule, IReadOnlyList<MeasuredCell>, int[]) LeastViolating(
-        MeasuredCell[] cells, IReadOnlyList<Objective> objectives)
+    /// <summary>
+    /// Ranks cells when none passes. The sort keys are: (1) undecided before failed; (2) smallest violation in the base
+    /// case; (3) most stress cases passed; (4) smallest violation in the stress cases; (5) smallest violation by the
+    /// point estimates. Pareto rank breaks ties.
+    /// </summary>
+    private static Ranking LeastViolating(MeasuredCell[] cells, IReadOnlyList<Objective> objectives)
     {
-        static double Miss(IEnumerable<ThresholdVerdict> thresholds) => thresholds.Sum(t => t.BoundMiss);
-        var ranked = cells.GroupBy(c => (c.Thresholds.Any(t => t.Verdict == Verdict.Fail), Miss(c.Thresholds), -c.Held,
-            c.Worlds.Sum(w => w.Holds ? 0 : Miss(w.Thresholds)),
-            c.Thresholds.Sum(t => t.ValueMiss))).OrderBy(g => g.Key).SelectMany(alike =>
-            {
-                var best = Balanced([.. alike], objectives).Ranked;
-                return best.Concat(alike.Except(best));
-            });
-        return (ChoiceRule.LeastViolation, [.. ranked], []);
+        static double SumViolations(IEnumerable<ThresholdVerdict> limits) => limits.Sum(t => t.BoundMiss);
+        var groups = cells.GroupBy(c => (
+            c.Thresholds.Any(t => t.Verdict == Verdict.Fail),
+            SumViolations(c.Thresholds),
+            -c.Held,
+            c.Worlds.Sum(w => w.Holds ? 0 : SumViolations(w.Thresholds)),
+            c.Thresholds.Sum(t => t.ValueMiss)));
+        var ranked = groups.OrderBy(g => g.Key).SelectMany(tied =>
+        {
+            var best = Balanced([.. tied], objectives).Ranked;
+            return best.Concat(tied.Except(best));
+        });
+        return new Ranking(ChoiceRule.LeastViolation, [.. ranked], []);
     }
 
     private static MeasuredCell[] NonDominated(MeasuredCell[] cells, IReadOnlyList<Objective> objectives)
     {
+        double[][] values = [.. cells.Select(c => Values(c.Means))];
+        double[][] errors = [.. cells.Select(c => Difference.Errors(c.Means, objectives))];
         var kept = UncertainDominance.NonDominated(
-            [.. cells.Select(c => Values(c.Means))], [.. cells.Select(c => Difference.Errors(c.Means, objectives))],
-            [.. objectives.Select(o => o.Direction)],
+            values, errors, [.. objectives.Select(o => o.Direction)],
             (a, b, j) => Difference.OfMeans(cells[a], cells[b], objectives, j).Error);
         return [.. cells.Where((_, i) => kept[i])];
     }
 
     private static double[] Values(IReadOnlyList<Estimate> estimates) => [.. estimates.Select(o => o.Value)];
+
+    /// <param name="Rule">The rule that produced the ranking.</param>
+    /// <param name="Ranked">The candidates, best first.</param>
+    /// <param name="DiscriminatingObjectives">The indices of the objectives in which the candidates differ.</param>
+    private sealed record Ranking(ChoiceRule Rule, IReadOnlyList<MeasuredCell> Ranked, int[] DiscriminatingObjectives);
 }

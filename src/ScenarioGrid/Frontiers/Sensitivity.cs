@@ -2,37 +2,45 @@ using ScenarioGrid.Measures;
 
 namespace ScenarioGrid.Frontiers;
 
-/// <summary>What one swept parameter does to one objective.</summary>
+/// <summary>The effect of one swept parameter on one objective.</summary>
 /// <param name="Parameter">Name of the parameter.</param>
-/// <param name="Share">Share of the variance over the cells that the parameter explains by itself, 0 to 1.</param>
-/// <param name="TotalShare">The same with all its interactions; not-a-number for a sampled design.</param>
+/// <param name="Share">
+/// The first-order index, which is the share of the variance that the parameter explains by itself (0 to 1).
+/// </param>
+/// <param name="TotalShare">
+/// The total-effect index, which includes all interactions. It is NaN for a binned estimate.
+/// </param>
 /// <param name="Levels">Mean objective per level (or per bin, at the mean setting of the bin), ascending.</param>
 public sealed record AxisEffect(
     string Parameter, double Share, double TotalShare, IReadOnlyList<(double Setting, double Mean)> Levels)
 {
-    /// <summary>Both shares with their intervals, where cells differ in this parameter alone
-    /// (<see cref="SobolIndices"/>); null where they were not chosen so.</summary>
+    /// <summary>
+    /// Both indices with confidence intervals (see <see cref="SobolIndices"/>). It is null unless the sweep uses a
+    /// Saltelli design.
+    /// </summary>
     public (Estimate First, Estimate Total)? Indices { get; init; }
 }
 
-/// <summary>What two parameters do together beyond what each does by itself.</summary>
+/// <summary>The share of variance that two parameters explain jointly, beyond their first-order effects.</summary>
 public sealed record Interaction(string First, string Second, double Share);
 
-/// <summary>How the variance of an objective over the cells divides among the swept parameters.</summary>
+/// <summary>The variance-based sensitivity analysis of an objective with respect to the swept parameters.</summary>
 /// <remarks>
-/// <para>On a full grid, exactly (functional analysis of variance with equal weight per cell), with V the
-/// variance:</para>
+/// <para>
+/// On a full grid the indices are exact (functional analysis of variance with equal weight per cell). With V the total
+/// variance:
+/// </para>
 /// <code>
 /// first order  S_i  = Var(mean given x_i) / V
 /// pair         S_ij = Var(mean given x_i, x_j - mean given x_i - mean given x_j + mean) / V
 /// total        T_i  = 1 - Var(mean given all but x_i) / V
 /// </code>
 /// <para>
-/// On a sampled design (Sobol, Latin hypercube) the settings are cut into bins of equal count and the first order is
-/// estimated from the means of the bins, less what noise of the bins alone would give (omega squared); pairs and totals
-/// are not estimated. A grid of which cells failed is treated alike, with a bin for each level. <see cref="IsExact"/>
-/// tells which it is. Sources: Sobol (1993); Saltelli et al., "Global Sensitivity Analysis: The Primer" (2008), 1.2 and
-/// 4.
+/// For a sampled design (Sobol, Latin hypercube), the values of each parameter are divided into bins of equal count.
+/// The first-order index is estimated from the bin means and corrected for within-bin variance (omega squared). Pair
+/// and total indices are not estimated. A grid with failed cells is treated in the same way, with one bin per level.
+/// <see cref="IsExact"/> indicates which method was used. Sources: Sobol (1993); Saltelli et al., "Global Sensitivity
+/// Analysis: The Primer" (2008), 1.2 and 4.
 /// </para>
 /// </remarks>
 /// <param name="IsExact">True for a full grid, false for a binned estimate.</param>
@@ -46,7 +54,7 @@ public sealed record Sensitivity(
 {
     private const int BinsMax = 32;
 
-    /// <summary>Divides the variance of one objective.</summary>
+    /// <summary>Decomposes the variance of one objective.</summary>
     /// <param name="settings">One row per cell, one column per parameter.</param>
     /// <param name="values">The objective in each cell; finite.</param>
     /// <param name="parameters">Names of the parameters.</param>
@@ -131,21 +139,24 @@ public sealed record Sensitivity(
                 levels.Add((setting / count, _mean + sum / count));
             }
 
-            // Noise inside bins lifts the sum between them by (bins - 1) times the mean square inside.
+            // Within-bin variance inflates the between-bin sum of squares by (bins - 1) times the within-bin mean
+            // square.
             var total = _variance * n;
-            var inside = n > bins.Count ? (total - between) / (n - bins.Count) : 0;
-            var share = total > 0 ? Math.Clamp((between - (bins.Count - 1) * inside) / total, 0, 1) : 0;
+            var within = n > bins.Count ? (total - between) / (n - bins.Count) : 0;
+            var share = total > 0 ? Math.Clamp((between - (bins.Count - 1) * within) / total, 0, 1) : 0;
             return new AxisEffect(name, share, double.NaN, levels);
         }
 
-        /// <summary>Ranges of equal count; one range per level where the levels are few; equal settings stay
-        /// together.</summary>
+        /// <summary>
+        /// Divides the sorted cells into bins of equal count, or one bin per level if there are few levels. Equal
+        /// values share a bin.
+        /// </summary>
         private List<(int Begin, int End)> Bins(int[] order, int axis)
         {
             var n = order.Length;
-            var most = Math.Clamp((int)Math.Sqrt(n / 2.0), 1, BinsMax);
+            var maxBins = Math.Clamp((int)Math.Sqrt(n / 2.0), 1, BinsMax);
             var bins = new List<(int, int)>();
-            var target = _isNearlyGrid || _levels[axis].Length <= most ? 1 : (n + most - 1) / most;
+            var target = _isNearlyGrid || _levels[axis].Length <= maxBins ? 1 : (n + maxBins - 1) / maxBins;
             for (var begin = 0; begin < n;)
             {
                 var end = Math.Min(n, begin + target);
@@ -179,7 +190,7 @@ public sealed record Sensitivity(
 
         private double Share(double part) => _variance > 0 ? part / _variance : 0;
 
-        /// <summary>Mean square of deviations; on a grid every group has the same size.</summary>
+        /// <summary>Returns the variance of the group means. On a full grid, all groups have the same size.</summary>
         private static double Spread(SortedDictionary<long, double> means)
         {
             var sum = 0.0;
@@ -191,7 +202,9 @@ public sealed record Sensitivity(
             return sum / means.Count;
         }
 
-        /// <summary>Mean deviation of each combination of levels of the given axes, first axis fastest.</summary>
+        /// <summary>
+        /// Returns the mean deviation for each combination of levels of the given axes. The first axis varies fastest.
+        /// </summary>
         private SortedDictionary<long, double> Means(int[] axes)
         {
             var means = new SortedDictionary<long, double>();

@@ -3,22 +3,29 @@ using ScenarioGrid.Measures;
 
 namespace ScenarioGrid.Frontiers;
 
-/// <summary>What a choice hangs on: which cell would be chosen if one thing were otherwise.</summary>
-/// <param name="WithoutLimit">For each threshold that keeps a better balanced cell out, that cell.</param>
-/// <param name="CountingTwice">For each objective the cell to choose if it counted twice, where it is another.</param>
-/// <param name="Regret">The world in which the choice is furthest behind the best cell there, and both with what they
-/// come to in that world alone; null where it is the best in each.</param>
+/// <summary>
+/// A what-if analysis of the recommendation, which shows the cell that would be chosen if one assumption changed.
+/// </summary>
+/// <param name="WithoutLimit">For each limit that excludes a better balanced cell, that cell.</param>
+/// <param name="CountingTwice">
+/// For each objective, the cell that would be chosen if its weight were doubled, if that is a different cell.
+/// </param>
+/// <param name="Regret">
+/// The case in which the recommendation has the largest regret, or null if it is the best cell in every case.
+/// </param>
 public sealed record TradeOffs(
     IReadOnlyList<(int Threshold, MeasuredCell Cell)> WithoutLimit,
     IReadOnlyList<(int Objective, MeasuredCell Cell)> CountingTwice,
-    (string? World, MeasuredCell Best, MeasuredCell Choice)? Regret)
+    MaxRegret? Regret)
 {
-    /// <summary>Cells above which it is not looked at: each question is a choice among all of them.</summary>
+    /// <summary>
+    /// Maximum number of cells for this analysis, because each what-if repeats the selection over all cells.
+    /// </summary>
     private const int CellsMost = 1000;
 
-    /// <summary>Looks at everything that could be otherwise.</summary>
+    /// <summary>Runs all what-if analyses.</summary>
     /// <param name="campaign">The campaign.</param>
-    /// <param name="frontier">What it came to.</param>
+    /// <param name="frontier">The campaign's evaluated cells and recommendation.</param>
     public static TradeOffs Of(Campaign campaign, Frontier frontier)
     {
         ArgumentNullException.ThrowIfNull(campaign);
@@ -29,20 +36,25 @@ public sealed record TradeOffs(
         }
 
         var (cells, objectives) = (frontier.Cells, frontier.Objectives);
-        IEnumerable<(int, MeasuredCell)> Others(int count, Func<int, MeasuredCell> chosen) => Enumerable.Range(0, count)
-            .Select(i => (i, cells.First(c => c.Index == chosen(i).Index))).Where(o => o.Item2 != choice);
-        var held = cells.Where(c => c.Passes && c.Held == choice.Held).ToArray();
+        IEnumerable<(int Index, MeasuredCell Cell)> FindChanged(int count, Func<int, MeasuredCell> choose) =>
+            Enumerable.Range(0, count)
+                .Select(i => (Index: i, Cell: cells.First(c => c.Index == choose(i).Index)))
+                .Where(o => o.Cell != choice);
+        var eligible = cells.Where(c => c.Passes && c.Held == choice.Held).ToArray();
+        var withoutLimit = FindChanged(
+            campaign.Thresholds.Count, t => Chosen([.. cells.Select(c => Without(campaign, c, t))], objectives));
+        var withDoubleWeight = FindChanged(
+            objectives.Count > 1 ? objectives.Count : 0,
+            o => Chosen([.. eligible.Select(c => Twice(c, o))], [.. objectives, objectives[o]]));
         return new TradeOffs(
-            [.. Others(campaign.Thresholds.Count,
-                t => Chosen([.. cells.Select(c => Without(campaign, c, t))], objectives)).Where(o => !o.Item2.Passes)],
-            [.. Others(objectives.Count > 1 ? objectives.Count : 0,
-                o => Chosen([.. held.Select(c => Twice(c, o))], [.. objectives, objectives[o]]))],
-            Behind(held, choice, objectives));
+            [.. withoutLimit.Where(o => !o.Cell.Passes)], [.. withDoubleWeight], Behind(eligible, choice, objectives));
     }
 
-    /// <summary>For each row how far it is behind the best of its column, in the column where that is most (Savage's
-    /// regret).</summary>
-    /// <param name="losses">A row for each option, a column for each world.</param>
+    /// <summary>
+    /// Returns Savage's maximum regret for each row, and the column in which it occurs. Regret is the loss minus the
+    /// smallest loss in the same column.
+    /// </summary>
+    /// <param name="losses">The losses, with one row per option and one column per case.</param>
     public static (double Regret, int World)[] Regrets(double[][] losses)
     {
         ArgumentNullException.ThrowIfNull(losses);
@@ -53,48 +65,57 @@ public sealed record TradeOffs(
     private static MeasuredCell Chosen(MeasuredCell[] cells, IReadOnlyList<Objective> objectives) =>
         Recommendation.Of(cells, [], objectives).Cell;
 
-    /// <summary>A cell as if a threshold had not been set.</summary>
-    private static MeasuredCell Without(Campaign campaign, MeasuredCell cell, int threshold)
+    /// <summary>Returns a copy of a cell with one limit removed.</summary>
+    private static MeasuredCell Without(Campaign campaign, MeasuredCell cell, int limit)
     {
-        ThresholdVerdict[] Rest(ThresholdVerdict[] all) => [.. all.Where((_, t) => t != threshold)];
-        MeasuredWorld[] worlds = [.. cell.Worlds.Select(w => Rest(w.Thresholds) is var rest
+        ThresholdVerdict[] Remove(ThresholdVerdict[] all) => [.. all.Where((_, t) => t != limit)];
+        MeasuredWorld[] cases = [.. cell.Worlds.Select(w => Remove(w.Thresholds) is var rest
             ? w with { Thresholds = rest, Holds = WorldVerdict.Holds(campaign.Worlds, rest) } : w)];
         return cell with
         {
-            Thresholds = Rest(cell.Thresholds), Worlds = worlds,
-            IsHeld = !campaign.Worlds.IsAsked || worlds.Count(w => !w.Holds) <= campaign.Worlds.BrokenMost,
+            Thresholds = Remove(cell.Thresholds), Worlds = cases,
+            IsHeld = !campaign.Worlds.IsAsked || cases.Count(w => !w.Holds) <= campaign.Worlds.BrokenMost,
         };
     }
 
-    /// <summary>A cell with an objective that stands there once more.</summary>
+    /// <summary>Returns a copy of a cell with one objective duplicated, which doubles its weight.</summary>
     private static MeasuredCell Twice(MeasuredCell cell, int objective)
     {
-        T[] More<T>(IReadOnlyList<T> all) => all.Count == 0 ? [] : [.. all, all[objective]];
+        T[] Extend<T>(IReadOnlyList<T> all) => all.Count == 0 ? [] : [.. all, all[objective]];
         return cell with
         {
-            Objectives = More(cell.Objectives), Means = More(cell.Means), Noise = More(cell.Noise),
-            MeanNoise = More(cell.MeanNoise),
-            Worlds = [.. cell.Worlds.Select(w => w with { Objectives = More(w.Objectives) })],
+            Objectives = Extend(cell.Objectives), Means = Extend(cell.Means), Noise = Extend(cell.Noise),
+            MeanNoise = Extend(cell.MeanNoise),
+            Worlds = [.. cell.Worlds.Select(w => w with { Objectives = Extend(w.Objectives) })],
         };
     }
 
-    /// <summary>Where the choice is furthest behind, each objective scaled over the cells in that world.</summary>
-    private static (string?, MeasuredCell, MeasuredCell)? Behind(
+    /// <summary>
+    /// Finds the case in which the recommendation has the largest regret. Objectives are normalised over the cells
+    /// within each case.
+    /// </summary>
+    private static MaxRegret? Behind(
         MeasuredCell[] cells, MeasuredCell choice, IReadOnlyList<Objective> objectives)
     {
         Direction[] directions = [.. objectives.Select(o => o.Direction)];
-        double[][] worlds = [.. MeasuredCell.Together(cells).Select(there => Rows.Normalised(Rows.Minimised(
-            [.. there.Select(e => e.Select(o => o.Value).ToArray())], directions)).Select(r => r.Sum()).ToArray())];
-        double[][] losses = [.. cells.Select((_, c) => worlds.Select(w => w[c]).ToArray())];
-        var (regret, world) = Regrets(losses)[Array.IndexOf(cells, choice)];
-        var best = cells[Enumerable.Range(0, cells.Length).MinBy(c => losses[c][world])];
-        var met = cells[0].Worlds.Where(w => cells.All(c => c.Worlds.Any(o => o.Name == w.Name))).ToList();
-        var name = world == 0 ? null : met[world - 1].Name;
-        MeasuredCell There(MeasuredCell cell) => cell with
+        double[][] cases = [.. MeasuredCell.Together(cells).Select(estimates => Rows.Normalised(Rows.Minimised(
+            [.. estimates.Select(e => e.Select(o => o.Value).ToArray())], directions)).Select(r => r.Sum()).ToArray())];
+        double[][] losses = [.. cells.Select((_, c) => cases.Select(w => w[c]).ToArray())];
+        var (regret, worstCase) = Regrets(losses)[Array.IndexOf(cells, choice)];
+        var best = cells[Enumerable.Range(0, cells.Length).MinBy(c => losses[c][worstCase])];
+        var shared = cells[0].Worlds.Where(w => cells.All(c => c.Worlds.Any(o => o.Name == w.Name))).ToList();
+        var name = worstCase == 0 ? null : shared[worstCase - 1].Name;
+        MeasuredCell InCase(MeasuredCell cell) => cell with
         {
             Means = cell.Worlds.FirstOrDefault(w => w.Name == name)?.Objectives ?? cell.Objectives,
             MeanNoise = name is null ? cell.Noise : [],
         };
-        return regret <= 0 || best == choice ? null : (name, There(best), There(choice));
+        return regret <= 0 || best == choice ? null : new MaxRegret(name, InCase(best), InCase(choice));
     }
 }
+
+/// <summary>The case in which the recommendation is furthest behind the best cell for that case.</summary>
+/// <param name="World">The name of the stress case, or null for the base case.</param>
+/// <param name="Best">The best cell in that case, with its estimates for that case only.</param>
+/// <param name="Choice">The recommended cell, with its estimates for that case only.</param>
+public readonly record struct MaxRegret(string? World, MeasuredCell Best, MeasuredCell Choice);

@@ -2,28 +2,31 @@ using ScenarioGrid.Measures;
 
 namespace ScenarioGrid.Frontiers;
 
-/// <summary>The frontier of measured cells: a cell leaves it only for a difference that noise does not
-/// explain.</summary>
+/// <summary>
+/// Pareto dominance under sampling error. A cell is removed from the frontier only by a statistically significant
+/// difference.
+/// </summary>
 /// <remarks>
-/// <para>Lower is better here. With the tolerance e_i(a, b) = 2 s.e. of f_i(a) - f_i(b), cell b beats cell a
-/// when</para>
+/// <para>
+/// Lower is better here. With the tolerance e_i(a, b) = 2 s.e. of f_i(a) - f_i(b), cell b dominates cell a if
+/// </para>
 /// <code>
 /// f_i(b) &lt;= f_i(a) + e_i(a, b)     for every objective i, and
 /// f_j(b) &lt;  f_j(a) - e_j(a, b)     for at least one objective j
 /// </code>
 /// <para>
-/// Cells that are equal within noise on every objective do not beat each other. The relation can run in circles: each
-/// of three cells may gain on one objective beyond noise and lose on two within it. So a cell is removed only by a
-/// cell that is itself kept and that stands earlier in one fixed order: the sum of the objectives without noise (each
-/// over its range), then the sum of the noisy ones (each counted in its errors), then the cell number. The
-/// first cell of that order is always kept, no circle loses all its members, and every removed cell has a kept cell
-/// that beats it. For one or two noisy objectives of even noise the beating cell always stands earlier, so the order
-/// hides nothing; with more, a cell is kept in doubt. Without noise the result is the plain non-dominated set.
+/// This relation can be cyclic. For example, each of three cells can be significantly better in one objective and
+/// insignificantly worse in two. A cell is therefore removed only by a cell that is itself kept and comes earlier in a
+/// fixed order. The sort keys are: (1) the sum of the exact objectives, each normalised by its range; (2) the sum of
+/// the estimated objectives, each in units of standard errors; (3) the values and the cell number. The first cell is
+/// always kept, no cycle is removed entirely, and every removed cell is dominated by a kept cell. With one or two
+/// estimated objectives of uniform error, a dominating cell always comes earlier, so the order has no effect. With
+/// more, ambiguous cells are kept. Without sampling error, the result is the ordinary non-dominated set.
 /// </para>
 /// <para>
-/// Errors of different cells are taken as independent, sqrt(s_a^2 + s_b^2), unless the caller knows the error of the
-/// paired difference, which cells with common random numbers have (<see cref="SharedNoise"/>).
-/// A tree of bounding boxes finds the beating cell, so that 100,000 cells do not take n^2 comparisons.
+/// The errors of two cells are treated as independent, sqrt(s_a^2 + s_b^2), unless the caller supplies the error of the
+/// paired difference (<see cref="SharedNoise"/>). A k-d tree finds the dominating cell, so that 100,000 cells do not
+/// need n^2 comparisons.
 /// </para>
 /// </remarks>
 public static class UncertainDominance
@@ -31,12 +34,14 @@ public static class UncertainDominance
     /// <summary>Tolerance in standard errors of the difference.</summary>
     public const double ToleranceErrors = SharedNoise.ErrorsOfNoise;
 
-    /// <summary>Most errors between two neighbouring values: one of them may be exact.</summary>
+    /// <summary>
+    /// Cap on the gap between two adjacent values in standard errors. It is needed because an error can be 0.
+    /// </summary>
     private const double StepMost = 1e9;
 
-    /// <summary>Marks the cells that no other cell beats beyond noise.</summary>
+    /// <summary>Marks the cells that no other cell dominates significantly.</summary>
     /// <param name="values">One row per cell, one column per objective.</param>
-    /// <param name="errors">Standard errors, same shape, at least 0; infinite where nothing is known.</param>
+    /// <param name="errors">The non-negative standard errors, in the same shape. An unknown error is infinite.</param>
     /// <param name="directions">Direction of each objective.</param>
     /// <param name="pairedError">
     /// Standard error of the difference of (cell, cell, objective), when known; at most the sum of the two errors.
@@ -65,7 +70,7 @@ public static class UncertainDominance
         var search = new Search(rows, errors, position, pairedError);
         foreach (var cell in order)
         {
-            search.Kept[cell] = !search.Beaten(cell);
+            search.Kept[cell] = !search.IsDominated(cell);
         }
 
         return search.Kept;
@@ -73,7 +78,7 @@ public static class UncertainDominance
 
     private static double Independent(double a, double b) => Math.Sqrt(a * a + b * b);
 
-    /// <summary>Orders cells by the sum of their objectives, each counted in errors of the difference.</summary>
+    /// <summary>Sorts the cells in the fixed order that resolves cycles (see the remarks on the class).</summary>
     private static int[] Order(double[][] rows, IReadOnlyList<double[]> errors)
     {
         var (exact, noisy) = (new double[rows.Length], new double[rows.Length]);
@@ -90,14 +95,28 @@ public static class UncertainDominance
         }
 
         var order = Enumerable.Range(0, rows.Length).ToArray();
-        Array.Sort(order, (a, b) => exact[a] != exact[b] ? exact[a].CompareTo(exact[b])
-            : noisy[a] != noisy[b] ? noisy[a].CompareTo(noisy[b])
-            : Rows.Compare(rows[a], rows[b]) is var c && c != 0 ? c : a.CompareTo(b));
+        Array.Sort(order, (a, b) =>
+        {
+            if (exact[a] != exact[b])
+            {
+                return exact[a].CompareTo(exact[b]);
+            }
+
+            if (noisy[a] != noisy[b])
+            {
+                return noisy[a].CompareTo(noisy[b]);
+            }
+
+            var byValues = Rows.Compare(rows[a], rows[b]);
+            return byValues != 0 ? byValues : a.CompareTo(b);
+        });
         return order;
     }
 
-    /// <summary>How many errors each value is above the lowest, with the errors that values on the way have: an error
-    /// may be a share of its value.</summary>
+    /// <summary>
+    /// Returns each value's distance from the minimum in standard errors. Each gap is divided by its local error,
+    /// because errors can grow with the value.
+    /// </summary>
     private static double[] Steps(double[] values, double[] errors)
     {
         var (steps, sum) = (new double[values.Length], 0.0);
@@ -122,25 +141,25 @@ public static class UncertainDominance
 
         public bool[] Kept { get; } = new bool[rows.Length];
 
-        public bool Beaten(int cell) => rows.Length > 0 && Beaten(cell, 0);
+        public bool IsDominated(int cell) => rows.Length > 0 && IsDominated(cell, 0);
 
-        private bool Beaten(int cell, int node)
+        private bool IsDominated(int cell, int node)
         {
             ref readonly var box = ref _tree.Nodes[node];
-            if (box.FirstPosition >= position[cell] || !MayBeat(box, cell))
+            if (box.FirstPosition >= position[cell] || !MayDominate(box, cell))
             {
                 return false;
             }
 
             if (box.Left != 0)
             {
-                return Beaten(cell, box.Left) || Beaten(cell, box.Right);
+                return IsDominated(cell, box.Left) || IsDominated(cell, box.Right);
             }
 
             for (var i = box.Begin; i < box.End; i++)
             {
                 var other = _tree.Cells[i];
-                if (Kept[other] && position[other] < position[cell] && Beats(other, cell))
+                if (Kept[other] && position[other] < position[cell] && Dominates(other, cell))
                 {
                     return true;
                 }
@@ -149,7 +168,7 @@ public static class UncertainDominance
             return false;
         }
 
-        private bool Beats(int b, int a)
+        private bool Dominates(int b, int a)
         {
             var better = false;
             for (var j = 0; j < rows[a].Length; j++)
@@ -167,21 +186,21 @@ public static class UncertainDominance
             return better;
         }
 
-        /// <summary>False only if no cell in the box can beat the cell.</summary>
-        private bool MayBeat(in BoxTree.Node box, int cell)
+        /// <summary>Returns false only if no cell in the box can dominate the given cell.</summary>
+        private bool MayDominate(in BoxTree.Node box, int cell)
         {
             var better = false;
             for (var j = 0; j < rows[cell].Length; j++)
             {
                 var error = errors[cell][j];
-                var most = paired is null ? Independent(error, box.ErrorMax[j]) : error + box.ErrorMax[j];
-                var least = paired is null ? Independent(error, box.ErrorMin[j]) : 0;
-                if (box.Least[j] > rows[cell][j] + ToleranceErrors * most)
+                var maxError = paired is null ? Independent(error, box.ErrorMax[j]) : error + box.ErrorMax[j];
+                var minError = paired is null ? Independent(error, box.ErrorMin[j]) : 0;
+                if (box.Least[j] > rows[cell][j] + ToleranceErrors * maxError)
                 {
                     return false;
                 }
 
-                better |= box.Least[j] < rows[cell][j] - ToleranceErrors * least;
+                better |= box.Least[j] < rows[cell][j] - ToleranceErrors * minError;
             }
 
             return better;

@@ -5,10 +5,10 @@ using ScenarioGrid.Models.Kernel;
 namespace ScenarioGrid.Instances;
 
 /// <summary>
-/// A component on a block of paths: its lanes have memory, and it can be stepped, saved and restored.
+/// A component together with the memory of its lanes for one block of paths. It can be stepped, saved and restored.
 /// </summary>
 /// <remarks>
-/// All lanes of an instance lie in one aligned array, so that a block's state stays in the nearest cache.
+/// All lanes of an instance are stored in one aligned array, so that a block's state stays in the CPU cache.
 /// </remarks>
 public sealed class Instance
 {
@@ -29,7 +29,7 @@ public sealed class Instance
     /// <summary>The component, after <see cref="Bind"/>.</summary>
     public Component Component { get; private set; } = null!;
 
-    /// <summary>For each port of the kind its lanes: one, or as many as its list slot names instances.</summary>
+    /// <summary>The lanes of each port. A port has one lane, or one per instance named in its list slot.</summary>
     public Lane[][] Lanes { get; private set; } = [];
 
     /// <summary>Paths of the block.</summary>
@@ -40,11 +40,12 @@ public sealed class Instance
 
     private Span<double> Used => _memory.Span[.._length];
 
-    /// <summary>Makes a fresh component with these values and puts its lanes on memory, for one that is not wired to
-    /// others.</summary>
+    /// <summary>
+    /// Creates the component and allocates its lanes. Use this for an instance that is not wired to others.
+    /// </summary>
     /// <param name="values">Parameter values in the order of the kind.</param>
     /// <param name="onset">Seconds to the onset of an attack.</param>
-    /// <param name="series">Recorded prices of an instance that moves by them; null for its default.</param>
+    /// <param name="series">The historical prices for a component that replays them, or null for its default.</param>
     /// <param name="listCounts">For each port, the number of instances its list slot names; 1 for others.</param>
     /// <param name="paths">Paths of the block, a multiple of <see cref="Vec.Widest"/>.</param>
     public void Bind(double[] values, double onset, PriceSeries? series, ReadOnlySpan<int> listCounts, int paths)
@@ -53,7 +54,7 @@ public sealed class Instance
         Attach(paths);
     }
 
-    /// <summary>Makes a fresh component with these values; its lanes have no memory yet.</summary>
+    /// <summary>Creates the component with the given parameter values. Its lanes have no memory yet.</summary>
     public void Create(double[] values, double onset, PriceSeries? series, ReadOnlySpan<int> listCounts)
     {
         Component = Kind.Create(values);
@@ -71,7 +72,7 @@ public sealed class Instance
         _owned = Lanes.SelectMany(l => l).ToArray();
     }
 
-    /// <summary>Puts the lanes on memory for a block of so many paths.</summary>
+    /// <summary>Allocates lane memory for a block with the given number of paths.</summary>
     public void Attach(int paths)
     {
         ArgumentOutOfRangeException.ThrowIfNotEqual(paths % Vec.Widest, 0);
@@ -105,19 +106,21 @@ public sealed class Instance
         }
     }
 
-    /// <summary>Lets the component set what is not one number; may run more than once.</summary>
+    /// <summary>
+    /// Lets the component compute initial values that are not constants. It may be called repeatedly.
+    /// </summary>
     public void Start(in Tick tick) => Component.Start(tick);
 
-    /// <summary>The lanes of the port with this name.</summary>
+    /// <summary>Returns the lanes of the port with this name.</summary>
     public Lane[] Port(string name) => Kind.IndexOfPort(name) is >= 0 and var port
         ? Lanes[port]
         : throw new ArgumentException($"{Kind.Name} has no port '{name}'");
 
-    /// <summary>All lane memory as bytes: what a checkpoint keeps.</summary>
+    /// <summary>Returns a checkpoint, which is a copy of all lane memory.</summary>
     public byte[] Save() => MemoryMarshal.AsBytes(Used).ToArray();
 
-    /// <summary>Puts back what <see cref="Save"/> gave, bit for bit.</summary>
-    /// <exception cref="ArgumentException">The checkpoint is of another shape.</exception>
+    /// <summary>Restores a checkpoint created by <see cref="Save"/>.</summary>
+    /// <exception cref="ArgumentException">The checkpoint has a different size.</exception>
     public void Restore(ReadOnlySpan<byte> saved)
     {
         var memory = MemoryMarshal.AsBytes(Used);
@@ -129,13 +132,15 @@ public sealed class Instance
         saved.CopyTo(memory);
     }
 
-    /// <summary>Copies all that is known of some paths over others, but for what a copy draws anew. Lanes of other
-    /// instances are not touched.</summary>
-    /// <param name="tick">The tick just made, with random numbers that nobody has used.</param>
-    /// <param name="paths">Which are copied, and where to.</param>
+    /// <summary>
+    /// Clones the state of source paths onto target paths. Memoryless (exponential) timers are redrawn for each clone.
+    /// Lanes of other instances are not changed.
+    /// </summary>
+    /// <param name="tick">The completed tick, with a random stream that is used for nothing else.</param>
+    /// <param name="paths">The pairs of source and target paths.</param>
     public void Copy(in Tick tick, ReadOnlySpan<(int From, int To)> paths)
     {
-        // Every row of every lane is as long as the block, and they lie one after the other.
+        // The rows of all lanes are stored consecutively, and each has one value per path.
         for (var row = Used; row.Length > 0; row = row[Paths..])
         {
             foreach (var (from, to) in paths)
@@ -153,14 +158,16 @@ public sealed class Instance
         }
     }
 
-    /// <summary>The first lane, row and path of the block that is not a finite number, or null.</summary>
-    public (string Port, int Path, double Value)? FindNotFinite(int paths)
+    /// <summary>
+    /// Returns the first non-finite value among the given number of paths, or null if all are finite.
+    /// </summary>
+    public NonFiniteValue? FindNotFinite(int paths)
     {
-        // x - x is 0 for finite numbers and NaN for all others, so one sum tells whether a closer look is needed.
+        // x - x is 0 for a finite number and NaN otherwise, so a single sum shows whether a search is needed.
         var sum = Vec.Zero;
-        foreach (var some in MemoryMarshal.Cast<double, Vec>(Used))
+        foreach (var vector in MemoryMarshal.Cast<double, Vec>(Used))
         {
-            sum += some - some;
+            sum += vector - vector;
         }
 
         if (Vec.Equal(sum, 0).All)
@@ -182,7 +189,7 @@ public sealed class Instance
                 {
                     if (!double.IsFinite(all[i]) && i % Paths < paths)
                     {
-                        return (Kind.Ports[port].Name, i % Paths, all[i]);
+                        return new NonFiniteValue(Kind.Ports[port].Name, i % Paths, all[i]);
                     }
                 }
             }
@@ -213,3 +220,6 @@ public sealed class Instance
         return lanes;
     }
 }
+
+/// <summary>An infinite or NaN value, with the port and the path of the block in which it was found.</summary>
+public readonly record struct NonFiniteValue(string Port, int Path, double Value);

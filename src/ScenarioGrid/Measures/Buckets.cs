@@ -3,7 +3,7 @@ namespace ScenarioGrid.Measures;
 /// <summary>Integer counts over a contiguous range of bucket numbers that grows as needed.</summary>
 internal sealed class Buckets
 {
-    // 1 % buckets of all normal doubles run from -35,770 to 35,840.
+    // With buckets that are 1 % wide, all normal doubles fall between bucket -35,770 and bucket 35,840.
     private const int Limit = 40_000;
 
     private long[] _counts = [];
@@ -32,7 +32,7 @@ internal sealed class Buckets
         }
     }
 
-    /// <summary>The bucket that holds the value of the given rank, from 1 to <see cref="Total"/>.</summary>
+    /// <summary>Returns the bucket that contains the value of the given rank, from 1 to <see cref="Total"/>.</summary>
     public int BucketOfRank(long rank)
     {
         var i = 0;
@@ -44,8 +44,10 @@ internal sealed class Buckets
         return _first + i;
     }
 
-    /// <summary>First bucket, number of buckets, then the counts without empty ends: one form for one
-    /// content.</summary>
+    /// <summary>
+    /// Serialises the first bucket number, the number of buckets and the counts. Empty buckets at both ends are
+    /// trimmed, so equal contents give equal arrays.
+    /// </summary>
     public long[] ToArray()
     {
         var begin = Array.FindIndex(_counts, c => c != 0);
@@ -58,7 +60,7 @@ internal sealed class Buckets
         return [_first + begin, end - begin, .. _counts[begin..end]];
     }
 
-    /// <summary>Fills this empty store from the front of the data and returns what follows.</summary>
+    /// <summary>Fills this empty instance from the start of the data and returns the remaining data.</summary>
     public ReadOnlySpan<long> Read(ReadOnlySpan<long> data)
     {
         if (data.Length < 2 || data[1] < 0 || data[1] > data.Length - 2
@@ -87,7 +89,7 @@ internal sealed class Buckets
             return;
         }
 
-        // Room to both sides keeps the number of copies logarithmic.
+        // Spare capacity on both sides keeps the number of reallocations logarithmic.
         var (begin, end) = _counts.Length == 0
             ? (low, high + 1)
             : (Math.Min(low, _first), Math.Max(high + 1, _first + _counts.Length));

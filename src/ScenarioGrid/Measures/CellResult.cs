@@ -3,40 +3,48 @@ using System.Text;
 
 namespace ScenarioGrid.Measures;
 
-/// <summary>What one cell came to: its estimates, or why it failed. Equal cells have equal bytes.</summary>
-/// <param name="Cell">Number of the cell.</param>
-/// <param name="Estimates">Measure after measure, statistic after statistic; empty when the cell failed.</param>
-/// <param name="Error">Null, or what broke: code, instance, path, tick and numbers.</param>
+/// <summary>The result of one cell: its estimates or its error. Equal results serialise to equal bytes.</summary>
+/// <param name="Cell">The cell number.</param>
+/// <param name="Estimates">
+/// The base case estimates, ordered by measure and then by statistic. Empty if the cell failed.
+/// </param>
+/// <param name="Error">The error with its code, instance, path, tick and values, or null on success.</param>
 public sealed record CellResult(long Cell, Estimate[] Estimates, string? Error)
 {
     private const byte FormatVersion = 2;
 
-    /// <summary>What the noise of the cell has in common with that of others (<see cref="SharedNoise"/>): of each
-    /// estimate that is judged, then, where the campaign names worlds, of each objective's mean over them.</summary>
+    /// <summary>
+    /// Batch residuals for paired comparisons with other cells (see <see cref="SharedNoise"/>). There is one entry per
+    /// objective and limit. With user-defined stress cases, one entry follows for each objective's mean over all cases.
+    /// </summary>
     public IReadOnlyList<float[]> Noise { get; init; } = [];
 
-    /// <summary>What the cell came to in other worlds than the expected one, in the order in which it met them: the
-    /// estimates that are judged, or none where the cell cannot be in that world.</summary>
+    /// <summary>
+    /// The estimates of the objectives and limits in each stress case, in the order of evaluation. A skipped case has
+    /// an empty array.
+    /// </summary>
     public IReadOnlyList<Estimate[]> Worlds { get; init; } = [];
 
-    /// <summary>Paths that were run; 0 where the cell failed.</summary>
+    /// <summary>Number of paths that were run, or 0 if the cell failed.</summary>
     public int Paths => Estimates.Length == 0 ? 0 : Estimates.Max(e => e.Paths);
 
-    /// <summary>Estimate of a statistic of a measure.</summary>
+    /// <summary>Returns the estimate of one statistic of one measure.</summary>
     /// <param name="measure">Position of the measure.</param>
     /// <param name="statistic">Position of the statistic.</param>
     /// <param name="statistics">Number of statistics.</param>
     public Estimate At(int measure, int statistic, int statistics) => Estimates[measure * statistics + statistic];
 
-    /// <summary>Canonical bytes of a result without error.</summary>
-    /// <param name="estimates">Estimates of the expected world.</param>
-    /// <param name="worlds">Other worlds.</param>
-    /// <param name="judged">Estimates of each of these.</param>
-    /// <param name="noise">Estimates whose noise is kept.</param>
+    /// <summary>Returns the serialised size in bytes of a result without an error.</summary>
+    /// <param name="estimates">The number of estimates in the base case.</param>
+    /// <param name="worlds">The number of stress cases.</param>
+    /// <param name="judged">The number of estimates per stress case.</param>
+    /// <param name="noise">The number of estimates that have batch residuals.</param>
     public static int BytesOf(int estimates, int worlds = 0, int judged = 0, int noise = 0) =>
         1 + 8 + 4 + 4 + noise * SharedNoise.Groups * 4 + BytesOfList(estimates) + worlds * BytesOfList(judged);
 
-    /// <summary>Canonical bytes, little-endian: version, cell, error, noise, estimates, then those of each other world.
+    /// <summary>
+    /// Serialises the result in little-endian order: version, cell, error, batch residuals, base case estimates and
+    /// stress case estimates.
     /// </summary>
     public byte[] ToBytes()
     {
@@ -65,12 +73,14 @@ public sealed record CellResult(long Cell, Estimate[] Estimates, string? Error)
         return bytes;
     }
 
-    /// <summary>The bytes that must be equal however the cell was run. Where a cell first broke depends on the order in
-    /// which its paths were looked at, that it broke does not: the text of an error is left out.</summary>
+    /// <summary>
+    /// Returns the bytes that must be identical regardless of how the cell was run. The error text is excluded, because
+    /// the first failing path depends on the order in which paths are checked.
+    /// </summary>
     public byte[] CanonicalBytes() => (Error is null ? this : this with { Error = "failed" }).ToBytes();
 
-    /// <summary>Reads what <see cref="ToBytes"/> wrote.</summary>
-    /// <exception cref="InvalidDataException">The bytes are cut short or of another version.</exception>
+    /// <summary>Deserialises the output of <see cref="ToBytes"/>.</summary>
+    /// <exception cref="InvalidDataException">The data is truncated or has a different version.</exception>
     public static CellResult Read(ReadOnlySpan<byte> bytes)
     {
         if (bytes.Length < 21 || bytes[0] != FormatVersion)
@@ -84,7 +94,7 @@ public sealed record CellResult(long Cell, Estimate[] Estimates, string? Error)
         string? error = null;
         if (errorLength > rest.Length - 8)
         {
-            throw new InvalidDataException($"the result of cell {cell} is cut short");
+            throw new InvalidDataException($"the result of cell {cell} is truncated");
         }
 
         if (errorLength >= 0)
@@ -95,18 +105,16 @@ public sealed record CellResult(long Cell, Estimate[] Estimates, string? Error)
 
         var noise = ReadNoise(cell, ref rest);
         var estimates = ReadList(cell, ref rest);
-        var worlds = new List<Estimate[]>();
+        var stressCases = new List<Estimate[]>();
         while (rest.Length > 0)
         {
-            worlds.Add(ReadList(cell, ref rest));
+            stressCases.Add(ReadList(cell, ref rest));
         }
 
-        return new CellResult(cell, estimates, error) { Noise = noise, Worlds = worlds };
+        return new CellResult(cell, estimates, error) { Noise = noise, Worlds = stressCases };
     }
 
-    /// <summary>
-    /// SHA-256 over the canonical bytes of results given in cell order: one hash for a whole campaign.
-    /// </summary>
+    /// <summary>Computes the hash of a campaign's results: SHA-256 over their canonical bytes, in cell order.</summary>
     public static string Hash(IEnumerable<CellResult> results)
     {
         using var hash = new ResultHash();
@@ -140,7 +148,7 @@ public sealed record CellResult(long Cell, Estimate[] Estimates, string? Error)
         var count = BinaryPrimitives.ReadInt32LittleEndian(from);
         if (count < 0 || from.Length - 4 < count * 4L * SharedNoise.Groups)
         {
-            throw new InvalidDataException($"the result of cell {cell} is cut short");
+            throw new InvalidDataException($"the result of cell {cell} is truncated");
         }
 
         from = from[4..];
@@ -162,7 +170,7 @@ public sealed record CellResult(long Cell, Estimate[] Estimates, string? Error)
         var count = from.Length < 4 ? -1 : BinaryPrimitives.ReadInt32LittleEndian(from);
         if (count < 0 || from.Length < 4 + count * 36L)
         {
-            throw new InvalidDataException($"the result of cell {cell} is cut short");
+            throw new InvalidDataException($"the result of cell {cell} is truncated");
         }
 
         from = from[4..];

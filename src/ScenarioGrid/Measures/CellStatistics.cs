@@ -1,18 +1,18 @@
 namespace ScenarioGrid.Measures;
 
-/// <summary>From the values of all measures on all paths of a cell to its result.</summary>
+/// <summary>The computation of a cell's result from the per-path values of its measures.</summary>
 public static class CellStatistics
 {
-    /// <summary>The statistics with these names.</summary>
+    /// <summary>Returns the statistics with these names.</summary>
     /// <exception cref="ArgumentException">There is no statistic of that name.</exception>
     public static Statistic[] Named(IReadOnlyList<string> names) =>
         [.. names.Select(n => Statistics.Find(n)
             ?? throw new ArgumentException($"there is no statistic '{n}'", nameof(names)))];
 
-    /// <summary>The result of a cell.</summary>
+    /// <summary>Computes every statistic of every measure of a cell.</summary>
     /// <param name="cell">Number of the cell.</param>
     /// <param name="samples">The values of each measure.</param>
-    /// <param name="statistics">What to compute of each.</param>
+    /// <param name="statistics">The statistics to compute for each measure.</param>
     public static CellResult Of(long cell, IEnumerable<Sample> samples, Statistic[] statistics) =>
         new(cell, [.. samples.SelectMany(sample => statistics.Select(s => s.Of(sample)))], null);
 }

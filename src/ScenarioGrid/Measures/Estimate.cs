@@ -3,8 +3,9 @@ using ScenarioGrid.Models.Formulas.Probability;
 namespace ScenarioGrid.Measures;
 
 /// <summary>A statistic of one measure in one cell, with its 95 % two-sided confidence interval.</summary>
-/// <param name="Value">The estimate, in the unit of the measure (a probability for <c>prob</c>); not-a-number
-/// without data.</param>
+/// <param name="Value">
+/// The point estimate, in the unit of the measure (a probability for <c>prob</c>). It is NaN if there is no data.
+/// </param>
 /// <param name="Low">Lower confidence bound; -infinity when the paths do not bound it.</param>
 /// <param name="High">Upper confidence bound; +infinity when the paths do not bound it.</param>
 /// <param name="StandardError">Standard error, at least 0; +infinity when the paths do not determine it.</param>
@@ -14,36 +15,36 @@ public readonly record struct Estimate(double Value, double Low, double High, do
     /// <summary>Probability that the interval covers the true value.</summary>
     public const double Confidence = 0.95;
 
-    /// <summary>Level of the upper bound, which leaves half of the rest above it; the lower bound mirrors it.</summary>
+    /// <summary>One-sided confidence level of each bound (0.975).</summary>
     internal const double Upper = (1 + Confidence) / 2;
 
     /// <summary>The normal quantile at 0.975: half the width of a normal 95 % interval, in standard errors.</summary>
     internal const double Z = 1.959963984540054;
 
-    /// <summary>What is known of events that happened on no path: nothing.</summary>
+    /// <summary>The estimate for a measure whose event did not occur on any path.</summary>
     public static Estimate NoData { get; } = Unbounded(double.NaN, 0);
 
-    /// <summary>False where no path has a value.</summary>
+    /// <summary>True if at least one path has a value.</summary>
     public bool HasData => Paths > 0;
 
-    /// <summary>A number that is known exactly, such as the largest value over the given paths.</summary>
+    /// <summary>Creates an estimate without sampling error, such as the maximum over the simulated paths.</summary>
     public static Estimate Exact(double value, int paths) => new(value, value, value, 0, paths);
 
-    /// <summary>A number about which these paths say nothing beyond the point estimate.</summary>
+    /// <summary>Creates a point estimate with an infinite confidence interval.</summary>
     public static Estimate Unbounded(double value, int paths) =>
         new(value, double.NegativeInfinity, double.PositiveInfinity, double.PositiveInfinity, paths);
 
-    /// <summary>The same with an interval that does not leave the bounds of the measure.</summary>
+    /// <summary>Clamps the confidence interval to the bounds of the measure.</summary>
     internal Estimate Within(Sample sample) => this with
     {
         Low = Math.Max(Low, Math.Min(sample.Lowest, Value)), High = Math.Min(High, Math.Max(sample.Highest, Value)),
     };
 
-    /// <summary>value +- t * error, with Student's t of the given degrees of freedom.</summary>
-    internal static Estimate Symmetric(double value, double error, double freedom, int paths)
+    /// <summary>Creates the interval value ± t * error, using Student's t with the given degrees of freedom.</summary>
+    internal static Estimate Symmetric(double value, double error, double degreesOfFreedom, int paths)
     {
-        // With no spread the interval is the value: t * 0, also when t is large.
-        var half = error > 0 ? StudentT.Quantile(Upper, freedom) * error : 0;
+        // With zero standard error the interval has zero width, however large t is.
+        var half = error > 0 ? StudentT.Quantile(Upper, degreesOfFreedom) * error : 0;
         return new Estimate(value, value - half, value + half, error, paths);
     }
 }

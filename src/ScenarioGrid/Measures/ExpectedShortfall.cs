@@ -1,18 +1,19 @@
 namespace ScenarioGrid.Measures;
 
-/// <summary>Mean of the worst paths, worst meaning highest: es95 is the mean of the highest 5 %.</summary>
+/// <summary>
+/// Expected shortfall, the mean of the upper tail. For example, es95 is the mean of the highest 5 % of paths.
+/// </summary>
 /// <remarks>
 /// <para>
-/// With k = n (1 - q): (sum of the floor(k) highest values + the fraction of k times the next one) / k, the
-/// estimator of Acerbi and Tasche (2002), continuous in q and never below the quantile. It looks at the upper tail
-/// only: state a measure that is better when high as its shortfall (a loss, a delay) before taking its expected
-/// shortfall.
+/// With k = n (1 - q), the estimate is (sum of the floor(k) highest values + frac(k) * the next value) / k. This
+/// estimator, from Acerbi and Tasche (2002), is continuous in q and never below the quantile. It uses the upper tail
+/// only, so a measure for which higher is better must first be expressed as a loss or a delay.
 /// </para>
 /// <para>
 /// The standard error follows from the influence function: n Var -> Var((X - VaR)+) / (1 - q)^2 (Hong, Hu and Liu, ACM
-/// TOMACS 24, 2014, section 3). It is chosen over a bootstrap because it costs one pass and no random numbers; the
-/// interval takes Student's t with k - 1 degrees of freedom, since only the k tail paths carry information. With fewer
-/// than two paths in the tail, or an infinite value, the interval is unbounded.
+/// TOMACS 24, 2014, section 3). Unlike a bootstrap, it needs only one pass and no random numbers. The interval uses
+/// Student's t with k - 1 degrees of freedom, because only the k tail paths carry information. It is unbounded if the
+/// tail has fewer than two paths or a value is infinite.
 /// </para>
 /// </remarks>
 [Statistic("es{percent}", "es90", "es95", "es99")]
@@ -28,16 +29,16 @@ public sealed class ExpectedShortfall(string name, decimal percent) : Statistic(
 
     internal override Func<double, double> Influence(Sample sample)
     {
-        var start = sample.Quantile(1 - _tail);
-        return value => Math.Max(0, value - start);
+        var quantile = sample.Quantile(1 - _tail);
+        return value => Math.Max(0, value - quantile);
     }
 
-    Estimate ILedStatistic.Of(Sample sample, LedPaths led)
+    Estimate ILedStatistic.Of(Sample sample, LedPaths weighted)
     {
-        var start = led.Exceeded(_tail).Value;
-        var (value, low, high, error, paths) = led.Mean(path => Math.Max(0, path - start));
+        var quantile = weighted.Exceeded(_tail).Value;
+        var (value, low, high, error, paths) = weighted.Mean(path => Math.Max(0, path - quantile));
         return new Estimate(
-            start + value / _tail, start + low / _tail, start + high / _tail, error / _tail, paths);
+            quantile + value / _tail, quantile + low / _tail, quantile + high / _tail, error / _tail, paths);
     }
 
     protected override Estimate Compute(Sample sample)
@@ -46,7 +47,7 @@ public sealed class ExpectedShortfall(string name, decimal percent) : Statistic(
         var n = sorted.Length;
         var k = Math.Min(n, _tail * n);
         var whole = (int)k;
-        // Summing what lies above the boundary path keeps the result at or below the highest value to the last bit.
+        // Summing the excesses over the boundary value ensures that rounding cannot push the result above the maximum.
         var boundary = sorted[n - whole - 1];
         var origin = double.IsFinite(boundary) ? boundary : 0;
         var sum = new CompensatedSum();

@@ -1,7 +1,7 @@
 namespace ScenarioGrid.Measures;
 
 /// <summary>Largest value over the simulated paths.</summary>
-/// <remarks>Exact for these paths; it says nothing of paths that were not run. For inference use a quantile.</remarks>
+/// <remarks>The value is exact for these paths but does not bound other paths. For inference, use a quantile.</remarks>
 [Statistic("max")]
 public sealed class Maximum() : Statistic("max")
 {

@@ -2,8 +2,8 @@ namespace ScenarioGrid.Measures;
 
 /// <summary>Arithmetic mean with Student's t interval.</summary>
 /// <remarks>
-/// When all paths are equal the interval has no width: a rare event that no path has met yet is bounded by <c>prob</c>,
-/// not by the mean. With one path, or an infinite value, the interval is unbounded.
+/// If all paths have the same value, the interval has zero width. To bound a rare event that has not been observed, use
+/// <c>prob</c> instead. With a single path or an infinite value, the interval is unbounded.
 /// </remarks>
 [Statistic("mean")]
 public sealed class Mean() : Statistic("mean"), ILedStatistic
@@ -14,7 +14,8 @@ public sealed class Mean() : Statistic("mean"), ILedStatistic
 
     internal override Func<double, double> Influence(Sample sample) => value => value;
 
-    Estimate ILedStatistic.Of(Sample sample, LedPaths led) => led.Mean(value => value, isSigned: sample.Least < 0);
+    Estimate ILedStatistic.Of(Sample sample, LedPaths weighted) =>
+        weighted.Mean(value => value, isSigned: sample.Least < 0);
 
     protected override Estimate Compute(Sample sample)
     {

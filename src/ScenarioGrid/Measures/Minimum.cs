@@ -1,7 +1,7 @@
 namespace ScenarioGrid.Measures;
 
 /// <summary>Smallest value over the simulated paths.</summary>
-/// <remarks>Exact for these paths; it says nothing of paths that were not run. For inference use a quantile.</remarks>
+/// <remarks>The value is exact for these paths but does not bound other paths. For inference, use a quantile.</remarks>
 [Statistic("min")]
 public sealed class Minimum() : Statistic("min")
 {

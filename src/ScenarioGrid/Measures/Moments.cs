@@ -2,18 +2,18 @@ namespace ScenarioGrid.Measures;
 
 /// <summary>Count, mean and sum of squared deviations of a block, for merging blocks in block order.</summary>
 /// <remarks>
-/// Merging is not associative in its last bits: always merge in ascending block order, and equal blocks give equal
-/// bits. Source: Chan, Golub and LeVeque, "Updating formulae and a pairwise algorithm", 1979.
+/// Floating-point merging is not associative, so always merge in ascending block order to get reproducible results.
+/// Source: Chan, Golub and LeVeque, "Updating formulae and a pairwise algorithm", 1979.
 /// </remarks>
 /// <param name="Count">Number of values.</param>
 /// <param name="Mean">Their mean; 0 when there are none.</param>
 /// <param name="SquaredDeviations">Sum of squared deviations from the mean.</param>
 public readonly record struct Moments(long Count, double Mean, double SquaredDeviations)
 {
-    /// <summary>Sample variance (divisor n - 1); 0 below two values.</summary>
+    /// <summary>Sample variance (divisor n - 1), or 0 for fewer than two values.</summary>
     public double Variance => Count < 2 ? 0 : SquaredDeviations / (Count - 1);
 
-    /// <summary>The moments of one block, in the order given.</summary>
+    /// <summary>Computes the moments of one block, summing in the given order.</summary>
     public static Moments Of(ReadOnlySpan<double> values)
     {
         if (values.IsEmpty)
@@ -36,9 +36,9 @@ public readonly record struct Moments(long Count, double Mean, double SquaredDev
         return new Moments(values.Length, mean, squares.Value);
     }
 
-    /// <summary>Correlation of two rows of values; NaN where all values of one are equal.</summary>
-    /// <param name="first">Values.</param>
-    /// <param name="second">As many values.</param>
+    /// <summary>Computes the Pearson correlation of two series. Returns NaN if either series is constant.</summary>
+    /// <param name="first">The first series.</param>
+    /// <param name="second">The second series, of the same length.</param>
     public static double Correlation(ReadOnlySpan<double> first, ReadOnlySpan<double> second)
     {
         ArgumentOutOfRangeException.ThrowIfNotEqual(second.Length, first.Length);
@@ -52,7 +52,7 @@ public readonly record struct Moments(long Count, double Mean, double SquaredDev
         return products.Value / (Math.Sqrt(a.SquaredDeviations) * Math.Sqrt(b.SquaredDeviations));
     }
 
-    /// <summary>The moments of this block followed by the next one.</summary>
+    /// <summary>Returns the combined moments of this block and the next one.</summary>
     public Moments Merge(Moments next)
     {
         if (Count == 0 || next.Count == 0)

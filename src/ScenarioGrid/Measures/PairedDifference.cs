@@ -1,13 +1,15 @@
 namespace ScenarioGrid.Measures;
 
-/// <summary>Mean difference of one measure between two cells that met the same shocks path by path.</summary>
+/// <summary>The mean difference of a measure between two cells that use common random numbers.</summary>
 /// <remarks>
-/// The paths of two cells share their random numbers, so the spread of the difference is far below that of either cell;
-/// the interval is Student's t over the n differences (Law, "Simulation Modeling and Analysis", 10.2.1).
+/// With common random numbers, the variance of the per-path difference is much lower than that of either cell. The
+/// interval is the paired t interval over the n differences (Law, "Simulation Modeling and Analysis", 10.2.1).
 /// </remarks>
 public static class PairedDifference
 {
-    /// <summary>Mean of <paramref name="cell"/> - <paramref name="reference"/>, in the unit of the measure.</summary>
+    /// <summary>
+    /// Estimates the mean of <paramref name="cell"/> - <paramref name="reference"/>, in the unit of the measure.
+    /// </summary>
     /// <param name="cell">Values of one cell in path order.</param>
     /// <param name="reference">Values of the other cell, same paths in the same order.</param>
     /// <exception cref="ArgumentException">The lengths differ, are 0, or a difference is not a number.</exception>
@@ -22,7 +24,7 @@ public static class PairedDifference
         var differences = new double[cell.Length];
         for (var path = 0; path < differences.Length; path++)
         {
-            // Two equal infinities do not differ; their subtraction would say not-a-number.
+            // Equal infinities count as a difference of 0, although subtracting them gives NaN.
             differences[path] = cell[path] == reference[path] ? 0 : cell[path] - reference[path];
         }
 

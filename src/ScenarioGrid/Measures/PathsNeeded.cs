@@ -1,23 +1,28 @@
 namespace ScenarioGrid.Measures;
 
-/// <summary>How many paths a threshold needs before its interval can be on the right side of the limit.</summary>
-/// <remarks>Found by judging paths that all are on the right side, so it follows from the interval of the statistic and
-/// from nothing else: 368 for a p99, and for a probability below 1 % of what never happens.</remarks>
+/// <summary>The minimum number of paths with which a limit can pass at 95 % confidence.</summary>
+/// <remarks>
+/// The search evaluates samples in which every path satisfies the limit, so the result depends only on the statistic's
+/// confidence interval. For example, a p99 needs 368 paths, as does showing that an event that never occurs has a
+/// probability below 1 %.
+/// </remarks>
 public static class PathsNeeded
 {
-    /// <summary>Above so many paths the search ends.</summary>
+    /// <summary>Largest sample size that the search tries.</summary>
     public const int Most = 1_000_000;
 
-    /// <summary>The fewest paths, or null where so many do not suffice or their spread decides.</summary>
-    /// <param name="statistic">What is judged.</param>
-    /// <param name="comparison">Which side of the limit is right.</param>
-    /// <param name="limit">The limit.</param>
-    /// <param name="atLeast">Paths from which the search begins; if they suffice they are the answer.</param>
+    /// <summary>
+    /// Returns the minimum number of paths, or null if no sample size up to <see cref="Most"/> passes.
+    /// </summary>
+    /// <param name="statistic">The statistic that the limit applies to.</param>
+    /// <param name="comparison">The comparison that must hold.</param>
+    /// <param name="limit">The limit value.</param>
+    /// <param name="atLeast">The smallest sample size to consider.</param>
     public static int? Of(Statistic statistic, Comparison comparison, double limit, int atLeast = 1)
     {
         ArgumentNullException.ThrowIfNull(statistic);
         var isBelow = comparison is Comparison.Less or Comparison.LessOrEqual;
-        var right = isBelow ? Math.Min(limit, 0) - 1 - Math.Abs(limit) : Math.Max(limit, 0) + 1 + Math.Abs(limit);
+        var passing = isBelow ? Math.Min(limit, 0) - 1 - Math.Abs(limit) : Math.Max(limit, 0) + 1 + Math.Abs(limit);
         var (enough, tooFew) = (atLeast, atLeast - 1);
         while (!Passes(enough))
         {
@@ -40,7 +45,7 @@ public static class PathsNeeded
         bool Passes(int paths)
         {
             var values = new double[paths];
-            Array.Fill(values, right);
+            Array.Fill(values, passing);
             return ThresholdVerdict.Of("", statistic.Of(new Sample(values)), comparison, limit).Verdict == Verdict.Pass;
         }
     }

@@ -1,6 +1,6 @@
 namespace ScenarioGrid.Measures;
 
-/// <summary>What money that comes later is worth now.</summary>
+/// <summary>The discounted present value of future cash flows.</summary>
 /// <remarks>
 /// <code>
 /// value = sum over t of flow_t / (1 + rate)^t, the first flow at the end of the first year
@@ -8,9 +8,9 @@ namespace ScenarioGrid.Measures;
 /// </remarks>
 public static class PresentValue
 {
-    /// <summary>Value of yearly flows.</summary>
-    /// <param name="rate">Interest a year, as a share.</param>
-    /// <param name="flows">One flow a year, at its end.</param>
+    /// <summary>Computes the present value of annual cash flows.</summary>
+    /// <param name="rate">The annual discount rate, as a fraction.</param>
+    /// <param name="flows">The cash flows, one at the end of each year.</param>
     public static double Of(double rate, params IEnumerable<double> flows) =>
         flows.Reverse().Aggregate(0.0, (later, flow) => (flow + later) / (1 + rate));
 }

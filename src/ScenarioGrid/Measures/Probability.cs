@@ -4,8 +4,8 @@ namespace ScenarioGrid.Measures;
 
 /// <summary>Share of the paths on which the measure is above 0, with its Clopper-Pearson interval.</summary>
 /// <remarks>
-/// The standard error is half the interval over the normal quantile, so that an event no path has met (0 of n) still
-/// counts as uncertain when cells are compared.
+/// The standard error is the interval's half-width divided by the normal quantile. An event that was never observed (0
+/// of n) therefore still counts as uncertain when cells are compared.
 /// </remarks>
 [Statistic("prob")]
 public sealed class Probability() : Statistic("prob"), ILedStatistic
@@ -18,7 +18,7 @@ public sealed class Probability() : Statistic("prob"), ILedStatistic
 
     internal override Func<double, double> Influence(Sample sample) => value => value > 0 ? 1 : 0;
 
-    Estimate ILedStatistic.Of(Sample sample, LedPaths led) => led.Odds(value => value > 0);
+    Estimate ILedStatistic.Of(Sample sample, LedPaths weighted) => weighted.Odds(value => value > 0);
 
     protected override Estimate Compute(Sample sample)
     {

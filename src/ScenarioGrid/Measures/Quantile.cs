@@ -9,10 +9,12 @@ namespace ScenarioGrid.Measures;
 /// <para>
 /// The interval is distribution-free: order statistics X(l), X(u) with l the largest rank with P(B &lt; l) at most
 /// 2.5 % and u the smallest with P(B &lt; u) at least 97.5 %, B binomial(n, q), computed exactly (David and
-/// Nagaraja, "Order Statistics", 7.1). Where the paths are too few for such a rank, that side is infinite: p99.9 of
-/// 1,000 paths has no upper bound, and a threshold on it is undecided rather than passed by luck.
+/// Nagaraja, "Order Statistics", 7.1). If there are too few paths for such a rank, that bound is infinite. For example,
+/// p99.9 of 1,000 paths has no upper bound, so a limit on it is undecided and cannot pass by chance.
 /// </para>
-/// <para>The standard error is the width over twice the normal quantile: what comparisons between cells need.</para>
+/// <para>
+/// The standard error, which is used to compare cells, is the interval's half-width divided by the normal quantile.
+/// </para>
 /// </remarks>
 [Statistic("p{percent}", "p1", "p5", "p25", "p50", "p75", "p90", "p95", "p99", "p99.9")]
 public sealed class Quantile(string name, decimal percent) : Statistic(name), ILedStatistic
@@ -47,7 +49,7 @@ public sealed class Quantile(string name, decimal percent) : Statistic(name), IL
         return value => value > quantile ? 1 : 0;
     }
 
-    Estimate ILedStatistic.Of(Sample sample, LedPaths led) => led.Exceeded((double)(1 - percent / 100));
+    Estimate ILedStatistic.Of(Sample sample, LedPaths weighted) => weighted.Exceeded((double)(1 - percent / 100));
 
     protected override Estimate Compute(Sample sample)
     {
@@ -60,15 +62,17 @@ public sealed class Quantile(string name, decimal percent) : Statistic(name), IL
         return new Estimate(sample.Quantile(_share), lower, upper, error, n).Within(sample);
     }
 
-    /// <summary>The smallest rank r from 1 to n + 1 with P(B &lt;= r - 1) above the level (or at it, if not
-    /// strict).</summary>
+    /// <summary>
+    /// Returns the smallest rank r from 1 to n + 1 for which P(B &lt;= r - 1) exceeds the level. If not strict,
+    /// equality also counts.
+    /// </summary>
     private int FirstRank(int n, double level, bool strict)
     {
         var (low, high) = (1, n + 1);
         while (low < high)
         {
             var middle = low + (high - low) / 2;
-            // B = n means every path lies below the quantile: rank n + 1 stands for a value beyond all paths.
+            // B = n means that every path is below the quantile. Rank n + 1 represents a value above all paths.
             var below = middle > n ? 1 : BinomialTail.AtMost(n, middle - 1, _share);
             var reached = strict ? below > level : below >= level;
             (low, high) = reached ? (low, middle) : (middle + 1, high);

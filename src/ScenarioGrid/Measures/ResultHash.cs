@@ -2,9 +2,7 @@ using System.Security.Cryptography;
 
 namespace ScenarioGrid.Measures;
 
-/// <summary>
-/// SHA-256 over the canonical bytes of results added in cell order: one hash for a whole campaign.
-/// </summary>
+/// <summary>The incremental hash of a campaign's results: SHA-256 over their canonical bytes, in cell order.</summary>
 public sealed class ResultHash : IDisposable
 {
     private readonly IncrementalHash _hash = IncrementalHash.CreateHash(HashAlgorithmName.SHA256);
@@ -12,7 +10,7 @@ public sealed class ResultHash : IDisposable
     /// <summary>Adds the result of the next cell.</summary>
     public void Add(CellResult result) => _hash.AppendData(result.CanonicalBytes());
 
-    /// <summary>The hash of what was added so far, in lower-case hexadecimal.</summary>
+    /// <summary>Returns the hash of the results added so far, in lower-case hexadecimal.</summary>
     public override string ToString() => Convert.ToHexStringLower(_hash.GetCurrentHash());
 
     public void Dispose() => _hash.Dispose();

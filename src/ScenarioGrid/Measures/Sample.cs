@@ -1,18 +1,18 @@
 namespace ScenarioGrid.Measures;
 
-/// <summary>The values of one measure over all paths of a cell: sorted once, summed once in path order.</summary>
+/// <summary>The values of one measure on all paths of a cell, with their sorted order and central moments.</summary>
 /// <remarks>
-/// Sums are compensated (Neumaier 1974) and run over the paths in their order, so that equal paths give equal bits
-/// however they were split into blocks. Infinite values are allowed (a debt that is never repaid). Not-a-number
-/// says that what is measured did not happen on the path, which is left out.
+/// Sums are compensated (Neumaier 1974) and taken in path order, so the results do not depend on the block size.
+/// Infinite values are allowed, for example the repayment time of a debt that is never repaid. NaN means that the
+/// measured event did not occur on the path, and such paths are excluded.
 /// </remarks>
 public sealed class Sample
 {
     private readonly double[] _sorted;
 
     /// <param name="values">One value per path, in path order; at least one.</param>
-    /// <param name="lowest">What no value of the measure can be below.</param>
-    /// <param name="highest">What no value of the measure can be above.</param>
+    /// <param name="lowest">The lower bound of the measure.</param>
+    /// <param name="highest">The upper bound of the measure.</param>
     /// <exception cref="ArgumentException">There are no paths.</exception>
     public Sample(
         ReadOnlySpan<double> values, double lowest = double.NegativeInfinity, double highest = double.PositiveInfinity)
@@ -23,32 +23,34 @@ public sealed class Sample
         }
 
         (Lowest, Highest) = (lowest, highest);
-        var known = new double[values.Length];
+        var valid = new double[values.Length];
         var count = 0;
         foreach (var value in values)
         {
             if (!double.IsNaN(value))
             {
-                // Adding 0 turns -0 into 0: sorting must not be able to choose between them.
-                known[count++] = value + 0.0;
+                // Adding 0 converts -0 to 0, so that the result cannot depend on how the sort orders the two.
+                valid[count++] = value + 0.0;
             }
         }
 
-        _sorted = count == known.Length ? known : known[..count];
+        _sorted = count == valid.Length ? valid : valid[..count];
         (Mean, SquaredDeviations, FourthPowers) = Powers(_sorted);
         Array.Sort(_sorted);
     }
 
-    /// <summary>The same with weights, where the paths were led to a rare event: these make the statistics.</summary>
+    /// <summary>
+    /// The weighted values from importance splitting, or null. If present, statistics are computed from them.
+    /// </summary>
     public LedPaths? Led { get; init; }
 
-    /// <summary>What no value of the measure can be below; -infinity where nothing is known.</summary>
+    /// <summary>Lower bound of the measure, or -infinity if it has none.</summary>
     public double Lowest { get; }
 
-    /// <summary>What no value of the measure can be above; +infinity where nothing is known.</summary>
+    /// <summary>Upper bound of the measure, or +infinity if it has none.</summary>
     public double Highest { get; }
 
-    /// <summary>Number of paths that have a value; 0 where nothing happened on any.</summary>
+    /// <summary>Number of paths that have a value. It is 0 if the measured event never occurred.</summary>
     public int Paths => _sorted.Length;
 
     /// <summary>The values in ascending order.</summary>
@@ -63,28 +65,34 @@ public sealed class Sample
     /// <summary>True when no value is infinite.</summary>
     public bool IsFinite => double.IsFinite(Least) && double.IsFinite(Greatest);
 
-    /// <summary>Arithmetic mean; infinite with infinite values of one sign, not-a-number with both.</summary>
+    /// <summary>
+    /// Arithmetic mean. It is infinite if there are infinite values of one sign, and NaN if both signs occur.
+    /// </summary>
     public double Mean { get; }
 
-    /// <summary>Sum of squared deviations from the mean; not-a-number unless <see cref="IsFinite"/>.</summary>
+    /// <summary>Sum of squared deviations from the mean, or NaN unless <see cref="IsFinite"/>.</summary>
     public double SquaredDeviations { get; }
 
-    /// <summary>Sum of fourth powers of deviations from the mean; not-a-number unless <see cref="IsFinite"/>.</summary>
+    /// <summary>Sum of fourth powers of deviations from the mean, or NaN unless <see cref="IsFinite"/>.</summary>
     public double FourthPowers { get; }
 
     /// <summary>Mean squared deviation from the mean.</summary>
     public double Variance => SquaredDeviations / Paths;
 
-    /// <summary>Mean fourth power of deviations from the mean over the squared variance, less 3; 0 for a normal, NaN
-    /// where all values are equal.</summary>
+    /// <summary>Excess kurtosis. It is 0 for a normal distribution and NaN if all values are equal.</summary>
     public double ExcessKurtosis => FourthPowers / Paths / (Variance * Variance) - 3;
 
-    /// <summary>Empirical quantile: the smallest value with at least the share q of the paths at or below it.</summary>
+    /// <summary>
+    /// Returns the empirical quantile, which is the smallest value with at least the share q of the paths at or below
+    /// it.
+    /// </summary>
     /// <param name="q">Share of the paths, in (0, 1).</param>
     public double Quantile(double q) => _sorted[Rank(q, Paths) - 1];
 
-    /// <summary>ceil(n q), from 1 to n; a product that misses a whole number by rounding only counts as
-    /// whole.</summary>
+    /// <summary>
+    /// Returns ceil(n q), clamped to the range 1 to n. A product within rounding error of an integer is treated as that
+    /// integer.
+    /// </summary>
     internal static long Rank(double q, long n)
     {
         var product = q * n;
@@ -93,7 +101,7 @@ public sealed class Sample
         return (long)Math.Clamp(rank, 1, n);
     }
 
-    private static (double Mean, double Squares, double Fourths) Powers(ReadOnlySpan<double> values)
+    private static CentralSums Powers(ReadOnlySpan<double> values)
     {
         var sum = new CompensatedSum();
         foreach (var value in values)
@@ -111,22 +119,24 @@ public sealed class Sample
             fourths.Add(square * square);
         }
 
-        return (mean, squares.Value, fourths.Value);
+        return new CentralSums(mean, squares.Value, fourths.Value);
     }
+
+    private readonly record struct CentralSums(double Mean, double Squares, double Fourths);
 }
 
-/// <summary>A running sum that carries its rounding error along (Neumaier 1974).</summary>
+/// <summary>A running sum that compensates for rounding error (Neumaier 1974).</summary>
 internal struct CompensatedSum
 {
-    private double _sum, _lost;
+    private double _sum, _compensation;
 
-    /// <summary>The sum so far; infinite or not-a-number as the plain sum would be.</summary>
-    public readonly double Value => double.IsFinite(_sum) ? _sum + _lost : _sum;
+    /// <summary>The current sum. It is infinite or NaN whenever the uncompensated sum is.</summary>
+    public readonly double Value => double.IsFinite(_sum) ? _sum + _compensation : _sum;
 
     public void Add(double value)
     {
         var next = _sum + value;
-        _lost += Math.Abs(_sum) >= Math.Abs(value) ? _sum - next + value : value - next + _sum;
+        _compensation += Math.Abs(_sum) >= Math.Abs(value) ? _sum - next + value : value - next + _sum;
         _sum = next;
     }
 }

@@ -1,47 +1,49 @@
 namespace ScenarioGrid.Measures;
 
-/// <summary>How the noise of an estimate spreads over groups of paths: enough to compare cells that met the same shocks
-/// as pairs, without keeping their paths.</summary>
+/// <summary>
+/// The residuals of an estimate over batches of paths. They allow a paired comparison of cells that use common random
+/// numbers, without storing per-path values.
+/// </summary>
 /// <remarks>
 /// <para>
-/// Path p of every cell has the same random numbers, so much of the noise of two estimates is the same and cancels in
-/// their difference. Paths p, p + 32, p + 64, ... are group p of 32. With h(x) the influence of a path on the statistic
-/// (<see cref="Statistic.Influence"/>), H_g its mean in group g and H the mean of these:
+/// Path p uses the same random numbers in every cell, so much of the sampling error of two estimates cancels in their
+/// difference. There are 32 batches, and batch g contains paths g, g + 32, g + 64 and so on. Let h(x) be the influence
+/// function of the statistic (<see cref="Statistic.Influence"/>), H_g its mean in batch g, and H the mean of all H_g:
 /// </para>
 /// <code>
-/// noise_g     = s.e. (H_g - H) / sqrt(sum over g of (H_g - H)^2)
-/// r           = correlation of noise(a) and noise(b) over the groups
+/// residual_g  = s.e. (H_g - H) / sqrt(sum over g of (H_g - H)^2)
+/// r           = correlation of residual(a) and residual(b) over the batches
 /// s.e.(a - b) = sqrt(s.e.(a)^2 + s.e.(b)^2 - 2 r s.e.(a) s.e.(b))
 /// </code>
 /// <para>
-/// The groups tell the correlation only, to within (1 - r^2) / sqrt(31); the scale comes from the whole sample. Cells
-/// that share nothing keep the error of independent ones, and equal cells differ by nothing.
+/// The batches estimate only the correlation, with a standard error of (1 - r^2) / sqrt(31). The scale comes from the
+/// whole sample. Uncorrelated cells get the standard error of independent estimates, and identical cells get 0.
 /// </para>
 /// </remarks>
 public static class SharedNoise
 {
-    /// <summary>Groups of paths.</summary>
+    /// <summary>Number of batches.</summary>
     public const int Groups = 32;
 
-    /// <summary>Standard errors that noise explains.</summary>
+    /// <summary>Number of standard errors within which a difference is not significant.</summary>
     public const double ErrorsOfNoise = 2;
 
-    /// <summary>Paths below which the groups tell nothing.</summary>
+    /// <summary>Minimum number of paths for which residuals are computed.</summary>
     private const int PathsLeast = 8;
 
-    /// <summary>The noise of an estimate by group; all 0 where nothing is known of it.</summary>
-    /// <param name="statistic">What was estimated.</param>
-    /// <param name="sample">From what.</param>
-    /// <param name="values">The same in path order.</param>
+    /// <summary>Computes the residual of each batch. All residuals are 0 if they cannot be estimated.</summary>
+    /// <param name="statistic">The estimated statistic.</param>
+    /// <param name="sample">The sample behind the estimate.</param>
+    /// <param name="values">The sample's values, in path order.</param>
     /// <param name="error">Standard error of the estimate.</param>
     public static float[] Of(Statistic statistic, Sample sample, ReadOnlySpan<double> values, double error)
     {
         ArgumentNullException.ThrowIfNull(statistic);
         ArgumentNullException.ThrowIfNull(sample);
-        var noise = new float[Groups];
+        var residuals = new float[Groups];
         if (!(error > 0) || !double.IsFinite(error) || sample.Paths < PathsLeast || sample.Led is not null)
         {
-            return noise;
+            return residuals;
         }
 
         var influence = statistic.Influence(sample);
@@ -74,40 +76,40 @@ public static class SharedNoise
 
         for (var g = 0; g < Groups && squares > 0 && double.IsFinite(squares); g++)
         {
-            noise[g] = (float)(error * means[g] / Math.Sqrt(squares));
+            residuals[g] = (float)(error * means[g] / Math.Sqrt(squares));
         }
 
-        return noise;
+        return residuals;
     }
 
-    /// <summary>The difference a - b, with an interval of two standard errors either way.</summary>
-    public static Estimate Difference(in Estimate a, float[]? noiseOfA, in Estimate b, float[]? noiseOfB)
+    /// <summary>Estimates the difference a - b, with an interval of two standard errors on each side.</summary>
+    public static Estimate Difference(in Estimate a, float[]? residualsA, in Estimate b, float[]? residualsB)
     {
-        // Two equal infinities do not differ; their subtraction would say not-a-number.
+        // Equal infinities count as a difference of 0, although subtracting them gives NaN.
         var value = a.Value == b.Value ? 0 : a.Value - b.Value;
-        var error = ErrorOfDifference(a, noiseOfA, b, noiseOfB);
+        var error = ErrorOfDifference(a, residualsA, b, residualsB);
         return new Estimate(
             value, value - ErrorsOfNoise * error, value + ErrorsOfNoise * error, error, Math.Min(a.Paths, b.Paths));
     }
 
-    /// <summary>Standard error of the difference of two estimates.</summary>
-    public static double ErrorOfDifference(in Estimate a, float[]? noiseOfA, in Estimate b, float[]? noiseOfB)
+    /// <summary>Returns the standard error of the difference of two estimates.</summary>
+    public static double ErrorOfDifference(in Estimate a, float[]? residualsA, in Estimate b, float[]? residualsB)
     {
-        var (ofA, ofB) = (a.StandardError, b.StandardError);
-        if (double.IsInfinity(ofA) || double.IsInfinity(ofB))
+        var (errorA, errorB) = (a.StandardError, b.StandardError);
+        if (double.IsInfinity(errorA) || double.IsInfinity(errorB))
         {
             return double.PositiveInfinity;
         }
 
-        var (both, squaresOfA, squaresOfB) = (0.0, 0.0, 0.0);
-        for (var g = 0; g < Groups && noiseOfA is not null && noiseOfB is not null; g++)
+        var (crossProducts, squaresA, squaresB) = (0.0, 0.0, 0.0);
+        for (var g = 0; g < Groups && residualsA is not null && residualsB is not null; g++)
         {
-            both += (double)noiseOfA[g] * noiseOfB[g];
-            squaresOfA += (double)noiseOfA[g] * noiseOfA[g];
-            squaresOfB += (double)noiseOfB[g] * noiseOfB[g];
+            crossProducts += (double)residualsA[g] * residualsB[g];
+            squaresA += (double)residualsA[g] * residualsA[g];
+            squaresB += (double)residualsB[g] * residualsB[g];
         }
 
-        var correlation = both == 0 ? 0 : Math.Clamp(both / Math.Sqrt(squaresOfA * squaresOfB), -1, 1);
-        return Math.Sqrt((ofA - ofB) * (ofA - ofB) + 2 * (1 - correlation) * ofA * ofB);
+        var correlation = crossProducts == 0 ? 0 : Math.Clamp(crossProducts / Math.Sqrt(squaresA * squaresB), -1, 1);
+        return Math.Sqrt((errorA - errorB) * (errorA - errorB) + 2 * (1 - correlation) * errorA * errorB);
     }
 }

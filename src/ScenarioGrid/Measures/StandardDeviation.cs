@@ -3,7 +3,7 @@ namespace ScenarioGrid.Measures;
 /// <summary>Sample standard deviation with its asymptotic interval.</summary>
 /// <remarks>
 /// Var(s^2) = (m4 - s^4 (n - 3) / (n - 1)) / n, and s.e.(s) = sqrt(Var(s^2)) / (2 s) by the delta method (Cramer,
-/// "Mathematical Methods of Statistics", 27.4 and 28.3). Needs no normal distribution, but a finite fourth moment.
+/// "Mathematical Methods of Statistics", 27.4 and 28.3). This requires a finite fourth moment but not normality.
 /// </remarks>
 [Statistic("sd")]
 public sealed class StandardDeviation() : Statistic("sd")

@@ -1,49 +1,66 @@
 namespace ScenarioGrid.Measures;
 
-/// <summary>Turns the values of one measure over all paths of a cell into one number with a confidence
-/// interval.</summary>
-/// <remarks>One file is one statistic (or one family with a number in its name); <see cref="Statistics"/> finds
-/// it.</remarks>
+/// <summary>
+/// An estimator that reduces the per-path values of a measure to one number with a confidence interval.
+/// </summary>
+/// <remarks>
+/// Each subclass is one statistic, or one family with a percentage in its name. <see cref="Statistics"/> discovers the
+/// subclasses.
+/// </remarks>
 public abstract class Statistic(string name)
 {
-    /// <summary>Name as a campaign writes it after the measure: <c>mean</c>, <c>p99.9</c>, <c>es95</c>.</summary>
+    /// <summary>
+    /// Name that follows the measure in a campaign file, such as <c>mean</c>, <c>p99.9</c> or <c>es95</c>.
+    /// </summary>
     public string Name { get; } = name;
 
-    /// <summary>What the number is, in one sentence.</summary>
+    /// <summary>One-sentence definition of the statistic.</summary>
     public abstract string Definition { get; }
 
-    /// <summary>What people call it, around the words for a measure: "bad debt in the worst 1 % of cases".</summary>
+    /// <summary>Returns the display label of this statistic for the given measure label.</summary>
     public abstract string Words(string measure);
 
-    /// <summary>The statistic of a sample, in the unit of the measure.</summary>
+    /// <summary>Estimates the statistic from a sample, in the unit of the measure.</summary>
     public Estimate Of(Sample sample)
     {
         ArgumentNullException.ThrowIfNull(sample);
-        return sample.Paths == 0 ? Estimate.NoData
-            : sample.Led is { } led ? ((ILedStatistic)this).Of(sample, led).Within(sample) : Compute(sample);
+        if (sample.Paths == 0)
+        {
+            return Estimate.NoData;
+        }
+
+        return sample.Led is { } weighted ? ((ILedStatistic)this).Of(sample, weighted).Within(sample) : Compute(sample);
     }
 
-    /// <summary>True where the interval bounds what no path has met yet: for others, what never happened has no
-    /// spread.</summary>
+    /// <summary>
+    /// True if the confidence interval allows for events that were not observed on any path. For other statistics, an
+    /// unobserved event gives an interval of zero width.
+    /// </summary>
     public virtual bool BoundsTheUnseen => false;
 
-    /// <summary>How far a path of a value pulls the statistic of a sample, up to a constant and a factor; 0 for all
-    /// where the statistic has no noise.</summary>
+    /// <summary>
+    /// Returns the influence function of the statistic, up to an offset and a scale factor. It is 0 for statistics
+    /// without sampling error.
+    /// </summary>
     internal virtual Func<double, double> Influence(Sample sample) => _ => 0;
 
-    /// <summary>The statistic of a sample of at least one path.</summary>
+    /// <summary>Computes the statistic of an unweighted sample with at least one path.</summary>
     protected abstract Estimate Compute(Sample sample);
 }
 
-/// <summary>A statistic that can be told of paths that were led to a rare event.</summary>
+/// <summary>A statistic that can be estimated from the weighted paths of importance splitting.</summary>
 internal interface ILedStatistic
 {
-    /// <summary>The statistic of a sample of at least one path.</summary>
-    Estimate Of(Sample sample, LedPaths led);
+    /// <summary>Estimates the statistic from a weighted sample with at least one path.</summary>
+    Estimate Of(Sample sample, LedPaths weighted);
 }
 
-/// <summary>Registers a statistic under its name, or a family under a pattern such as <c>p{percent}</c>.</summary>
-/// <param name="name">The name; a family ends in <c>{percent}</c> and its class takes (name, percent).</param>
+/// <summary>
+/// An attribute that registers a statistic under its name, or a family under a pattern such as <c>p{percent}</c>.
+/// </summary>
+/// <param name="name">
+/// The name. A family's name ends in <c>{percent}</c>, and its constructor takes the name and the percentage.
+/// </param>
 /// <param name="examples">Names that help texts and suggestions list for a family.</param>
 [AttributeUsage(AttributeTargets.Class)]
 public sealed class StatisticAttribute(string name, params string[] examples) : Attribute

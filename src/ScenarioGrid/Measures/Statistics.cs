@@ -8,16 +8,16 @@ public static class Statistics
 {
     private const string Placeholder = "{percent}";
 
-    private static readonly (string Name, Type Type, IReadOnlyList<string> Examples)[] Known =
+    private static readonly Registration[] Known =
     [
         .. from type in typeof(Statistic).Assembly.GetTypes()
            let attribute = type.GetCustomAttribute<StatisticAttribute>()
            where attribute is not null
            orderby attribute.Name
-           select (attribute.Name, type, attribute.Examples),
+           select new Registration(attribute.Name, type, attribute.Examples),
     ];
 
-    /// <summary>Every single statistic, and of each family the members by tenths of a percent.</summary>
+    /// <summary>The statistics that a label can refer to. Families are enumerated in steps of 0.1 %.</summary>
     private static readonly Lazy<IReadOnlyList<Statistic>> Tellable = new(() =>
     [
         .. Known.SelectMany(k => k.Examples.Count == 0 ? [k.Name] : Enumerable.Range(1, 999).Select(tenths =>
@@ -25,11 +25,13 @@ public static class Statistics
                 StringComparison.Ordinal))).Select(n => Find(n)!),
     ]);
 
-    /// <summary>Names to list and to suggest from: every single statistic, and common members of each family.</summary>
+    /// <summary>
+    /// Names for help texts and suggestions: every single statistic and the common members of each family.
+    /// </summary>
     public static IReadOnlyList<string> Names { get; } =
         [.. Known.SelectMany(k => k.Examples.Count > 0 ? k.Examples : [k.Name]).Order(StringComparer.Ordinal)];
 
-    /// <summary>The statistic of that name, or null when there is none.</summary>
+    /// <summary>Returns the statistic with this name, or null if there is none.</summary>
     public static Statistic? Find(string name)
     {
         foreach (var (pattern, type, _) in Known)
@@ -51,25 +53,28 @@ public static class Statistics
         return null;
     }
 
-    /// <summary>The statistic that a plain name tells of, and the words for the measure in it; null when there is
-    /// none.</summary>
-    public static (Statistic Statistic, string Measure)? Told(string words)
+    /// <summary>
+    /// Splits a display label into its statistic and the label of its measure. Returns null if no statistic matches.
+    /// </summary>
+    public static (Statistic Statistic, string Measure)? Told(string label)
     {
         foreach (var statistic in Tellable.Value)
         {
-            var around = statistic.Words("\n").Split('\n');
-            if (words.Length > around[0].Length + around[1].Length
-                && words.StartsWith(around[0], StringComparison.OrdinalIgnoreCase)
-                && words.EndsWith(around[1], StringComparison.OrdinalIgnoreCase))
+            var affixes = statistic.Words("\n").Split('\n');
+            if (label.Length > affixes[0].Length + affixes[1].Length
+                && label.StartsWith(affixes[0], StringComparison.OrdinalIgnoreCase)
+                && label.EndsWith(affixes[1], StringComparison.OrdinalIgnoreCase))
             {
-                return (statistic, words[around[0].Length..^around[1].Length]);
+                return (statistic, label[affixes[0].Length..^affixes[1].Length]);
             }
         }
 
         return null;
     }
 
-    /// <summary>A percentage between 0 and 100 in its one spelling: 5, 99.9, 0.1; not 05, 99.90 or 1e1.</summary>
+    /// <summary>
+    /// Parses a percentage between 0 and 100 in canonical form. Accepts 5, 99.9 and 0.1, but not 05, 99.90 or 1e1.
+    /// </summary>
     private static decimal? Percent(string text) =>
         text.Length <= 12
         && decimal.TryParse(text, NumberStyles.AllowDecimalPoint, CultureInfo.InvariantCulture, out var percent)
@@ -77,4 +82,6 @@ public static class Statistics
         && (percent / 1.0000000000000000000000000000m).ToString(CultureInfo.InvariantCulture) == text
             ? percent
             : null;
+
+    private sealed record Registration(string Name, Type Type, IReadOnlyList<string> Examples);
 }

@@ -1,19 +1,19 @@
 namespace ScenarioGrid.Measures;
 
-/// <summary>Whether a threshold holds.</summary>
+/// <summary>The outcome of testing a limit.</summary>
 public enum Verdict
 {
-    /// <summary>The whole confidence interval is on the right side.</summary>
+    /// <summary>The whole confidence interval satisfies the limit.</summary>
     Pass,
 
-    /// <summary>The whole confidence interval is on the wrong side.</summary>
+    /// <summary>The whole confidence interval violates the limit.</summary>
     Fail,
 
-    /// <summary>The interval contains the limit, so more paths are needed; or there is no data.</summary>
+    /// <summary>The confidence interval contains the limit, so more paths are needed, or there is no data.</summary>
     Undecided,
 }
 
-/// <summary>How a threshold compares.</summary>
+/// <summary>The comparison operator of a limit.</summary>
 public enum Comparison
 {
     Less,
@@ -22,33 +22,44 @@ public enum Comparison
     GreaterOrEqual,
 }
 
-/// <summary>Outcome of one threshold in one cell.</summary>
-/// <param name="Text">The threshold as written, such as <c>vaults.badDebt.p99 &lt; 2.5M USD</c>.</param>
-/// <param name="Verdict">Pass only when the confidence bound passes.</param>
-/// <param name="BoundMiss">By how much the bound misses the limit, over the limit's size; 0 on a pass, maybe
-/// infinite.</param>
-/// <param name="Margin">How far the estimate itself is on the right side, over the limit's size; below 0 it misses, and
-/// without data nothing does.</param>
+/// <summary>The outcome of one limit in one cell.</summary>
+/// <param name="Text">The limit as written, such as <c>vaults.badDebt.p99 &lt; 2.5M USD</c>.</param>
+/// <param name="Verdict">The verdict. A limit passes only if the unfavourable confidence bound satisfies it.</param>
+/// <param name="BoundMiss">
+/// The violation by the unfavourable confidence bound, relative to the limit's magnitude. It is 0 on a pass and can be
+/// infinite.
+/// </param>
+/// <param name="Margin">
+/// The headroom of the point estimate, relative to the limit's magnitude. It is negative for a violation and +infinity
+/// if there is no data.
+/// </param>
 public sealed record ThresholdVerdict(string Text, Verdict Verdict, double BoundMiss, double Margin)
 {
-    /// <summary>False where what it judges happened on no path.</summary>
+    /// <summary>False if the measured event did not occur on any path.</summary>
     public bool HasData => !double.IsPositiveInfinity(Margin);
 
-    /// <summary>By how much the estimate misses the limit, over the limit's size; 0 where it does not.</summary>
+    /// <summary>
+    /// The violation by the point estimate, relative to the limit's magnitude, or 0 if there is none.
+    /// </summary>
     public double ValueMiss => Math.Max(0, -Margin);
 
     /// <summary>Compares an estimate with a limit.</summary>
-    /// <param name="text">The threshold as written.</param>
+    /// <param name="text">The limit as written.</param>
     /// <param name="estimate">The estimate with its interval.</param>
-    /// <param name="comparison">Which side is right.</param>
-    /// <param name="limit">The limit, in the unit of the estimate; a limit of 0 has size 1.</param>
+    /// <param name="comparison">The comparison that must hold.</param>
+    /// <param name="limit">
+    /// The limit value, in the unit of the estimate. A limit of 0 is given a magnitude of 1.
+    /// </param>
     public static ThresholdVerdict Of(string text, Estimate estimate, Comparison comparison, double limit)
     {
         var below = comparison is Comparison.Less or Comparison.LessOrEqual;
         var (good, bad) = below ? (estimate.Low, estimate.High) : (estimate.High, estimate.Low);
-        var verdict = Holds(bad, comparison, limit) ? Verdict.Pass
-            : Holds(good, comparison, limit) ? Verdict.Undecided
-            : Verdict.Fail;
+        var verdict = Verdict.Pass;
+        if (!Holds(bad, comparison, limit))
+        {
+            verdict = Holds(good, comparison, limit) ? Verdict.Undecided : Verdict.Fail;
+        }
+
         return new ThresholdVerdict(text, verdict, Math.Max(0, -Margin(bad)),
             estimate.HasData ? Margin(estimate.Value) : double.PositiveInfinity);
 

@@ -3,39 +3,45 @@ using ScenarioGrid.Measures;
 
 namespace ScenarioGrid.Scenarios;
 
-/// <summary>Runs cells one after another on instances that may be taken away and handed back between windows.</summary>
+/// <summary>The simulation loop, which runs a queue of cells in short time slices.</summary>
 /// <remarks>
-/// The one loop that computes: bare, embedded and on a cluster. A window is a bounded amount of work, so a caller can
-/// answer queries and cancellation between windows; where the windows fall changes no bit.
+/// Direct, embedded and cluster runs all use this loop. A time slice is a bounded amount of work, so between slices the
+/// caller can answer queries, react to cancellation and return the instances to their owners. The slice boundaries have
+/// no effect on the results.
 /// </remarks>
 public sealed class CellRunner
 {
-    /// <summary>Path-ticks of a window by default: some 50 ms of work, whatever the number of instances.</summary>
+    /// <summary>
+    /// Returns the default size of a time slice in path-ticks. It takes about 50 ms, regardless of the number of
+    /// instances.
+    /// </summary>
     public static long WindowOf(ScenarioPlan plan) => 4_194_304 / Math.Max(1, plan.Campaign.Instances.Count);
 
-    /// <summary>Time after which a window ends although it is not full: without vector instructions the same work takes
-    /// twenty times as long.</summary>
+    /// <summary>
+    /// Maximum duration of a time slice. It is needed because the same work takes twenty times as long without vector
+    /// instructions.
+    /// </summary>
     private static readonly TimeSpan WindowTime = TimeSpan.FromSeconds(0.5);
 
     private readonly ScenarioPlan _plan;
-    private readonly IPathValues? _kept;
+    private readonly IPathValues? _pathCache;
     private readonly Instance[] _instances;
     private readonly Queue<long> _cells;
     private readonly double[][] _values;
     private readonly List<CellResult> _results = [];
-    private CellWorlds? _worlds;
+    private CellWorlds? _cases;
     private ScenarioBlock? _block;
     private int _blockIndex;
 
-    /// <summary>A runner for these cells.</summary>
-    /// <param name="plan">The campaign.</param>
-    /// <param name="instances">One per instance of the campaign, in tick order.</param>
-    /// <param name="cells">Their numbers.</param>
-    /// <param name="kept">Keeps what each path comes to, or null.</param>
+    /// <summary>Creates a runner for the given cells.</summary>
+    /// <param name="plan">The campaign's plan.</param>
+    /// <param name="instances">The instances of the campaign, in tick order.</param>
+    /// <param name="cells">The numbers of the cells to run.</param>
+    /// <param name="kept">The cache of per-path values, or null for no caching.</param>
     public CellRunner(ScenarioPlan plan, Instance[] instances, IEnumerable<long> cells, IPathValues? kept = null)
     {
-        // What a path came to says nothing without its weight.
-        (_plan, _kept) = (plan, plan.Campaign.Rare is null ? kept : null);
+        // The cache does not store weights, so it cannot be used with importance splitting.
+        (_plan, _pathCache) = (plan, plan.Campaign.Rare is null ? kept : null);
         _instances = instances;
         _cells = new Queue<long>(cells);
         _values = [.. Enumerable.Range(0, plan.Campaign.Measures.Count + (plan.Campaign.Rare is null ? 0 : 1))
@@ -48,19 +54,19 @@ public sealed class CellRunner
     /// <summary>True when every cell has a result.</summary>
     public bool IsDone => Cell < 0 && _cells.Count == 0;
 
-    /// <summary>The block being run.</summary>
+    /// <summary>Index of the current block.</summary>
     public int BlockIndex => _blockIndex;
 
-    /// <summary>Ticks made of the block being run.</summary>
+    /// <summary>Number of ticks completed in the current block.</summary>
     public int TicksDone => _block?.TicksDone ?? 0;
 
-    /// <summary>Path-ticks made since the runner was made.</summary>
+    /// <summary>Total number of path-ticks that this runner has simulated.</summary>
     public long PathTicks { get; private set; }
 
-    /// <summary>True when these are the instances the runner was made with.</summary>
+    /// <summary>Returns true if the runner was created with these instances.</summary>
     public bool Runs(Instance[] instances) => _instances.AsSpan().SequenceEqual(instances);
 
-    /// <summary>Results since the last call.</summary>
+    /// <summary>Returns the results completed since the last call.</summary>
     public IReadOnlyList<CellResult> TakeResults()
     {
         CellResult[] taken = [.. _results];
@@ -68,18 +74,18 @@ public sealed class CellRunner
         return taken;
     }
 
-    /// <summary>Works for one window.</summary>
+    /// <summary>Runs one time slice.</summary>
     public void AdvanceWindow(TimeProvider time)
     {
-        const int Parts = 16;
+        const int Chunks = 16;
         var begin = time.GetTimestamp();
-        for (var part = 0; part < Parts && time.GetElapsedTime(begin) < WindowTime; part++)
+        for (var chunk = 0; chunk < Chunks && time.GetElapsedTime(begin) < WindowTime; chunk++)
         {
-            Advance(WindowOf(_plan) / Parts);
+            Advance(WindowOf(_plan) / Chunks);
         }
     }
 
-    /// <summary>Makes about so many path-ticks, over as many blocks and cells as they take.</summary>
+    /// <summary>Simulates approximately this many path-ticks, continuing across blocks and cells.</summary>
     public void Advance(long pathTicks)
     {
         while (pathTicks > 0 && !IsDone)
@@ -91,13 +97,13 @@ public sealed class CellRunner
             catch (ScenarioFault fault)
             {
                 pathTicks -= (long)_plan.BlockPaths * _plan.Campaign.Ticks;
-                Break(Locate(fault).Message);
+                HandleFault(Locate(fault).Message);
             }
-            catch (Exception broken) when (broken is not OutOfMemoryException)
+            catch (Exception exception) when (exception is not OutOfMemoryException)
             {
-                // A component that throws must end its cell like any other fault: run again, it would throw again.
+                // An exception in a component would recur on a retry, so it fails the cell like any other fault.
                 pathTicks -= (long)_plan.BlockPaths * _plan.Campaign.Ticks;
-                Break($"internal-fault: {broken.GetType().Name}: {broken.Message}");
+                HandleFault($"internal-fault: {exception.GetType().Name}: {exception.Message}");
             }
         }
     }
@@ -107,8 +113,8 @@ public sealed class CellRunner
         if (Cell < 0)
         {
             Cell = _cells.Dequeue();
-            _worlds = new CellWorlds(_plan, Cell, _values, _kept);
-            _blockIndex = _worlds.FirstBlock - 1;
+            _cases = new CellWorlds(_plan, Cell, _values, _pathCache);
+            _blockIndex = _cases.FirstBlock - 1;
         }
 
         if (_block is null)
@@ -116,7 +122,7 @@ public sealed class CellRunner
             NextBlock();
             if (_block is null)
             {
-                // All paths of a world were known.
+                // All paths of this case were already in the cache.
                 return (long)_plan.BlockPaths * _plan.Campaign.Ticks;
             }
         }
@@ -137,40 +143,40 @@ public sealed class CellRunner
 
     private void NextBlock()
     {
-        if (_blockIndex == _worlds!.Blocks - 1)
+        if (_blockIndex == _cases!.Blocks - 1)
         {
-            EndWorld(_worlds.Take());
+            EndCase(_cases.Take());
             return;
         }
 
         if (_blockIndex < 0)
         {
-            ScenarioFactory.CheckRules(_plan, _worlds.Settings);
+            ScenarioFactory.CheckRules(_plan, _cases.Settings);
         }
 
-        _block = ScenarioFactory.Block(_plan, _worlds.Settings, _instances, ++_blockIndex, _block);
-        _block.PathsOfCell = _worlds.Paths;
+        _block = ScenarioFactory.Block(_plan, _cases.Settings, _instances, ++_blockIndex, _block);
+        _block.PathsOfCell = _cases.Paths;
     }
 
-    private void EndWorld(bool isMore)
+    private void EndCase(bool hasMore)
     {
-        if (isMore)
+        if (hasMore)
         {
-            // Another world has other parameters, so its instances are bound anew.
-            (_block, _blockIndex) = (null, _worlds!.FirstBlock - 1);
+            // The next case may have different parameters, so the instances must be bound again.
+            (_block, _blockIndex) = (null, _cases!.FirstBlock - 1);
         }
         else
         {
-            Finish(_worlds!.End());
+            Finish(_cases!.End());
         }
     }
 
-    /// <summary>Ends the cell with an error, or leaves out the world in which it breaks.</summary>
-    private void Break(string error)
+    /// <summary>Skips the current stress case if it is optional. Otherwise fails the cell with the error.</summary>
+    private void HandleFault(string error)
     {
-        if (_worlds is not null && _worlds.Skip(out var isMore))
+        if (_cases is not null && _cases.Skip(out var hasMore))
         {
-            EndWorld(isMore);
+            EndCase(hasMore);
         }
         else
         {
@@ -181,7 +187,7 @@ public sealed class CellRunner
     private void ReadBlock()
     {
         var first = _blockIndex * _plan.BlockPaths;
-        var count = Math.Min(_plan.BlockPaths, _worlds!.Paths - first);
+        var count = Math.Min(_plan.BlockPaths, _cases!.Paths - first);
         _block!.Read(_values, first, count);
     }
 
@@ -189,17 +195,19 @@ public sealed class CellRunner
     {
         _results.Add(result);
         Cell = -1;
-        (_block, _worlds) = (null, null);
+        (_block, _cases) = (null, null);
     }
 
-    /// <summary>Runs the broken block again, looking after every tick, to name the first path and tick.</summary>
+    /// <summary>
+    /// Reruns the failed block with a check after every tick, to find the first failing path and tick.
+    /// </summary>
     private ScenarioFault Locate(ScenarioFault fault)
     {
         try
         {
             var block = ScenarioFactory.Block(
-                _plan, _worlds!.Settings, _instances, Math.Max(_blockIndex, 0), null);
-            (block.FiniteCheckEvery, block.PathsOfCell) = (1, _worlds.Paths);
+                _plan, _cases!.Settings, _instances, Math.Max(_blockIndex, 0), null);
+            (block.FiniteCheckEvery, block.PathsOfCell) = (1, _cases.Paths);
             block.Run(_plan.Campaign.Ticks);
             return fault;
         }
@@ -207,7 +215,7 @@ public sealed class CellRunner
         {
             return located;
         }
-        catch (Exception broken) when (broken is not OutOfMemoryException)
+        catch (Exception exception) when (exception is not OutOfMemoryException)
         {
             return fault;
         }

@@ -3,74 +3,83 @@ using ScenarioGrid.Measures;
 
 namespace ScenarioGrid.Scenarios;
 
-/// <summary>The worlds that one cell meets, one after the other: the scenario as written, and, unless a threshold
-/// breaks there, what may come.</summary>
-/// <remarks>All worlds use the same random numbers. Which of them a cell meets depends on nothing but the
-/// cell.</remarks>
+/// <summary>The sequence of cases in which one cell is evaluated: first the base case, then the stress cases.</summary>
+/// <remarks>
+/// The stress cases are skipped if a limit fails in the base case. All cases use the same random numbers. The sequence
+/// depends only on the cell itself, not on other cells.
+/// </remarks>
 public sealed class CellWorlds
 {
-    /// <summary>Widens the intervals of early looks.</summary>
+    /// <summary>Factor by which confidence intervals are widened in an interim analysis.</summary>
     private const double CautionOfLooks = 1.5;
 
-    /// <summary>Standard error of an objective, over its value, that needs no more paths.</summary>
+    /// <summary>Relative standard error at which an objective needs no more paths.</summary>
     private const double ErrorOfObjectives = 0.01;
 
     private readonly ScenarioPlan _plan;
     private readonly Statistic[] _statistics;
-    private readonly IReadOnlyList<(int Measure, int Statistic)> _judged;
+    private readonly IReadOnlyList<(int Measure, int Statistic)> _criteria;
     private readonly long _cell;
-    private readonly double[] _design;
-    private readonly List<Estimate[]> _others = [];
-    private readonly float[][] _meanNoise;
-    private readonly List<float[][]> _noises = [];
+    private readonly double[] _cellSettings;
+    private readonly List<Estimate[]> _stressResults = [];
+    private readonly float[][] _residualSums;
+    private readonly List<float[][]> _residualsByCase = [];
     private readonly double[][] _values;
-    private readonly IPathValues? _kept;
-    private readonly IReadOnlyList<WorldPaths> _known;
+    private readonly IPathValues? _pathCache;
+    private readonly IReadOnlyList<WorldPaths> _cachedCases;
     private readonly List<WorldPaths> _paths = [];
-    private float[][] _noise = [];
-    private CellResult? _expected;
+    private float[][] _baseResiduals = [];
+    private CellResult? _baseResult;
     private int _pathsDone;
 
-    /// <summary>A cell before its first world.</summary>
-    /// <param name="plan">The campaign.</param>
-    /// <param name="cell">Number of the cell.</param>
-    /// <param name="values">Where whoever runs a world leaves its measures: for each one value per path, as many as the
-    /// campaign has at most.</param>
-    /// <param name="kept">What its paths came to in an earlier run; takes what they come to now.</param>
+    /// <summary>Creates the sequence, positioned at the base case.</summary>
+    /// <param name="plan">The campaign's plan.</param>
+    /// <param name="cell">The cell number.</param>
+    /// <param name="values">
+    /// The buffer that the caller fills when it runs a case. It has one array per measure, with room for the campaign's
+    /// maximum number of paths.
+    /// </param>
+    /// <param name="kept">
+    /// The cache that supplies per-path values from an earlier run and receives the new ones.
+    /// </param>
     public CellWorlds(ScenarioPlan plan, long cell, double[][] values, IPathValues? kept = null)
     {
-        (_plan, _cell, _design) = (plan, cell, plan.Cells.Settings(cell));
-        (_values, _kept, _known) = (values, kept, kept?.Read(cell) ?? []);
+        (_plan, _cell, _cellSettings) = (plan, cell, plan.Cells.Settings(cell));
+        (_values, _pathCache, _cachedCases) = (values, kept, kept?.Read(cell) ?? []);
         _statistics = CellStatistics.Named(plan.Campaign.Statistics);
-        _judged = plan.Campaign.Judged();
-        _meanNoise = [.. Enumerable.Range(0, Worlds.IsAsked ? plan.Campaign.Objectives.Count : 0)
+        _criteria = plan.Campaign.Judged();
+        _residualSums = [.. Enumerable.Range(0, Worlds.IsAsked ? plan.Campaign.Objectives.Count : 0)
             .Select(_ => new float[SharedNoise.Groups])];
-        Enter(_design, plan.Campaign.PathsFirst);
+        Enter(_cellSettings, plan.Campaign.PathsFirst);
     }
 
-    /// <summary>Settings of the world to be run: those of the cell, then those of the uncertainties.</summary>
+    /// <summary>
+    /// Settings of the current case: the cell's settings, followed by the values of the uncertainties.
+    /// </summary>
     public double[] Settings { get; private set; } = [];
 
-    /// <summary>Paths of the world to be run.</summary>
+    /// <summary>Number of paths required for the current case.</summary>
     public int Paths { get; private set; }
 
-    /// <summary>The first block to be run of it: those before are there, where a world only gets more paths. A block
-    /// that was cut short is run again, whole.</summary>
+    /// <summary>
+    /// Index of the first block that still has to be run for the current case. Complete blocks are reused when the
+    /// number of paths grows. A partial block is run again in full.
+    /// </summary>
     public int FirstBlock => _pathsDone >= Paths ? Blocks : _pathsDone / _plan.BlockPaths;
 
-    /// <summary>Blocks of the world to be run.</summary>
+    /// <summary>Total number of blocks in the current case.</summary>
     public int Blocks => (Paths + _plan.BlockPaths - 1) / _plan.BlockPaths;
 
     private Worlds Worlds => _plan.Campaign.Worlds;
 
     private bool IsToday => _cell == _plan.Campaign.Current && Worlds.IsAsked;
 
-    /// <summary>Takes the measures of the world just run.</summary>
-    /// <returns>True when another world is to be run, or more of this one.</returns>
+    /// <summary>Evaluates the case that has just been run and moves to the next step.</summary>
+    /// <returns>True if another case, or more paths of this case, must be run.</returns>
     public bool Take()
     {
-        var (judged, noise) = Judge();
-        if (NeedsMore(judged))
+        var (estimates, noise) = Judge();
+        if (NeedsMore(estimates))
         {
             (_pathsDone, Paths) = (Math.Max(_pathsDone, Paths), (int)Math.Min(2L * Paths, _plan.Campaign.Paths));
             return true;
@@ -78,78 +87,90 @@ public sealed class CellWorlds
 
         Keep();
         Count(noise);
-        if (_expected is null)
+        if (_baseResult is null)
         {
-            _noise = noise;
-            _expected = CellStatistics.Of(
+            _baseResiduals = noise;
+            _baseResult = CellStatistics.Of(
                 _cell, _plan.Campaign.Measures.Select((_, m) => _plan.SampleOf(m, _values, Paths)), _statistics);
 
-            // Others that fail here meet no other world; but today's settings are what all are compared with.
-            return (!Verdicts(judged).Any(v => v.Verdict == Verdict.Fail) || IsToday) && Next();
+            // A cell that fails the base case skips the stress cases. The current configuration is an exception,
+            // because it is the baseline for all comparisons.
+            return (!Verdicts(estimates).Any(v => v.Verdict == Verdict.Fail) || IsToday) && Next();
         }
 
-        _others.Add(judged);
+        _stressResults.Add(estimates);
         return Next();
     }
 
-    /// <summary>Adds the noise of a world to that of the mean over all.</summary>
+    /// <summary>Adds the batch residuals of one case to the running sum for the mean over all cases.</summary>
     private void Count(float[][] noise)
     {
-        for (var j = 0; j < _meanNoise.Length; j++)
+        for (var j = 0; j < _residualSums.Length; j++)
         {
-            _meanNoise[j] = [.. _meanNoise[j].Zip(noise[j], (sum, n) => sum + n)];
+            _residualSums[j] = [.. _residualSums[j].Zip(noise[j], (sum, n) => sum + n)];
         }
 
-        _noises.Add(noise);
+        _residualsByCase.Add(noise);
     }
 
-    /// <summary>Leaves out a world that the cell cannot be in: there a rule between parameters breaks.</summary>
-    /// <returns>False where the world cannot be left out; else <paramref name="isMore"/> says if another one is to be
-    /// run.</returns>
-    public bool Skip(out bool isMore)
+    /// <summary>
+    /// Skips a default stress case that the cell cannot be run in, for example because it violates a constraint between
+    /// parameters.
+    /// </summary>
+    /// <returns>
+    /// False if the case is mandatory. Otherwise true, and <paramref name="hasMore"/> indicates whether another case
+    /// must be run.
+    /// </returns>
+    public bool Skip(out bool hasMore)
     {
-        isMore = false;
-        if (_expected is null || Worlds.IsAsked)
+        hasMore = false;
+        if (_baseResult is null || Worlds.IsAsked)
         {
             return false;
         }
 
-        _others.Add([]);
-        isMore = Next();
+        _stressResults.Add([]);
+        hasMore = Next();
         return true;
     }
 
-    /// <summary>What the cell came to, once no world is left.</summary>
+    /// <summary>Returns the cell's result. Call this after the last case.</summary>
     public CellResult End()
     {
         if (_paths.Count > 0)
         {
-            _kept!.Write(_cell, _paths);
+            _pathCache!.Write(_cell, _paths);
         }
 
-        return _expected! with
+        return _baseResult! with
         {
-            Worlds = [.. _others],
-            Noise = [.. _noise, .. _meanNoise.Select(sum => Array.ConvertAll(sum, n => n / (1 + _others.Count)))],
+            Worlds = [.. _stressResults],
+            Noise = [.. _baseResiduals,
+                .. _residualSums.Select(sum => Array.ConvertAll(sum, n => n / (1 + _stressResults.Count)))],
         };
     }
 
-    /// <summary>Keeps all of the expected world, and of others what is judged.</summary>
+    /// <summary>
+    /// Collects per-path values for the cache: all measures in the base case, and only the measures used by objectives
+    /// and limits in a stress case.
+    /// </summary>
     private void Keep()
     {
-        if (_kept is { HasRoom: true })
+        if (_pathCache is { HasRoom: true })
         {
             _paths.Add(new WorldPaths(Settings, [.. _values.Select((v, m) =>
-                _expected is null || _judged.Any(j => j.Measure == m) ? v[..Paths] : null)]));
+                _baseResult is null || _criteria.Any(j => j.Measure == m) ? v[..Paths] : null)]));
         }
     }
 
-    /// <summary>What is judged and its noise, one measure after the other: so no more than one sorted copy is kept.
+    /// <summary>
+    /// Computes the estimates and batch residuals of all objectives and limits. Measures are processed one at a time,
+    /// so that only one sorted copy is in memory.
     /// </summary>
     private (Estimate[] Estimates, float[][] Noise) Judge()
     {
-        var (estimates, noise) = (new Estimate[_judged.Count], new float[_judged.Count][]);
-        foreach (var ofMeasure in _judged.Index().GroupBy(j => j.Item.Measure))
+        var (estimates, noise) = (new Estimate[_criteria.Count], new float[_criteria.Count][]);
+        foreach (var ofMeasure in _criteria.Index().GroupBy(j => j.Item.Measure))
         {
             var paths = _values[ofMeasure.Key].AsSpan(0, Paths);
             var sample = _plan.SampleOf(ofMeasure.Key, _values, Paths);
@@ -163,102 +184,117 @@ public sealed class CellWorlds
         return (estimates, noise);
     }
 
-    /// <summary>Whether the paths so far do not decide on the cell: what surely fails needs no more, what passes needs
-    /// them until its objectives are known well enough to choose.</summary>
-    /// <remarks>Who looks often is wrong more often, so each look but the last asks for half as much again of the
-    /// interval, and takes nothing that has not happened yet for impossible. In worlds that only help to choose every
-    /// cell has the same number of paths.</remarks>
-    private bool NeedsMore(Estimate[] judged)
+    /// <summary>
+    /// Returns true if the case needs more paths (sequential sampling). A cell that fails at 95 % confidence needs no
+    /// more. Any other cell needs more until all its limits pass and its objectives are precise enough.
+    /// </summary>
+    /// <remarks>
+    /// Repeated testing raises the error rate. Every interim analysis therefore widens the intervals by 50 % and treats
+    /// an event that has not been observed yet as undetermined. Default stress cases only help to rank cells, so they
+    /// use the same number of paths for every cell.
+    /// </remarks>
+    private bool NeedsMore(Estimate[] estimates)
     {
-        if (Paths == _plan.Campaign.Paths || (_expected is not null && !Worlds.IsAsked))
+        if (Paths == _plan.Campaign.Paths || (_baseResult is not null && !Worlds.IsAsked))
         {
             return false;
         }
 
-        bool IsUnseen(int j) => judged[j] is { StandardError: 0, Value: var value }
-            && !_statistics[_judged[j].Statistic].BoundsTheUnseen
-            && _plan.Campaign.BoundsOf(_judged[j].Measure) is var (lowest, highest)
+        bool IsUnobserved(int j) => estimates[j] is { StandardError: 0, Value: var value }
+            && !_statistics[_criteria[j].Statistic].BoundsTheUnseen
+            && _plan.Campaign.BoundsOf(_criteria[j].Measure) is var (lowest, highest)
             && (value == 0 || value <= lowest || value >= highest);
-        var verdicts = Verdicts([.. judged.Select((e, j) => !e.HasData || IsUnseen(j)
-            ? Estimate.Unbounded(e.Value, e.Paths)
-            : e with
-            {
-                Low = e.Value - CautionOfLooks * (e.Value - e.Low),
-                High = e.Value + CautionOfLooks * (e.High - e.Value),
-            })]);
-        return !verdicts.Any(v => v.Verdict == Verdict.Fail)
-            && (verdicts.Any(v => v.Verdict == Verdict.Undecided)
-                || Enumerable.Range(0, _plan.Campaign.Objectives.Count).Any(o =>
-                    IsUnseen(o) || judged[o].StandardError > ErrorOfObjectives * Math.Abs(judged[o].Value)));
+        var verdicts = Verdicts([.. estimates.Select((e, j) =>
+            !e.HasData || IsUnobserved(j) ? Estimate.Unbounded(e.Value, e.Paths) : Widen(e))]);
+        if (verdicts.Any(v => v.Verdict == Verdict.Fail))
+        {
+            return false;
+        }
+
+        bool IsImprecise(int j) =>
+            IsUnobserved(j) || estimates[j].StandardError > ErrorOfObjectives * Math.Abs(estimates[j].Value);
+        return verdicts.Any(v => v.Verdict == Verdict.Undecided)
+            || Enumerable.Range(0, _plan.Campaign.Objectives.Count).Any(IsImprecise);
     }
 
+    private static Estimate Widen(Estimate estimate) => estimate with
+    {
+        Low = estimate.Value - CautionOfLooks * (estimate.Value - estimate.Low),
+        High = estimate.Value + CautionOfLooks * (estimate.High - estimate.Value),
+    };
+
+    /// <summary>Moves to the next stress case. Returns false if there is none.</summary>
     private bool Next()
     {
-        if (_others.Count == Worlds.All.Count)
+        if (_stressResults.Count == Worlds.All.Count)
         {
             return false;
         }
 
-        var settings = Worlds.All[_others.Count].Settings ?? Worst();
-        var same = Worlds.All.ToList().FindIndex(w => w.Settings is { } met && met.SequenceEqual(settings));
-        if (Worlds.All[_others.Count].Settings is null && same >= 0)
+        var settings = Worlds.All[_stressResults.Count].Settings ?? Worst();
+        var same = Worlds.All.ToList().FindIndex(w => w.Settings is { } other && other.SequenceEqual(settings));
+        if (Worlds.All[_stressResults.Count].Settings is null && same >= 0)
         {
-            // What is worst together is one of the worlds it has met: it counts again, or the cell would hold in fewer
-            // than those which met another.
-            _others.Add(_others[same]);
-            Count(_noises[same + 1]);
+            // The combined worst case equals a case that has already been run. Its result is counted again, so that
+            // every cell is evaluated in the same number of cases.
+            _stressResults.Add(_stressResults[same]);
+            Count(_residualsByCase[same + 1]);
             return Next();
         }
 
-        Enter([.. _design, .. settings], Worlds.PathsOf(_plan.Campaign.PathsFirst));
+        Enter([.. _cellSettings, .. settings], Worlds.PathsOf(_plan.Campaign.PathsFirst));
         return true;
     }
 
-    /// <summary>Goes on to a world, and puts in what is known of it.</summary>
+    /// <summary>Starts a case and loads any cached values for it.</summary>
     private void Enter(double[] settings, int paths)
     {
         (Settings, Paths, _pathsDone) = (settings, paths, 0);
-        if (_known.FirstOrDefault(w => w.Settings.AsSpan().SequenceEqual(settings)) is { } world)
+        if (_cachedCases.FirstOrDefault(w => w.Settings.AsSpan().SequenceEqual(settings)) is { } cached)
         {
-            _pathsDone = Math.Min(world.Count, _plan.Campaign.Paths);
-            foreach (var (known, values) in world.Values.Zip(_values))
+            _pathsDone = Math.Min(cached.Count, _plan.Campaign.Paths);
+            foreach (var (known, values) in cached.Values.Zip(_values))
             {
                 known?.AsSpan(0, _pathsDone).CopyTo(values);
             }
         }
     }
 
-    /// <summary>Each uncertainty as it was worst alone for this cell; among equally bad levels the last.</summary>
+    /// <summary>
+    /// Builds the combined worst case, in which each uncertainty has the level that was worst for this cell when varied
+    /// alone. The last level wins a tie.
+    /// </summary>
     private double[] Worst()
     {
         double[] worst = [.. Worlds.Expected];
         var margins = new double[worst.Length];
-        Array.Fill(margins, Margin([.. _judged.Select(
-            j => _expected!.At(j.Measure, j.Statistic, _statistics.Length))]));
-        for (var w = 0; w < _others.Count; w++)
+        Array.Fill(margins, Margin([.. _criteria.Select(
+            j => _baseResult!.At(j.Measure, j.Statistic, _statistics.Length))]));
+        for (var w = 0; w < _stressResults.Count; w++)
         {
-            var (uncertainty, margin) = (Worlds.All[w].Uncertainty, Margin(_others[w]));
+            var (uncertainty, margin) = (Worlds.All[w].Uncertainty, Margin(_stressResults[w]));
             if (uncertainty >= 0 && margin <= margins[uncertainty])
             {
                 (margins[uncertainty], worst[uncertainty]) = (margin, Worlds.All[w].Settings![uncertainty]);
             }
         }
 
-        // Where another is in its place, the settings of an instance say nothing: the worse of the two comes.
-        foreach (var (s, standIn) in Worlds.Axes.Index().Where(a => a.Item.Target == AxisTarget.StandIn))
+        // The parameters of an instance have no effect once it is substituted, so only the worse of the two stresses is
+        // applied.
+        foreach (var (s, substitute) in Worlds.Axes.Index().Where(a => a.Item.Target == AxisTarget.StandIn))
         {
             foreach (var (own, _) in Worlds.Axes.Index()
-                .Where(a => a.Item.Target == AxisTarget.Instance && a.Item.Owner == standIn.Owner))
+                .Where(a => a.Item.Target == AxisTarget.Instance && a.Item.Owner == substitute.Owner))
             {
-                var idle = margins[own] < margins[s] ? s : own;
-                worst[idle] = Worlds.Expected[idle];
+                var unused = margins[own] < margins[s] ? s : own;
+                worst[unused] = Worlds.Expected[unused];
             }
         }
 
         return worst;
     }
 
-    private double Margin(Estimate[] judged) => Verdicts(judged).Select(v => v.Margin).DefaultIfEmpty().Min();
+    private double Margin(Estimate[] estimates) => Verdicts(estimates).Select(v => v.Margin).DefaultIfEmpty().Min();
 
-    private ThresholdVerdict[] Verdicts(Estimate[] judged) => WorldVerdict.Of(_plan.Campaign, judged);
+    private ThresholdVerdict[] Verdicts(Estimate[] estimates) => WorldVerdict.Of(_plan.Campaign, estimates);
 }

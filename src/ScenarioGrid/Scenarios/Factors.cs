@@ -5,14 +5,15 @@ using ScenarioGrid.Models.Kernel;
 namespace ScenarioGrid.Scenarios;
 
 /// <summary>
-/// Fills the factor lanes: independent normals per instance, mixed by the Cholesky root of the correlation matrix.
+/// The generator of correlated random factors. It draws an independent normal variate for each instance and multiplies
+/// the draws by the Cholesky factor of the correlation matrix.
 /// </summary>
 public sealed class Factors
 {
     private readonly Lane[] _lanes;
     private readonly PhiloxKey[] _keys;
-    private readonly double[][] _root;
-    private readonly Vec[] _own;
+    private readonly double[][] _cholesky;
+    private readonly Vec[] _independent;
     private readonly int _rows;
 
     public Factors(ScenarioPlan plan, IReadOnlyList<Instance> instances, double[] settings)
@@ -21,8 +22,8 @@ public sealed class Factors
         _keys = plan.FactorPorts
             .Select(f => PhiloxKey.Of(plan.Campaign.Seed, "factor:" + plan.Couplings.FactorOf(f.Instance, settings)))
             .ToArray();
-        _root = plan.FactorRoot(settings);
-        _own = new Vec[_lanes.Length];
+        _cholesky = plan.FactorRoot(settings);
+        _independent = new Vec[_lanes.Length];
         _rows = _lanes.Select(l => l.Rows).DefaultIfEmpty(0).Max();
     }
 
@@ -42,22 +43,22 @@ public sealed class Factors
     {
         for (var f = 0; f < _lanes.Length; f++)
         {
-            _own[f] = tick.With(_keys[f]).Normal(row, i);
+            _independent[f] = tick.With(_keys[f]).Normal(row, i);
             if (row >= _lanes[f].Rows)
             {
                 continue;
             }
 
-            var mixed = Vec.Zero;
+            var correlated = Vec.Zero;
             for (var g = 0; g <= f; g++)
             {
-                if (_root[f][g] != 0)
+                if (_cholesky[f][g] != 0)
                 {
-                    mixed += _own[g] * _root[f][g];
+                    correlated += _independent[g] * _cholesky[f][g];
                 }
             }
 
-            _lanes[f][row, i] = mixed;
+            _lanes[f][row, i] = correlated;
         }
     }
 }

@@ -2,22 +2,22 @@ using ScenarioGrid.Measures;
 
 namespace ScenarioGrid.Scenarios;
 
-/// <summary>Something that runs cells: the grid in this process, or a cluster.</summary>
+/// <summary>An executor of cells, either in this process or on a cluster.</summary>
 public interface ICellSource
 {
-    /// <summary>Runs every cell that is not known yet.</summary>
-    /// <param name="plan">The campaign.</param>
-    /// <param name="known">Results of an earlier attempt.</param>
-    /// <param name="arrived">Receives new results as they come, each cell once.</param>
-    /// <param name="progress">Receives how far the campaign is, some times a second.</param>
-    /// <param name="stop">Stops; what has arrived is kept.</param>
+    /// <summary>Runs every cell that has no result yet.</summary>
+    /// <param name="plan">The campaign's plan.</param>
+    /// <param name="known">The results of an earlier attempt.</param>
+    /// <param name="arrived">Receives new results as they complete. Each cell is reported once.</param>
+    /// <param name="progress">Receives the progress a few times per second.</param>
+    /// <param name="stop">Cancels the run. Results that were already reported remain valid.</param>
     Task Run(
         ScenarioPlan plan, IReadOnlyList<CellResult> known, Action<IReadOnlyList<CellResult>> arrived,
         Action<RunProgress> progress, CancellationToken stop);
 }
 
-/// <summary>How far a campaign is.</summary>
-/// <param name="Cells">Cells of the campaign.</param>
+/// <summary>The progress of a campaign.</summary>
+/// <param name="Cells">Total number of cells.</param>
 /// <param name="Done">Cells with a result.</param>
 /// <param name="Failed">Cells that failed.</param>
 /// <param name="PathTicks">Path-ticks computed in this attempt.</param>

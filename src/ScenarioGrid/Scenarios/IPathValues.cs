@@ -1,25 +1,27 @@
 namespace ScenarioGrid.Scenarios;
 
-/// <summary>Keeps what each path of a cell came to, so that a run can take more paths without running these
-/// again.</summary>
+/// <summary>
+/// A cache of per-path measure values, which lets a later run add paths without repeating earlier ones.
+/// </summary>
 public interface IPathValues
 {
-    /// <summary>False where there is no room for what the paths come to.</summary>
+    /// <summary>True if the cache has enough space to store the values.</summary>
     bool HasRoom { get; }
 
-    /// <summary>What is known of a cell; empty where nothing is.</summary>
+    /// <summary>Returns the cached values of a cell, or an empty list.</summary>
     IReadOnlyList<WorldPaths> Read(long cell);
 
-    /// <summary>Keeps what a cell came to: losing it costs time, no result.</summary>
+    /// <summary>Stores the values of a cell. Losing them costs time but does not change any result.</summary>
     void Write(long cell, IReadOnlyList<WorldPaths> worlds);
 }
 
-/// <summary>The paths of a cell in one world.</summary>
-/// <param name="Settings">Settings of the cell, then those of the uncertainties; of the expected world only the
-/// first.</param>
-/// <param name="Values">For each measure one value per path; null for one that is not kept.</param>
+/// <summary>The per-path values of a cell in the base case or in one stress case.</summary>
+/// <param name="Settings">The cell's settings. In a stress case, the values of the uncertainties follow.</param>
+/// <param name="Values">
+/// One array of per-path values for each measure, or null for a measure that is not cached.
+/// </param>
 public sealed record WorldPaths(double[] Settings, double[]?[] Values)
 {
-    /// <summary>How many there are.</summary>
+    /// <summary>Number of paths.</summary>
     public int Count => Values.Max(v => v?.Length ?? 0);
 }

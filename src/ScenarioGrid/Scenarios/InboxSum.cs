@@ -2,7 +2,10 @@ using ScenarioGrid.Models.Kernel;
 
 namespace ScenarioGrid.Scenarios;
 
-/// <summary>Adds up what was pushed to an inbox; a dial is turned by it, from where shocks have left it.</summary>
+/// <summary>
+/// The aggregator of the values that other instances push to an inbox. If the inbox is a stress input, the values are
+/// applied on top of the shocks.
+/// </summary>
 internal sealed class InboxSum
 {
     private readonly Lane _inbox;
@@ -10,14 +13,16 @@ internal sealed class InboxSum
     private readonly double[]? _shares;
     private readonly bool _isShared;
 
-    /// <param name="inbox">Receives the sum.</param>
-    /// <param name="pushed">What is added up.</param>
-    /// <param name="shares">Share of each that arrives; null for all of all.</param>
+    /// <param name="inbox">The lane that receives the sum.</param>
+    /// <param name="pushed">The senders' lanes.</param>
+    /// <param name="shares">
+    /// The share of each sender's value that is received, or null if all are received in full.
+    /// </param>
     public InboxSum(Lane inbox, Lane[] pushed, double[]? shares)
     {
         (_inbox, _pushed, _shares) = (inbox, pushed, shares);
 
-        // A lone sender needs no sum: the inbox is its lane.
+        // With a single sender there is nothing to add, so the inbox shares the memory of the sender's lane.
         _isShared = pushed.Length == 1 && shares is null && inbox.Kind != LaneKind.Dial;
         if (_isShared)
         {
@@ -25,7 +30,7 @@ internal sealed class InboxSum
         }
     }
 
-    /// <summary>Adds up what the senders pushed last.</summary>
+    /// <summary>Writes the sum of the senders' latest values to the inbox.</summary>
     public void Sum()
     {
         if (_isShared)
@@ -35,23 +40,23 @@ internal sealed class InboxSum
 
         if (_inbox.Kind == LaneKind.Dial)
         {
-            Turn();
+            ApplyToStressInput();
             return;
         }
 
         for (var i = 0; i < _inbox.Vectors * _inbox.Rows; i++)
         {
-            var sum = Arrived(0, i);
+            var sum = GetContribution(0, i);
             for (var sender = 1; sender < _pushed.Length; sender++)
             {
-                sum += Arrived(sender, i);
+                sum += GetContribution(sender, i);
             }
 
             _inbox[i] = sum;
         }
     }
 
-    private void Turn()
+    private void ApplyToStressInput()
     {
         foreach (var pushed in _pushed)
         {
@@ -62,6 +67,6 @@ internal sealed class InboxSum
         }
     }
 
-    private Vec Arrived(int sender, int i) =>
+    private Vec GetContribution(int sender, int i) =>
         _shares is null ? _pushed[sender][i] : _pushed[sender][i] * _shares[sender];
 }

@@ -4,7 +4,8 @@ using ScenarioGrid.Models.Kernel;
 namespace ScenarioGrid.Scenarios;
 
 /// <summary>
-/// The double-entry check of one asset of one instance: what is held changes only by what enters and leaves.
+/// The conservation check for one asset of one instance. In every tick, the change in the balance must equal inflows
+/// minus outflows.
 /// </summary>
 public sealed class Ledger
 {
@@ -12,28 +13,34 @@ public sealed class Ledger
     public const double FlowTolerance = 1e-9;
 
     /// <summary>
-    /// Allowed imbalance as a share of the holding: the rounding of adding a small flow to a large holding.
+    /// Allowed imbalance as a share of the balance. It covers the rounding error of adding a small flow to a large
+    /// balance.
     /// </summary>
     public const double HoldingTolerance = 1e-12;
 
-    private readonly Lane[] _holds;
-    private readonly Lane[] _enters;
-    private readonly Lane[] _leaves;
-    private readonly double[] _before, _now, _entered, _left;
+    private readonly Lane[] _balances;
+    private readonly Lane[] _inflows;
+    private readonly Lane[] _outflows;
+    private readonly double[] _before, _now, _totalIn, _totalOut;
 
-    private Ledger(string instance, string asset, int paths, Lane[] holds, Lane[] enters, Lane[] leaves)
+    private Ledger(string instance, string asset, int paths, Lane[] balances, Lane[] inflows, Lane[] outflows)
     {
         Instance = instance;
         Asset = asset;
-        (_before, _now, _entered, _left) = (new double[paths], new double[paths], new double[paths], new double[paths]);
-        (_holds, _enters, _leaves) = (holds, enters, leaves);
+        _before = new double[paths];
+        _now = new double[paths];
+        _totalIn = new double[paths];
+        _totalOut = new double[paths];
+        (_balances, _inflows, _outflows) = (balances, inflows, outflows);
     }
 
     public string Instance { get; }
 
     public string Asset { get; }
 
-    /// <summary>The ledgers an instance declares by the Holds, Enters and Leaves attributes of its lanes.</summary>
+    /// <summary>
+    /// Creates one check for each asset that the instance's lanes declare as a balance, inflow or outflow.
+    /// </summary>
     public static IEnumerable<Ledger> Of(Instance instance)
     {
         var ports = instance.Kind.Ports;
@@ -47,28 +54,28 @@ public sealed class Ledger
             Lanes(p => p.Leaves, a)));
     }
 
-    /// <summary>Takes the holdings as they are: before the first tick.</summary>
-    public void Open() => Total(_holds, _before);
+    /// <summary>Records the current balances as the opening balances of the next tick.</summary>
+    public void Open() => Total(_balances, _before);
 
-    /// <summary>Checks the tick just made and opens the next.</summary>
-    /// <param name="tick">The tick just made.</param>
-    /// <param name="paths">Paths of the campaign: lanes that only fill up the last vector are not looked at.</param>
-    /// <exception cref="ScenarioFault">A path does not balance.</exception>
+    /// <summary>Checks the tick that has just completed and records the opening balances of the next.</summary>
+    /// <param name="tick">The completed tick.</param>
+    /// <param name="paths">The number of real paths. Padding in the last vector is ignored.</param>
+    /// <exception cref="ScenarioFault">The asset is not conserved on some path.</exception>
     public void Check(in Tick tick, int paths)
     {
-        Total(_holds, _now);
-        Total(_enters, _entered);
-        Total(_leaves, _left);
+        Total(_balances, _now);
+        Total(_inflows, _totalIn);
+        Total(_outflows, _totalOut);
         for (var i = 0; i < tick.Vectors; i++)
         {
             Vec before = Vec.Load(_before, i), now = Vec.Load(_now, i);
-            Vec enters = Vec.Load(_entered, i), leaves = Vec.Load(_left, i);
-            var residual = Vec.Abs(now - before - (enters - leaves));
-            var gross = Vec.Abs(enters) + Vec.Abs(leaves);
+            Vec inflows = Vec.Load(_totalIn, i), outflows = Vec.Load(_totalOut, i);
+            var residual = Vec.Abs(now - before - (inflows - outflows));
+            var gross = Vec.Abs(inflows) + Vec.Abs(outflows);
             var allowed = gross * FlowTolerance + (Vec.Abs(now) + Vec.Abs(before)) * HoldingTolerance;
             if (!(residual <= allowed).All)
             {
-                ThrowFirst(tick, i, paths, (residual <= allowed).AsOne(), (before, now, enters, leaves));
+                ThrowFirst(tick, i, paths, (residual <= allowed).AsOne(), new Movement(before, now, inflows, outflows));
             }
 
             now.Store(_before, i);
@@ -84,18 +91,19 @@ public sealed class Ledger
         }
     }
 
-    private void ThrowFirst(
-        in Tick tick, int i, int paths, Vec balances, (Vec Before, Vec Now, Vec Enters, Vec Leaves) books)
+    private void ThrowFirst(in Tick tick, int i, int paths, Vec isBalanced, Movement movement)
     {
         for (var lane = 0; lane < Vec.Width; lane++)
         {
             var path = tick.FirstPath + i * Vec.Width + lane;
-            if (balances[lane] == 0 && path < paths)
+            if (isBalanced[lane] == 0 && path < paths)
             {
                 throw new ScenarioFault("conservation", Instance, Asset, path, tick.Index,
-                    $"held {books.Before[lane]:R}, then {books.Now[lane]:R}, but {books.Enters[lane]:R} entered and "
-                    + $"{books.Leaves[lane]:R} left");
+                    $"the balance changed from {movement.Before[lane]:R} to {movement.After[lane]:R}, "
+                    + $"but the inflow was {movement.Inflow[lane]:R} and the outflow was {movement.Outflow[lane]:R}");
             }
         }
     }
+
+    private readonly record struct Movement(Vec Before, Vec After, Vec Inflow, Vec Outflow);
 }

@@ -4,40 +4,43 @@ using ScenarioGrid.Models.Kernel;
 namespace ScenarioGrid.Scenarios;
 
 /// <summary>
-/// One measure over the ticks of a block: the port's final, mean, largest, smallest or summed value on each path.
+/// The accumulator of one measure over the ticks of a block. For each path it yields the port's final value, mean,
+/// maximum, minimum or total.
 /// </summary>
-/// <remarks>A mean over things divides total by total: each tick counts as much as the lane of things has in it. Where
-/// what is measured did not happen on a path, its value is not-a-number.</remarks>
+/// <remarks>
+/// A mean per item (such as latency per request) weights each tick by its number of items. If the measured event did
+/// not occur on a path, the value of that path is NaN.
+/// </remarks>
 public sealed class MeasureLanes
 {
     private readonly Lane _port;
-    private readonly Over _over;
+    private readonly Over _aggregation;
     private readonly double[] _values;
-    private readonly Lane? _things;
+    private readonly Lane? _weights;
     private readonly (Lane Lane, int Row)[] _events;
     private readonly double[] _counts;
-    private readonly Lane? _lasts;
+    private readonly Lane? _ongoing;
 
-    /// <param name="port">What is measured.</param>
-    /// <param name="laneOf">Finds a lane of the same instance by the name of its port.</param>
-    public MeasureLanes(PortInfo port, Func<string, Lane> laneOf)
+    /// <param name="port">The port to measure.</param>
+    /// <param name="findLane">Returns the lane of the same instance with the given port name.</param>
+    public MeasureLanes(PortInfo port, Func<string, Lane> findLane)
     {
         ArgumentNullException.ThrowIfNull(port);
-        ArgumentNullException.ThrowIfNull(laneOf);
-        _port = laneOf(port.Name);
-        _over = port.Over;
+        ArgumentNullException.ThrowIfNull(findLane);
+        _port = findLane(port.Name);
+        _aggregation = port.Over;
         _values = new double[_port.Paths];
-        _things = port.MeanOver is { } things ? laneOf(things) : null;
-        _events = _things is not null ? [(_things, 0)] : [.. port.OnlyWith.Select(o => (laneOf(o.Port), o.Row))];
+        _weights = port.MeanOver is { } weights ? findLane(weights) : null;
+        _events = _weights is not null ? [(_weights, 0)] : [.. port.OnlyWith.Select(o => (findLane(o.Port), o.Row))];
         _counts = _events.Length == 0 ? [] : new double[_port.Paths];
-        _lasts = port.EndlessWith is { } lasts ? laneOf(lasts) : null;
+        _ongoing = port.EndlessWith is { } ongoing ? findLane(ongoing) : null;
     }
 
-    /// <summary>Forgets all ticks.</summary>
+    /// <summary>Resets the accumulator.</summary>
     public void Clear()
     {
         Array.Clear(_counts);
-        Array.Fill(_values, _over switch
+        Array.Fill(_values, _aggregation switch
         {
             Over.Max => double.NegativeInfinity,
             Over.Min => double.PositiveInfinity,
@@ -45,32 +48,32 @@ public sealed class MeasureLanes
         });
     }
 
-    /// <summary>Takes the tick just made.</summary>
+    /// <summary>Accumulates the tick that has just completed.</summary>
     public void Add()
     {
-        if (_over == Over.Final)
+        if (_aggregation == Over.Final)
         {
             return;
         }
 
         Count();
-        Span<Vec> so = MemoryMarshal.Cast<double, Vec>(_values.AsSpan());
-        ReadOnlySpan<Vec> now = MemoryMarshal.Cast<double, Vec>(_port.Span)[..so.Length];
-        if (_over is Over.Max or Over.Min)
+        Span<Vec> accumulated = MemoryMarshal.Cast<double, Vec>(_values.AsSpan());
+        ReadOnlySpan<Vec> now = MemoryMarshal.Cast<double, Vec>(_port.Span)[..accumulated.Length];
+        if (_aggregation is Over.Max or Over.Min)
         {
-            var isMax = _over == Over.Max;
-            for (var i = 0; i < so.Length; i++)
+            var isMax = _aggregation == Over.Max;
+            for (var i = 0; i < accumulated.Length; i++)
             {
-                // What is not a number is taken, so that it is found.
-                Vec next = now[i], best = so[i];
-                so[i] = Vec.Select((isMax ? next > best : next < best) | !Vec.Equal(next, next), next, best);
+                // NaN is propagated so that it is detected later.
+                Vec next = now[i], best = accumulated[i];
+                accumulated[i] = Vec.Select((isMax ? next > best : next < best) | !Vec.Equal(next, next), next, best);
             }
         }
-        else if (_things is { } things)
+        else if (_weights is { } weights)
         {
-            for (var i = 0; i < so.Length; i++)
+            for (var i = 0; i < accumulated.Length; i++)
             {
-                so[i] += now[i] * things[i];
+                accumulated[i] += now[i] * weights[i];
             }
         }
         else
@@ -79,18 +82,18 @@ public sealed class MeasureLanes
         }
     }
 
-    /// <summary>Writes the measure of the first paths of the block; infinite where it has not ended.</summary>
-    /// <param name="ticks">Ticks taken, for means.</param>
+    /// <summary>Writes the measure for the first paths of the block. A censored value is written as infinity.</summary>
+    /// <param name="ticks">The number of accumulated ticks, which is the divisor of a time average.</param>
     /// <param name="paths">Receives one value per path.</param>
     public void Read(int ticks, Span<double> paths)
     {
-        if (_over == Over.Final)
+        if (_aggregation == Over.Final)
         {
             Array.Clear(_counts);
             Count();
         }
 
-        ReadOnlySpan<double> values = _over == Over.Final ? _port.Span : _values;
+        ReadOnlySpan<double> values = _aggregation == Over.Final ? _port.Span : _values;
         values[..paths.Length].CopyTo(paths);
         for (var path = 0; path < paths.Length; path++)
         {
@@ -102,37 +105,39 @@ public sealed class MeasureLanes
             {
                 paths[path] = double.PositiveInfinity;
             }
-            else if (_over == Over.Mean)
+            else if (_aggregation == Over.Mean)
             {
-                paths[path] /= _things is null ? ticks : _counts[path];
+                paths[path] /= _weights is null ? ticks : _counts[path];
             }
         }
     }
 
-    /// <summary>Adds the port itself as it is now; of what is added up over time, all until now.</summary>
-    /// <param name="paths">One value per path.</param>
-    /// <param name="factor">Multiplies it.</param>
+    /// <summary>Adds the port's current value, or its running total if the port is summed over time.</summary>
+    /// <param name="paths">The per-path values to add to.</param>
+    /// <param name="factor">The multiplier applied before adding.</param>
     public void AddNow(Span<double> paths, double factor)
     {
-        ReadOnlySpan<double> now = _over == Over.Total ? _values : _port.Span;
+        ReadOnlySpan<double> now = _aggregation == Over.Total ? _values : _port.Span;
         for (var path = 0; path < paths.Length; path++)
         {
             paths[path] += factor * now[path];
         }
     }
 
-    /// <summary>Adds what the port has come to so far: of a flow its sum, of others what they are now, or, where the
-    /// past counts, what is measured of them.</summary>
-    public void AddSoFar(Span<double> paths, bool countsPast)
+    /// <summary>
+    /// Adds the score used by importance splitting. For a flow this is the running total. For other ports it is the
+    /// current value, or the accumulated value if <paramref name="includeHistory"/> is true.
+    /// </summary>
+    public void AddSoFar(Span<double> paths, bool includeHistory)
     {
-        var isNow = _over == Over.Final || (_over != Over.Total && !countsPast);
+        var useCurrent = _aggregation == Over.Final || (_aggregation != Over.Total && !includeHistory);
         for (var path = 0; path < paths.Length; path++)
         {
-            paths[path] += isNow ? _port.Span[path] : _values[path];
+            paths[path] += useCurrent ? _port.Span[path] : _values[path];
         }
     }
 
-    /// <summary>Copies the past of some paths over that of others.</summary>
+    /// <summary>Copies the accumulated state from source paths to target paths.</summary>
     public void Copy(ReadOnlySpan<(int From, int To)> paths)
     {
         foreach (var (from, to) in paths)
@@ -145,12 +150,16 @@ public sealed class MeasureLanes
         }
     }
 
-    /// <summary>False where nothing happened on the path that could be measured; true where it is not known because a
-    /// count is broken.</summary>
+    /// <summary>
+    /// Returns false if the measured event did not occur on the path. Returns true for a count of NaN, so that the
+    /// fault is not hidden.
+    /// </summary>
     public bool HasData(int path) => _counts.Length == 0 || !(_counts[path] <= 0);
 
-    /// <summary>True where what is measured has not ended yet.</summary>
-    public bool IsEndless(int path) => _lasts is not null && _lasts.Span[path] > 0;
+    /// <summary>
+    /// Returns true if the value is censored, which means that the measured episode has not ended yet.
+    /// </summary>
+    public bool IsEndless(int path) => _ongoing is not null && _ongoing.Span[path] > 0;
 
     private void Count()
     {

@@ -3,21 +3,25 @@ using ScenarioGrid.Models.Kernel;
 
 namespace ScenarioGrid.Scenarios;
 
-/// <summary>Runs single paths and single measures of a cell again: the same bits as in the run, since a path knows no
-/// other.</summary>
+/// <summary>
+/// Replays of individual paths of a cell. Paths are independent, so a replay matches the original run bit for bit.
+/// </summary>
 public static class PathTrace
 {
-    /// <summary>Paths of the block that holds a traced path: one vector, the least there is.</summary>
+    /// <summary>Size of the block in which a path is replayed. One vector is the smallest possible block.</summary>
     public const int BlockPaths = Vec.Widest;
 
     /// <summary>Replays one path.</summary>
-    /// <param name="plan">The campaign, with any block size.</param>
+    /// <param name="plan">The campaign's plan, with any block size.</param>
     /// <param name="cell">Number of the cell.</param>
     /// <param name="path">Number of the path.</param>
-    /// <param name="after">Called after each tick with the instances, the lane of the path in them, and the
-    /// tick.</param>
-    /// <returns>Every measure of the path at the end, in the order of the campaign.</returns>
-    /// <exception cref="ScenarioFault">The path breaks an invariant; ticks before it were handed out.</exception>
+    /// <param name="after">
+    /// Called after each tick with the instances, the path's position in their lanes and the tick index.
+    /// </param>
+    /// <returns>The final value of every measure on the path, in campaign order.</returns>
+    /// <exception cref="ScenarioFault">
+    /// The path violates an invariant. All earlier ticks have been reported.
+    /// </exception>
     public static double[] Replay(
         ScenarioPlan plan, long cell, int path, Action<IReadOnlyList<Instance>, int, int> after)
     {
@@ -34,14 +38,15 @@ public static class PathTrace
         return [.. measures.Select(m => m[lane])];
     }
 
-    /// <summary>Every measure of every path of a cell, or of its first ones: what the statistics of the run were made
-    /// of.</summary>
-    /// <returns>For each measure one value per path.</returns>
-    /// <exception cref="ScenarioFault">A path breaks an invariant.</exception>
-    public static double[][] Values(ScenarioPlan plan, long cell, int pathsMost = int.MaxValue)
+    /// <summary>
+    /// Recomputes the per-path values behind a cell's statistics, optionally for the first paths only.
+    /// </summary>
+    /// <returns>One array of per-path values for each measure.</returns>
+    /// <exception cref="ScenarioFault">A path violates an invariant.</exception>
+    public static double[][] Values(ScenarioPlan plan, long cell, int maxPaths = int.MaxValue)
     {
         plan = plan.Plain;
-        var paths = Math.Min(plan.Campaign.Paths, pathsMost);
+        var paths = Math.Min(plan.Campaign.Paths, maxPaths);
         var values = plan.Campaign.Measures.Select(_ => new double[paths]).ToArray();
         var instances = ScenarioFactory.Instances(plan);
         var settings = plan.Cells.Settings(cell);

@@ -1,32 +1,39 @@
 namespace ScenarioGrid.Scenarios;
 
-/// <summary>One number of one path over time: when it grew, when it was in a state, and how far it moved.</summary>
-/// <remarks>A long path is kept in points of several ticks: a flow as their sum, everything else as it was after the
-/// last of them. Times are numbers of ticks: what lasts from 3 until 5 is so in ticks 3 and 4.</remarks>
-/// <param name="ticks">Ticks of the path.</param>
-/// <param name="isFlow">True for what is counted in each tick, false for what stands after it.</param>
+/// <summary>
+/// The time series of one value on one path, with queries for when it grew, when it met a condition and how far it
+/// moved.
+/// </summary>
+/// <remarks>
+/// A long series is downsampled to several ticks per point. A flow stores the sum of those ticks, and any other value
+/// stores the last one. Times are tick indices and intervals are half-open, so the interval from 3 until 5 covers ticks
+/// 3 and 4.
+/// </remarks>
+/// <param name="ticks">The number of ticks in the path.</param>
+/// <param name="isFlow">True for an amount per tick, false for a level at the end of each tick.</param>
 public sealed class PathTrack(int ticks, bool isFlow)
 {
-    /// <summary>Most points that are kept.</summary>
+    /// <summary>Maximum number of stored points.</summary>
     public const int PointsMax = 100_000;
 
-    /// <summary>What is left out at both ends of a growth: a twentieth.</summary>
+    /// <summary>Share of a change that is trimmed from each end when determining its start and end.</summary>
     private const double Tail = 0.05;
 
     private readonly int _step = (ticks + PointsMax - 1) / PointsMax;
     private readonly double[] _points = new double[Math.Min(ticks, PointsMax)];
     private int _ticks;
 
-    /// <summary>True when it was 0 or 1 all the time.</summary>
+    /// <summary>True if every value is 0 or 1.</summary>
     public bool IsSwitch => !Points.ContainsAnyExcept(0, 1);
 
-    /// <summary>Ticks that it has taken.</summary>
+    /// <summary>Number of ticks recorded so far.</summary>
     public int Taken => _ticks;
 
     private ReadOnlySpan<double> Points => _points.AsSpan(0, (_ticks + _step - 1) / _step);
 
-    /// <summary>Takes the value of the next tick; where it is no number, as there was nothing to measure, all stays as
-    /// it was.</summary>
+    /// <summary>
+    /// Appends the value of the next tick. A non-finite value means no data and leaves the series unchanged.
+    /// </summary>
     public void Add(double value)
     {
         var before = isFlow ? _points[_ticks / _step] : _points[Math.Max(_ticks - 1, 0) / _step];
@@ -34,8 +41,10 @@ public sealed class PathTrack(int ticks, bool isFlow)
         _points[_ticks++ / _step] = double.IsFinite(added) ? added : before;
     }
 
-    /// <summary>What it was after each of some numbers of ticks, in ascending order; of a flow the sum until
-    /// then.</summary>
+    /// <summary>
+    /// Returns the value after each of the given tick counts, which must be ascending. For a flow, it returns the
+    /// cumulative sum.
+    /// </summary>
     public double[] After(IReadOnlyList<int> ticks)
     {
         ArgumentNullException.ThrowIfNull(ticks);
@@ -54,9 +63,10 @@ public sealed class PathTrack(int ticks, bool isFlow)
         return values;
     }
 
-    /// <summary>What a flow or a running sum came to, and the ticks in which it went from a twentieth of that to all
-    /// but a twentieth.</summary>
-    public (double Amount, int From, int Until) Growth()
+    /// <summary>
+    /// Returns the total of a flow or running sum, and the interval in which it grew from 5 % to 95 % of that total.
+    /// </summary>
+    public GrowthInterval Growth()
     {
         var (sum, sums) = (0.0, new double[Points.Length]);
         for (var i = 0; i < sums.Length; i++)
@@ -66,36 +76,38 @@ public sealed class PathTrack(int ticks, bool isFlow)
 
         var from = Array.FindIndex(sums, s => s / sum >= Tail);
         var until = Array.FindLastIndex(sums, s => s / sum < 1 - Tail) + 1;
-        return (sum, Math.Max(from, 0) * _step, Math.Min((until + 1) * _step, _ticks));
+        return new GrowthInterval(sum, Math.Max(from, 0) * _step, Math.Min((until + 1) * _step, _ticks));
     }
 
-    /// <summary>The ticks in which it was as asked: 1 for each, else 0.</summary>
-    public PathTrack Where(Func<double, bool> isAsked)
+    /// <summary>
+    /// Returns an indicator series that is 1 in the ticks in which the predicate holds and 0 elsewhere.
+    /// </summary>
+    public PathTrack Where(Func<double, bool> predicate)
     {
-        ArgumentNullException.ThrowIfNull(isAsked);
+        ArgumentNullException.ThrowIfNull(predicate);
         var found = new PathTrack(ticks, isFlow: true);
         for (var tick = 0; tick < _ticks; tick++)
         {
-            found.Add(isAsked(_points[tick / _step]) ? 1 : 0);
+            found.Add(predicate(_points[tick / _step]) ? 1 : 0);
         }
 
         return found;
     }
 
-    /// <summary>The times in which it was as asked.</summary>
-    public IReadOnlyList<(int From, int Until)> Spans(Func<double, bool> isAsked)
+    /// <summary>Returns the intervals in which the predicate holds.</summary>
+    public IReadOnlyList<(int From, int Until)> Spans(Func<double, bool> predicate)
     {
-        ArgumentNullException.ThrowIfNull(isAsked);
+        ArgumentNullException.ThrowIfNull(predicate);
         var spans = new List<(int From, int Until)>();
         var from = -1;
         for (var i = 0; i <= Points.Length; i++)
         {
-            var isSo = i < Points.Length && isAsked(_points[i]);
-            if (isSo && from < 0)
+            var matches = i < Points.Length && predicate(_points[i]);
+            if (matches && from < 0)
             {
                 from = i;
             }
-            else if (!isSo && from >= 0)
+            else if (!matches && from >= 0)
             {
                 spans.Add((from * _step, Math.Min(i * _step, _ticks)));
                 from = -1;
@@ -105,29 +117,37 @@ public sealed class PathTrack(int ticks, bool isFlow)
         return spans;
     }
 
-    /// <summary>The largest fall or rise of a price, by its ratio, from where it has made a twentieth of it: the values
-    /// and the ticks after which they were so.</summary>
-    public (double Before, double After, int From, int Until) LargestMove()
+    /// <summary>
+    /// Returns the largest relative fall or rise of a price. The move starts at the last point at which the price was
+    /// within 5 % of the move from its starting extreme.
+    /// </summary>
+    public PriceMove LargestMove()
     {
-        var (high, low, most) = (0, 0, 1.0);
+        var (high, low, largest) = (0, 0, 1.0);
         var (from, until) = (0, 0);
         for (var i = 0; i < Points.Length; i++)
         {
             high = _points[i] > _points[high] ? i : high;
             low = _points[i] < _points[low] ? i : low;
             var (fall, rise) = (_points[high] / _points[i], _points[i] / _points[low]);
-            if (Math.Max(fall, rise) > most)
+            if (Math.Max(fall, rise) > largest)
             {
-                (most, from, until) = (Math.Max(fall, rise), fall > rise ? high : low, i);
+                (largest, from, until) = (Math.Max(fall, rise), fall > rise ? high : low, i);
             }
         }
 
         // A price may stand near its peak for days before it falls.
         var start = _points[from];
-        var little = Math.Abs(Math.Log(_points[until] / start)) * Tail;
-        from = Array.FindLastIndex(_points, until, until - from + 1, p => Math.Abs(Math.Log(p / start)) <= little);
-        return (_points[from], _points[until], End(from), End(until));
+        var tolerance = Math.Abs(Math.Log(_points[until] / start)) * Tail;
+        from = Array.FindLastIndex(_points, until, until - from + 1, p => Math.Abs(Math.Log(p / start)) <= tolerance);
+        return new PriceMove(_points[from], _points[until], End(from), End(until));
     }
 
     private int End(int point) => Math.Min((point + 1) * _step, _ticks);
+
+    /// <summary>A total amount and the interval of ticks in which most of it accrued.</summary>
+    public readonly record struct GrowthInterval(double Amount, int From, int Until);
+
+    /// <summary>The prices before and after a move, and the tick counts at which they were observed.</summary>
+    public readonly record struct PriceMove(double Before, double After, int From, int Until);
 }

@@ -3,20 +3,24 @@ using ScenarioGrid.Models.Kernel;
 
 namespace ScenarioGrid.Scenarios;
 
-/// <summary>Runs cells of a run again, bare and in blocks of another size, and compares every bit with what was
-/// kept.</summary>
+/// <summary>
+/// A check that reruns cells directly, with a different block size, and compares the results bit for bit with the
+/// stored ones.
+/// </summary>
 public static class Recheck
 {
-    /// <summary>The cells to look at: a sample without repetition that the seed fixes, in cell order.</summary>
-    /// <param name="seed">Seed of the campaign.</param>
-    /// <param name="known">Results to choose from, in cell order; looked at one by one.</param>
-    /// <param name="count">How many; all when there are no more.</param>
+    /// <summary>
+    /// Samples cells without replacement and returns them in cell order. The seed determines the sample.
+    /// </summary>
+    /// <param name="seed">The campaign's seed.</param>
+    /// <param name="known">The results to sample from, in cell order. They are streamed, not buffered.</param>
+    /// <param name="count">The sample size. If there are fewer results, all are returned.</param>
     public static IReadOnlyList<CellResult> Sample(ulong seed, IEnumerable<CellResult> known, int count)
     {
         var key = PhiloxKey.Of(seed, "verify");
         uint Draw(long cell) => Philox.Words(((uint)cell, (uint)(cell >> 32), 0, 0), (key.K0, key.K1)).W0;
 
-        // The cells with the least draws; the worst of them goes when a better one comes.
+        // Keep the cells with the smallest random draws. The queue evicts the largest draw first.
         var chosen = new PriorityQueue<CellResult, (uint Draw, long Cell)>(
             Comparer<(uint, long)>.Create((a, b) => b.CompareTo(a)));
         foreach (var result in known)
@@ -31,21 +35,21 @@ public static class Recheck
         return [.. chosen.UnorderedItems.Select(c => c.Element).OrderBy(r => r.Cell)];
     }
 
-    /// <summary>Blocks unlike those of the run.</summary>
+    /// <summary>Returns a block size that differs from the given one.</summary>
     public static int OtherBlockPaths(int blockPaths) => blockPaths == 64 ? 128 : 64;
 
-    /// <summary>The cells whose bits are not those of the run; empty when all is well.</summary>
-    /// <param name="plan">The campaign with the block size to run with.</param>
-    /// <param name="kept">Results of the run.</param>
-    /// <param name="checkedOne">Called after each cell, from any thread.</param>
-    /// <param name="stop">Stops between cells.</param>
+    /// <summary>Returns the cells whose recomputed results differ from the stored ones.</summary>
+    /// <param name="plan">The campaign's plan, with the block size to use for the rerun.</param>
+    /// <param name="stored">The stored results.</param>
+    /// <param name="onCellChecked">Called after each cell, from any thread.</param>
+    /// <param name="stop">Cancels the check between time slices.</param>
     public static IReadOnlyList<long> Different(
-        ScenarioPlan plan, IReadOnlyList<CellResult> kept, Action checkedOne, CancellationToken stop)
+        ScenarioPlan plan, IReadOnlyList<CellResult> stored, Action onCellChecked, CancellationToken stop)
     {
         var different = new SortedSet<long>();
         var options = new ParallelOptions { CancellationToken = stop,
             MaxDegreeOfParallelism = Environment.ProcessorCount };
-        Parallel.ForEach(kept, options, result =>
+        Parallel.ForEach(stored, options, result =>
         {
             var runner = new CellRunner(plan, ScenarioFactory.Instances(plan), [result.Cell]);
             while (!runner.IsDone)
@@ -62,7 +66,7 @@ public static class Recheck
                 }
             }
 
-            checkedOne();
+            onCellChecked();
         });
         return [.. different];
     }

@@ -3,19 +3,21 @@ using ScenarioGrid.Models.Kernel;
 
 namespace ScenarioGrid.Scenarios;
 
-/// <summary>Sums of rows of one value per path.</summary>
+/// <summary>Vectorised summation of rows that hold one value per path.</summary>
 internal static class RowSums
 {
-    /// <summary>Adds rows to a sum, one after the other: no addition then waits for the one before it.</summary>
-    /// <param name="rows">[rows * paths].</param>
-    /// <param name="sum">[paths].</param>
+    /// <summary>
+    /// Adds each row to the sum. Working row by row keeps consecutive additions independent of each other.
+    /// </summary>
+    /// <param name="rows">The rows, stored consecutively.</param>
+    /// <param name="sum">The running sum, with one value per path.</param>
     public static void Add(ReadOnlySpan<double> rows, Span<double> sum)
     {
         var to = MemoryMarshal.Cast<double, Vec>(sum);
         var left = MemoryMarshal.Cast<double, Vec>(rows);
         var n = to.Length;
 
-        // Four rows at a time, in the same order: the sum is read and written a quarter as often.
+        // Adding four rows per pass keeps the order of additions and reduces memory traffic on the sum by 75 %.
         for (; left.Length >= 4 * n; left = left[(4 * n)..])
         {
             ReadOnlySpan<Vec> a = left[..n], b = left.Slice(n, n), c = left.Slice(2 * n, n), d = left.Slice(3 * n, n);

@@ -3,23 +3,23 @@ using ScenarioGrid.Measures;
 
 namespace ScenarioGrid.Scenarios;
 
-/// <summary>What a campaign costs on this machine, measured on two blocks.</summary>
-/// <param name="SecondsPerPathTick">Seconds of one core for one tick of one path.</param>
-/// <param name="StatisticSeconds">Seconds for the statistics of a cell.</param>
-/// <param name="Bytes">Memory of a worker.</param>
+/// <summary>The estimated cost of a campaign on this machine, calibrated by running two blocks.</summary>
+/// <param name="SecondsPerPathTick">CPU seconds for one tick of one path.</param>
+/// <param name="StatisticSeconds">CPU seconds for the statistics of one cell.</param>
+/// <param name="Bytes">Memory needed by one worker.</param>
 public sealed record RunCost(double SecondsPerPathTick, double StatisticSeconds, long Bytes)
 {
-    /// <summary>Most time one block is run for; a longer one is stopped and its rate used.</summary>
+    /// <summary>Maximum time spent on one block. A longer block is stopped and its rate so far is used.</summary>
     private static readonly TimeSpan CalibrationMost = TimeSpan.FromSeconds(1);
 
-    /// <summary>How long blocks run before one counts: the runtime compiles hot code a second time.</summary>
+    /// <summary>Warm-up time before measuring, which lets the tiered JIT compiler optimise the hot code.</summary>
     private static readonly TimeSpan WarmUp = TimeSpan.FromSeconds(0.4);
 
-    /// <summary>Seconds of one core for all of a campaign.</summary>
+    /// <summary>Estimates the CPU seconds for the whole campaign.</summary>
     public double SecondsOf(ScenarioPlan plan) => plan.Cells.Count
         * (SecondsPerPathTick * plan.Campaign.Paths * plan.Campaign.Ticks + StatisticSeconds);
 
-    /// <summary>Runs the first block of the first and of the middle cell, each after a warm-up of the code.</summary>
+    /// <summary>Measures the cost by timing the first block of the first and middle cells, after a warm-up.</summary>
     public static RunCost Of(ScenarioPlan plan)
     {
         var instances = ScenarioFactory.Instances(plan);
@@ -52,7 +52,7 @@ public sealed record RunCost(double SecondsPerPathTick, double StatisticSeconds,
         return clock.Elapsed.TotalSeconds / ((double)paths * Math.Max(1, block.TicksDone));
     }
 
-    /// <summary>Seconds that the statistics of one cell take, on values in an order that has to be sorted.</summary>
+    /// <summary>Measures the seconds needed for the statistics of one cell, using unsorted synthetic values.</summary>
     private static double TimeStatistics(ScenarioPlan plan)
     {
         var statistics = CellStatistics.Named(plan.Campaign.Statistics);

@@ -5,11 +5,11 @@ using ScenarioGrid.Models.Kernel;
 namespace ScenarioGrid.Scenarios;
 
 /// <summary>
-/// One cell on one block of paths: instances wired lane to lane, stepped tick by tick in one fused loop.
+/// The simulation of one cell on one block of paths. All instances are wired together and stepped in a single loop.
 /// </summary>
 /// <remarks>
-/// Inputs share the memory of the outputs they read, so nothing is copied between instances except inside a stage,
-/// where a reader must see last tick's value whatever the order of steps.
+/// Inputs share memory with the outputs they read. Values are copied only within a stage, where a reader must see the
+/// previous tick's value regardless of the order in which instances are stepped.
 /// </remarks>
 public sealed class ScenarioBlock
 {
@@ -19,11 +19,11 @@ public sealed class ScenarioBlock
     private readonly Factors _factors;
     private readonly InboxSum[][] _inboxes;
     private readonly Delay[] _delays;
-    private readonly Ledger[][] _ledgers;
-    private readonly int _starts;
+    private readonly Ledger[][] _conservationChecks;
+    private readonly int _startPasses;
     private readonly double[] _settings;
     private readonly MeasureLanes?[] _measures;
-    private readonly Steering? _steering;
+    private readonly Steering? _resampler;
 
     /// <summary>Wires bound instances, given in tick order.</summary>
     public ScenarioBlock(ScenarioPlan plan, double[] settings, Instance[] instances)
@@ -36,66 +36,68 @@ public sealed class ScenarioBlock
         var wiring = plan.Couplings.WiringOf(settings);
         _shocks = new ShockCalendar(plan.ShocksOf(settings), instances,
             wiring.Inboxes.Select(box => LaneAt(box.To)).Where(lane => lane.Kind == LaneKind.Dial));
-        _starts = wiring.Starts;
+        _startPasses = wiring.Starts;
         foreach (var wire in wiring.Inputs)
         {
-            LaneAt(wire.To).Attach(Source(wire, delays));
+            LaneAt(wire.To).Attach(GetSourceLane(wire, delays));
         }
 
         var inboxes = wiring.Inboxes
             .Select(box => (box.To.Instance,
-                Sum: new InboxSum(LaneAt(box.To), [.. box.Wires.Select(w => Source(w, delays))], box.Shares)))
+                Sum: new InboxSum(LaneAt(box.To), [.. box.Wires.Select(w => GetSourceLane(w, delays))], box.Shares)))
             .ToLookup(b => b.Instance, b => b.Sum);
         _inboxes = [.. instances.Select((_, i) => inboxes[i].ToArray())];
         _delays = [.. delays];
-        _ledgers = instances.Select(i => Ledger.Of(i).ToArray()).ToArray();
+        _conservationChecks = instances.Select(i => Ledger.Of(i).ToArray()).ToArray();
         _measures = [.. plan.Campaign.Measures.Select(m => m.IsSum ? null
-            : Measured(m.Port.Name, instances, plan.Couplings.MeasuredIn(m, settings)))];
-        _steering = plan.Campaign.Rare is null ? null : new Steering(plan.Campaign);
+            : CreateAccumulator(m.Port.Name, instances, plan.Couplings.MeasuredIn(m, settings)))];
+        _resampler = plan.Campaign.Rare is null ? null : new Steering(plan.Campaign);
     }
 
-    /// <summary>Ticks made so far.</summary>
+    /// <summary>Number of ticks completed.</summary>
     public int TicksDone { get; private set; }
 
     /// <summary>First path of the block.</summary>
     public int FirstPath { get; private set; }
 
-    /// <summary>Lanes of the block.</summary>
+    /// <summary>Number of paths in the block, including padding.</summary>
     public int Paths => _instances.Length == 0 ? 0 : _instances[0].Paths;
 
     /// <summary>
-    /// Ticks between two looks for values that are not finite: at fixed ticks, so that windows cannot matter.
+    /// Number of ticks between checks for non-finite values. The checks occur at fixed ticks, so they do not depend on
+    /// time slices.
     /// </summary>
     public int FiniteCheckEvery { get; set; } = 16;
 
-    /// <summary>Called after each tick with its number, for traces and series; null in ordinary runs.</summary>
+    /// <summary>Callback that receives the tick index after each tick. Only traces and time series use it.</summary>
     public Action<int>? AfterTick { get; set; }
 
-    /// <summary>Puts every lane at its start for the block that begins with this path.</summary>
+    /// <summary>Resets all lanes to their initial state for the block that starts at the given path.</summary>
     public void Start(int firstPath)
     {
         FirstPath = firstPath;
         TicksDone = 0;
-        _steering?.Start(firstPath);
+        _resampler?.Start(firstPath);
 
         foreach (var instance in _instances)
         {
             instance.Reset();
         }
 
-        // Start sets and never adds, so it may run again: each pass lets earlier stages see the start of later ones.
-        for (var pass = 0; pass < _starts; pass++)
+        // Start only assigns values, so it can be repeated. Each pass lets earlier stages read the initial values of
+        // later stages.
+        for (var pass = 0; pass < _startPasses; pass++)
         {
             CopyDelays();
             for (var i = 0; i < _instances.Length; i++)
             {
-                _instances[i].Start(TickOf(i, 0));
+                _instances[i].Start(CreateTick(i, 0));
             }
         }
 
-        foreach (var ledger in _ledgers.SelectMany(l => l))
+        foreach (var check in _conservationChecks.SelectMany(l => l))
         {
-            ledger.Open();
+            check.Open();
         }
 
         foreach (var measure in _measures)
@@ -104,7 +106,7 @@ public sealed class ScenarioBlock
         }
     }
 
-    /// <summary>Makes the next ticks.</summary>
+    /// <summary>Simulates the given number of ticks.</summary>
     /// <exception cref="ScenarioFault">A lane is not finite, or an asset is not conserved.</exception>
     public void Run(int ticks)
     {
@@ -112,21 +114,23 @@ public sealed class ScenarioBlock
         {
             StepAll(TicksDone);
             CheckFinite(_instances);
-            if (_steering?.IsDue(TicksDone) == true)
+            if (_resampler?.IsDue(TicksDone) == true)
             {
-                Steer();
+                Resample();
             }
         }
     }
 
-    /// <summary>Paths of the cell that count; others are stepped along, and not looked at.</summary>
+    /// <summary>Number of paths in the cell. Padding paths beyond this number are simulated but ignored.</summary>
     public int PathsOfCell { get; set; }
 
-    /// <summary>Writes every measure of the first paths of the block.</summary>
-    /// <param name="values">For each measure its values on all paths.</param>
-    /// <param name="first">Where the paths of the block begin there.</param>
-    /// <param name="count">How many they are.</param>
-    /// <exception cref="ScenarioFault">A value is not finite: it came and went between looks at the lanes.</exception>
+    /// <summary>Writes every measure for the first paths of the block.</summary>
+    /// <param name="values">The destination, with one array of per-path values for each measure.</param>
+    /// <param name="first">The index in the destination of the block's first path.</param>
+    /// <param name="count">The number of paths to write.</param>
+    /// <exception cref="ScenarioFault">
+    /// A measure is not finite, because a lane was non-finite between two periodic checks.
+    /// </exception>
     public void Read(double[][] values, int first, int count)
     {
         ArgumentNullException.ThrowIfNull(values);
@@ -139,10 +143,10 @@ public sealed class ScenarioBlock
         }
 
         _plan.AddUp(_settings, values, first, count);
-        _steering?.Weights.AsSpan(0, count).CopyTo(values[^1].AsSpan(first));
+        _resampler?.Weights.AsSpan(0, count).CopyTo(values[^1].AsSpan(first));
     }
 
-    /// <summary>Writes one measure that is no sum.</summary>
+    /// <summary>Writes one measure, which must not be a sum of other measures.</summary>
     internal void Read(int measure, Span<double> paths)
     {
         var lanes = _measures[measure]!;
@@ -159,7 +163,7 @@ public sealed class ScenarioBlock
         }
     }
 
-    /// <summary>Writes what a measure looks at as it is now: a port, or the sum of several.</summary>
+    /// <summary>Writes the current value of the port behind a measure, or the weighted sum of several ports.</summary>
     public void ReadNow(int measure, Span<double> paths)
     {
         paths.Clear();
@@ -170,33 +174,35 @@ public sealed class ScenarioBlock
         }
     }
 
-    /// <summary>Lets histories that come nearer to the rare event take the place of others.</summary>
-    private void Steer()
+    /// <summary>
+    /// Performs one resampling step of importance splitting, in which paths closer to the rare event replace others.
+    /// </summary>
+    private void Resample()
     {
-        var copies = _steering!.Select(TickOf(0, TicksDone), (measure, countsPast, paths) =>
+        var copies = _resampler!.Select(CreateTick(0, TicksDone), (measure, includeHistory, paths) =>
         {
             foreach (var part in _plan.Campaign.Measures[measure].Parts(measure))
             {
-                _measures[part]!.AddSoFar(paths, countsPast);
+                _measures[part]!.AddSoFar(paths, includeHistory);
             }
         });
         foreach (var instance in _instances)
         {
-            instance.Copy(TickOf(0, TicksDone).With(_steering.KeyOf(instance.Name)), copies);
+            instance.Copy(CreateTick(0, TicksDone).With(_resampler.KeyOf(instance.Name)), copies);
         }
 
         Array.ForEach(_measures, measure => measure?.Copy(copies));
-        foreach (var ledger in _ledgers.SelectMany(l => l))
+        foreach (var check in _conservationChecks.SelectMany(l => l))
         {
-            ledger.Open();
+            check.Open();
         }
     }
 
-    private static MeasureLanes Measured(string port, Instance[] instances, (int Instance, int Item) at) =>
+    private static MeasureLanes CreateAccumulator(string port, Instance[] instances, (int Instance, int Item) at) =>
         new(instances[at.Instance].Kind.Port(port)!,
             name => instances[at.Instance].Port(name) is [var one] ? one : instances[at.Instance].Port(name)[at.Item]);
 
-    /// <summary>The lane at an address.</summary>
+    /// <summary>Returns the lane at an address.</summary>
     public Lane LaneAt(LaneAddress address) => _instances[address.Instance].Lanes[address.Port][address.Item];
 
     private void CopyDelays()
@@ -207,7 +213,7 @@ public sealed class ScenarioBlock
         }
     }
 
-    /// <summary>Looks for values that are not finite, if this tick is one to look at.</summary>
+    /// <summary>Checks for non-finite values, if a check is due in this tick.</summary>
     private void CheckFinite(IEnumerable<Instance> instances)
     {
         if (TicksDone % FiniteCheckEvery != FiniteCheckEvery - 1 && TicksDone != _plan.Campaign.Ticks - 1)
@@ -247,17 +253,18 @@ public sealed class ScenarioBlock
     }
 
     /// <summary>
-    /// Turns dials, draws factors and keeps last tick's values where a reader of the same stage needs them.
+    /// Begins a tick. Applies shocks, draws random factors and saves the previous tick's values for readers in the same
+    /// stage.
     /// </summary>
     internal void OpenTick(int index)
     {
-        var clock = TickOf(0, index);
+        var clock = CreateTick(0, index);
         _shocks.Turn(clock);
         _factors.Draw(clock);
         CopyDelays();
     }
 
-    /// <summary>Steps one instance: its inboxes, its component, its ledgers.</summary>
+    /// <summary>Steps one instance. Sums its inboxes, steps its component and runs its conservation checks.</summary>
     internal void StepOne(int instance, int index)
     {
         foreach (var inbox in _inboxes[instance])
@@ -265,30 +272,33 @@ public sealed class ScenarioBlock
             inbox.Sum();
         }
 
-        var tick = TickOf(instance, index);
+        var tick = CreateTick(instance, index);
         _instances[instance].Component.Step(tick);
-        foreach (var ledger in _ledgers[instance])
+        foreach (var check in _conservationChecks[instance])
         {
-            ledger.Check(tick, PathsOfCell);
+            check.Check(tick, PathsOfCell);
         }
     }
 
-    /// <summary>Takes one measure of the tick just made.</summary>
+    /// <summary>Accumulates one measure for the tick that has just completed.</summary>
     internal void Measure(int measure) => _measures[measure]?.Add();
 
-    /// <summary>Ends a tick that was made instance by instance.</summary>
+    /// <summary>Ends a tick in which the caller stepped the instances individually.</summary>
     internal void CloseTick(IEnumerable<int> instances)
     {
         CheckFinite(instances.Select(i => _instances[i]));
         TicksDone++;
     }
 
-    private Tick TickOf(int instance, int index) => new(
+    private Tick CreateTick(int instance, int index) => new(
         index, _plan.Campaign.Ticks, _plan.Campaign.TickSeconds, FirstPath, _instances[instance].Paths,
-        _plan.Keys[instance], _plan.SharedKey, _steering?.Histories);
+        _plan.Keys[instance], _plan.SharedKey, _resampler?.Histories);
 
-    /// <summary>The lane that a reader attaches to: the output itself, or its copy from before the tick.</summary>
-    private Lane Source(Wire wire, List<Delay> delays)
+    /// <summary>
+    /// Returns the lane that a reader attaches to. For a delayed wire, this is a copy of the output from before the
+    /// tick.
+    /// </summary>
+    private Lane GetSourceLane(Wire wire, List<Delay> delays)
     {
         var lane = LaneAt(wire.From);
         if (!wire.Delayed)

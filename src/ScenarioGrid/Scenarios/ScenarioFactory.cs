@@ -4,20 +4,21 @@ using ScenarioGrid.Models.Kernel;
 
 namespace ScenarioGrid.Scenarios;
 
-/// <summary>Binds instances to a cell and a block of paths.</summary>
+/// <summary>Factory methods that create instances and bind them to a cell and a block of paths.</summary>
 public static class ScenarioFactory
 {
-    /// <summary>Unbound instances of a campaign, in tick order.</summary>
+    /// <summary>Creates the unbound instances of a campaign, in tick order.</summary>
     public static Instance[] Instances(ScenarioPlan plan) =>
         plan.Campaign.Instances.Select(i => new Instance(i.Name, i.Kind)).ToArray();
 
-    /// <summary>A block at its start.</summary>
-    /// <param name="plan">The campaign.</param>
-    /// <param name="settings">The cell.</param>
-    /// <param name="instances">Instances to bind, in tick order.</param>
-    /// <param name="blockIndex">Number of the block.</param>
-    /// <param name="last">The previous block of the same cell on the same instances, which is used again when it is as
-    /// wide.</param>
+    /// <summary>Returns a block that is ready for its first tick.</summary>
+    /// <param name="plan">The campaign's plan.</param>
+    /// <param name="settings">The cell's settings.</param>
+    /// <param name="instances">The instances to bind, in tick order.</param>
+    /// <param name="blockIndex">The index of the block.</param>
+    /// <param name="last">
+    /// The previous block of the same cell and instances, or null. It is reused if it has the same size.
+    /// </param>
     public static ScenarioBlock Block(
         ScenarioPlan plan, double[] settings, Instance[] instances, int blockIndex, ScenarioBlock? last)
     {
@@ -32,9 +33,10 @@ public static class ScenarioFactory
         return last;
     }
 
-    /// <summary>Checks the rules between parameters in this very cell: large and sampled sweeps are not checked
-    /// ahead.</summary>
-    /// <exception cref="ScenarioFault">A rule is broken.</exception>
+    /// <summary>
+    /// Checks the constraints between parameters for one cell. Large and sampled sweeps are not validated in advance.
+    /// </summary>
+    /// <exception cref="ScenarioFault">A constraint is violated.</exception>
     public static void CheckRules(ScenarioPlan plan, double[] settings)
     {
         for (var i = 0; i < plan.Campaign.Instances.Count; i++)
@@ -47,8 +49,9 @@ public static class ScenarioFactory
         }
     }
 
-    /// <summary>Binds instances to a cell without wiring them; tables get the rows of the port at their other
-    /// end.</summary>
+    /// <summary>
+    /// Binds instances to a cell without wiring them. Each table lane gets as many rows as the port it is connected to.
+    /// </summary>
     public static void Bind(ScenarioPlan plan, double[] settings, Instance[] instances, int lanes)
     {
         var times = plan.TimesOf(settings);
@@ -62,9 +65,9 @@ public static class ScenarioFactory
         }
 
         Lane LaneAt(LaneAddress at) => instances[at.Instance].Lanes[at.Port][at.Item];
-        foreach (var (lane, like) in plan.Couplings.WiringOf(settings).Tables)
+        foreach (var (lane, template) in plan.Couplings.WiringOf(settings).Tables)
         {
-            LaneAt(lane).TakeRowsOf(LaneAt(like));
+            LaneAt(lane).TakeRowsOf(LaneAt(template));
         }
 
         Array.ForEach(instances, instance => instance.Attach(lanes));

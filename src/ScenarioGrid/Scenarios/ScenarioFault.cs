@@ -1,14 +1,16 @@
 namespace ScenarioGrid.Scenarios;
 
-/// <summary>A broken invariant: it ends the cell and says where and with what numbers.</summary>
-/// <param name="code">"numeric-fault" or "conservation".</param>
-/// <param name="instance">Name of the instance.</param>
-/// <param name="subject">Port or asset.</param>
-/// <param name="path">Path, counted over the campaign.</param>
-/// <param name="tick">Tick, or -1 where only the window is known.</param>
-/// <param name="numbers">The offending numbers in words.</param>
-public sealed class ScenarioFault(string code, string instance, string subject, int path, int tick, string numbers)
-    : Exception($"{code}: {instance}.{subject} at path {path}, tick {tick}: {numbers}")
+/// <summary>
+/// A violated invariant, which fails the cell. The message gives the location and the offending values.
+/// </summary>
+/// <param name="code">The error code: "numeric-fault", "conservation" or "rule".</param>
+/// <param name="instance">The name of the instance.</param>
+/// <param name="subject">The port, asset or parameter.</param>
+/// <param name="path">The path index within the cell.</param>
+/// <param name="tick">The tick index, or -1 if only the time slice is known.</param>
+/// <param name="details">A description of the offending values.</param>
+public sealed class ScenarioFault(string code, string instance, string subject, int path, int tick, string details)
+    : Exception($"{code}: {instance}.{subject} at path {path}, tick {tick}: {details}")
 {
     public string Code { get; } = code;
 

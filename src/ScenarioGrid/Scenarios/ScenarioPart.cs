@@ -5,49 +5,54 @@ using ScenarioGrid.Models.Kernel;
 namespace ScenarioGrid.Scenarios;
 
 /// <summary>
-/// One part of a scenario that is spread: it steps its own instances and keeps mirrors of the others.
+/// One partition of a partitioned scenario. It steps the instances it owns and keeps read-only mirrors of the others.
 /// </summary>
 /// <remarks>
-/// Every part binds and starts all instances, which is a pure function of the cell, so nothing is sent before the first
-/// tick. A mirror is never stepped: its boundary lanes are overwritten with what the owner sends.
+/// Every partition binds and starts all instances. The initial state depends only on the cell, so no data is exchanged
+/// before the first tick. A mirror is never stepped. Its boundary lanes are overwritten with the values that its owner
+/// sends.
 /// </remarks>
 public sealed class ScenarioPart
 {
     private readonly ScenarioPlan _plan;
     private readonly ScenarioBlock _block;
-    private readonly int[] _own;
-    private readonly int[] _ownMeasures;
+    private readonly int[] _owned;
+    private readonly int[] _ownedMeasures;
     private int _openTick = -1;
 
-    /// <summary>A part at the start of a block.</summary>
+    /// <summary>Creates a partition at the start of a block.</summary>
     public ScenarioPart(ScenarioPlan plan, double[] settings, int paths, int block, int part, int parts)
     {
         _plan = plan;
         ScenarioFactory.CheckRules(plan, settings);
         _block = ScenarioFactory.Block(plan, settings, ScenarioFactory.Instances(plan), block, null);
         _block.PathsOfCell = paths;
-        _own = [.. Enumerable.Range(0, plan.Campaign.Instances.Count).Where(i => OwnerOf(i, parts) == part)];
-        _ownMeasures = [.. Enumerable.Range(0, plan.Campaign.Measures.Count)
+        _owned = [.. Enumerable.Range(0, plan.Campaign.Instances.Count).Where(i => OwnerOf(i, parts) == part)];
+        _ownedMeasures = [.. Enumerable.Range(0, plan.Campaign.Measures.Count)
             .Where(m => !plan.Campaign.Measures[m].IsSum
-                && _own.Contains(plan.Couplings.MeasuredIn(plan.Campaign.Measures[m], settings).Instance))];
+                && _owned.Contains(plan.Couplings.MeasuredIn(plan.Campaign.Measures[m], settings).Instance))];
     }
 
-    /// <summary>The part that steps an instance.</summary>
+    /// <summary>Returns the index of the partition that steps an instance.</summary>
     public static int OwnerOf(int instance, int parts) => instance % parts;
 
-    /// <summary>Outputs that an instance of another part reads, in one order on every part.</summary>
-    public static IReadOnlyList<LaneAddress> Boundary(ScenarioPlan plan, double[] settings, int parts) =>
-        [.. plan.Couplings.WiringOf(settings).Inputs
-            .Concat(plan.Couplings.WiringOf(settings).Inboxes.SelectMany(b => b.Wires))
-            .Where(w => OwnerOf(w.From.Instance, parts) != OwnerOf(w.To.Instance, parts))
-            .Select(w => w.From).Distinct()
+    /// <summary>
+    /// Returns the outputs that are read across partitions. The order is the same in every partition.
+    /// </summary>
+    public static IReadOnlyList<LaneAddress> Boundary(ScenarioPlan plan, double[] settings, int parts)
+    {
+        var wiring = plan.Couplings.WiringOf(settings);
+        var crossingWires = wiring.Inputs.Concat(wiring.Inboxes.SelectMany(b => b.Wires))
+            .Where(w => OwnerOf(w.From.Instance, parts) != OwnerOf(w.To.Instance, parts));
+        return [.. crossingWires.Select(w => w.From).Distinct()
             .OrderBy(a => a.Instance).ThenBy(a => a.Port).ThenBy(a => a.Item)];
+    }
 
     /// <summary>Overwrites a mirrored lane.</summary>
     public void Receive(LaneAddress address, ReadOnlySpan<double> values) =>
         values.CopyTo(_block.LaneAt(address).AllRows);
 
-    /// <summary>Steps the own instances of one stage.</summary>
+    /// <summary>Steps this partition's instances in one stage.</summary>
     public void Step(int tick, Stage stage)
     {
         if (_openTick != tick)
@@ -56,30 +61,30 @@ public sealed class ScenarioPart
             _openTick = tick;
         }
 
-        foreach (var instance in _own.Where(i => _plan.Campaign.Instances[i].Kind.Stage == stage))
+        foreach (var instance in _owned.Where(i => _plan.Campaign.Instances[i].Kind.Stage == stage))
         {
             _block.StepOne(instance, tick);
         }
 
-        if (_own.Length > 0 && stage == _plan.Campaign.Instances[_own[^1]].Kind.Stage)
+        if (_owned.Length > 0 && stage == _plan.Campaign.Instances[_owned[^1]].Kind.Stage)
         {
-            foreach (var measure in _ownMeasures)
+            foreach (var measure in _ownedMeasures)
             {
                 _block.Measure(measure);
             }
 
-            _block.CloseTick(_own);
+            _block.CloseTick(_owned);
         }
     }
 
-    /// <summary>The lane at an address, to be sent.</summary>
+    /// <summary>Returns a copy of a lane's values to send to other partitions.</summary>
     public double[] Send(LaneAddress address) => _block.LaneAt(address).AllRows.ToArray();
 
-    /// <summary>The own measures: position and one value per path.</summary>
+    /// <summary>Returns the index and per-path values of each measure that this partition owns.</summary>
     public IEnumerable<(int Measure, double[] Values)> Measures()
     {
         var paths = Math.Min(_plan.BlockPaths, _plan.Campaign.Paths - _block.FirstPath);
-        foreach (var measure in _ownMeasures)
+        foreach (var measure in _ownedMeasures)
         {
             var values = new double[paths];
             _block.Read(measure, values);

@@ -7,31 +7,33 @@ using ScenarioGrid.Models.Kernel;
 namespace ScenarioGrid.Scenarios;
 
 /// <summary>
-/// What all cells of a campaign share: wiring, random keys, factor root; and how a cell differs: its parameter values.
+/// The execution plan of a campaign. It holds the wiring, random keys and correlations that all cells share, and
+/// derives the parameter values of each cell.
 /// </summary>
 public sealed class ScenarioPlan
 {
     /// <summary>
-    /// Paths stepped together by default: small enough that the state of a block stays in the nearest caches.
+    /// Default number of paths stepped together. It is small enough for a block's state to fit in the fastest CPU
+    /// caches.
     /// </summary>
     public const int DefaultBlockPaths = 64;
 
-    /// <summary>What a number of paths stepped together must be.</summary>
+    /// <summary>Description of the valid block sizes, for error messages.</summary>
     public const string BlockRule = "a multiple of 8 between 8 and 65536";
 
     private readonly StressTimes _times;
-    private readonly bool _sweepsCalendar, _isCut;
-    private readonly double[][] _root;
+    private readonly bool _sweepsSchedule, _withoutFeedback;
+    private readonly double[][] _cholesky;
 
     /// <param name="campaign">The campaign.</param>
-    /// <param name="blockPaths">Paths stepped together.</param>
-    /// <param name="isCut">True to let forced sales be filled without moving a price.</param>
+    /// <param name="blockPaths">The number of paths stepped together.</param>
+    /// <param name="isCut">True to fill forced sales without price impact.</param>
     public ScenarioPlan(Campaign campaign, int blockPaths = DefaultBlockPaths, bool isCut = false)
     {
         ArgumentOutOfRangeException.ThrowIfLessThan(blockPaths, Vec.Widest);
         ArgumentOutOfRangeException.ThrowIfNotEqual(blockPaths % Vec.Widest, 0);
         Campaign = campaign;
-        (BlockPaths, _isCut) = (campaign.Rare is null ? blockPaths : RareSpec.Group, isCut);
+        (BlockPaths, _withoutFeedback) = (campaign.Rare is null ? blockPaths : RareSpec.Group, isCut);
         Cells = new CellGrid(campaign.Sweep, campaign.Seed);
         Keys = campaign.Instances.Select(i => PhiloxKey.Of(campaign.Seed, i.Name)).ToArray();
         SharedKey = PhiloxKey.Of(campaign.Seed, "");
@@ -41,35 +43,38 @@ public sealed class ScenarioPlan
             .Where(p => p.Kind == LaneKind.Factor).Select(p => p.Address).ToArray();
         _times = StressTimes.Of(campaign);
         Axes = [.. Cells.Axes, .. campaign.Worlds.Axes];
-        _sweepsCalendar = Axes.Any(a => a.Target == AxisTarget.Calendar);
+        _sweepsSchedule = Axes.Any(a => a.Target == AxisTarget.Calendar);
         Couplings = new Couplings(campaign.Instances, Axes, isCut);
-        _root = Root(campaign.Correlations, []);
+        _cholesky = Root(campaign.Correlations, []);
     }
 
-    /// <summary>True when so many paths can be stepped together, see <see cref="BlockRule"/>.</summary>
+    /// <summary>Returns true if the number is a valid block size (see <see cref="BlockRule"/>).</summary>
     public static bool IsBlock(int paths) => paths is >= 8 and <= 65_536 && paths % Vec.Widest == 0;
 
     public Campaign Campaign { get; }
 
     public CellGrid Cells { get; }
 
-    /// <summary>What the settings of a scenario set: the swept axes, then the uncertainties. Settings of a cell alone
-    /// are those of the expected world.</summary>
+    /// <summary>
+    /// The axes in the order of a settings array: first the swept axes, then the uncertainties. An array without values
+    /// for the uncertainties describes the base case.
+    /// </summary>
     public IReadOnlyList<Axis> Axes { get; }
 
-    /// <summary>Who reads whom in a world, and who is there in the place of another.</summary>
+    /// <summary>The wiring and instance substitutions for each cell and stress case.</summary>
     public Couplings Couplings { get; }
 
-    /// <summary>The same with paths as chance has them, not led to a rare event: each can be looked at by
-    /// itself.</summary>
+    /// <summary>
+    /// The same plan with crude Monte Carlo instead of importance splitting, so that each path can be replayed
+    /// independently.
+    /// </summary>
     public ScenarioPlan Plain =>
-        Campaign.Rare is null ? this : new ScenarioPlan(Campaign with { Rare = null }, BlockPaths, _isCut);
+        Campaign.Rare is null ? this : new ScenarioPlan(Campaign with { Rare = null }, BlockPaths, _withoutFeedback);
 
-    /// <summary>Paths of a full block; those that are led to a rare event exchange their histories within
-    /// one.</summary>
+    /// <summary>Number of paths in a full block. Importance splitting resamples paths within a block.</summary>
     public int BlockPaths { get; }
 
-    /// <summary>Blocks of one cell.</summary>
+    /// <summary>Number of blocks per cell.</summary>
     public int Blocks => (Campaign.Paths + BlockPaths - 1) / BlockPaths;
 
     public PhiloxKey[] Keys { get; }
@@ -78,7 +83,7 @@ public sealed class ScenarioPlan
 
     public LaneAddress[] FactorPorts { get; }
 
-    /// <summary>Cholesky root of the correlations between the factors in a cell.</summary>
+    /// <summary>Returns the Cholesky factor of a cell's correlation matrix.</summary>
     public double[][] FactorRoot(double[] settings)
     {
         var pairs = Campaign.Correlations.ToArray();
@@ -89,7 +94,7 @@ public sealed class ScenarioPlan
             isChanged = true;
         }
 
-        return isChanged || Couplings.HasStandIns(settings) ? Root(pairs, settings) : _root;
+        return isChanged || Couplings.HasStandIns(settings) ? Root(pairs, settings) : _cholesky;
     }
 
     private double[][] Root(IReadOnlyList<CorrelationSpec> pairs, double[] settings) =>
@@ -97,24 +102,21 @@ public sealed class ScenarioPlan
             [.. FactorPorts.Select(p => Couplings.FactorOf(p.Instance, settings))], pairs))
         ?? throw new InvalidOperationException("the correlation matrix was not checked before the plan was made");
 
-    /// <summary>Lanes of a block: its paths, rounded up to whole vectors.</summary>
+    /// <summary>Returns the number of paths in a block, rounded up to whole vectors.</summary>
     public int LanesOf(int block)
     {
         var paths = Math.Min(BlockPaths, Campaign.Paths - block * BlockPaths);
         return (paths + Vec.Widest - 1) / Vec.Widest * Vec.Widest;
     }
 
-    /// <summary>Parameter values of an instance in a cell, as the sweep sets them.</summary>
+    /// <summary>Returns the parameter values of an instance in a cell.</summary>
     public double[] ValuesOf(int instance, double[] settings)
     {
         var spec = Campaign.Instances[instance];
         var values = spec.Values;
         for (var axis = 0; axis < settings.Length; axis++)
         {
-            var swept = Axes[axis];
-            var parameter = swept.Target == AxisTarget.Instance && swept.Owner == spec.Name ? swept.Parameter
-                : swept.Target == AxisTarget.Occupant && Couplings.InPlaceOf(swept.Owner, settings) == spec.Name
-                ? spec.Kind.IndexOf(swept.Field) : -1;
+            var parameter = FindParameter(Axes[axis], spec, settings);
             if (parameter >= 0)
             {
                 values = ReferenceEquals(values, spec.Values) ? [.. values] : values;
@@ -125,11 +127,22 @@ public sealed class ScenarioPlan
         return values;
     }
 
-    /// <summary>Parameter values of an attack in a cell, its means multiplied by its severity, and its onset; an attack
-    /// of severity 0 never begins.</summary>
+    /// <summary>Returns the index of the instance's parameter that an axis sets, or -1 if it sets none.</summary>
+    private int FindParameter(Axis axis, InstanceSpec spec, double[] settings) => axis.Target switch
+    {
+        AxisTarget.Instance when axis.Owner == spec.Name => axis.Parameter,
+        AxisTarget.Occupant when Couplings.InPlaceOf(axis.Owner, settings) == spec.Name =>
+            spec.Kind.IndexOf(axis.Field),
+        _ => -1,
+    };
+
+    /// <summary>
+    /// Returns the parameter values and onset of an attack in a cell. The attacker's resources are multiplied by the
+    /// severity. An attack with severity 0 never begins.
+    /// </summary>
     /// <param name="instance">Index of the attack.</param>
-    /// <param name="settings">The cell.</param>
-    /// <param name="times">The stress calendar of the cell.</param>
+    /// <param name="settings">The cell's settings.</param>
+    /// <param name="times">The cell's stress schedule.</param>
     public (double[] Values, double Onset) AttackOf(int instance, double[] settings, StressTimes times)
     {
         var spec = Campaign.Instances[instance];
@@ -140,7 +153,7 @@ public sealed class ScenarioPlan
             moment.Severity > 0 ? moment.Onset : double.PositiveInfinity);
     }
 
-    /// <summary>The shocks of a cell.</summary>
+    /// <summary>Returns the shocks of a cell.</summary>
     public IReadOnlyList<ShockCalendar.Entry> ShocksOf(double[] settings)
     {
         if (Campaign.Shocks.Count == 0)
@@ -152,14 +165,16 @@ public sealed class ScenarioPlan
         return [.. Campaign.Shocks.Select(s => ShockOf(s, times.Of(s.Name), settings))];
     }
 
-    /// <summary>The stress calendar of a cell.</summary>
-    public StressTimes TimesOf(double[] settings) => _sweepsCalendar
+    /// <summary>Returns the stress schedule of a cell.</summary>
+    public StressTimes TimesOf(double[] settings) => _sweepsSchedule
         ? _times.With(Axes.Zip(settings).Where(a => a.First.Target == AxisTarget.Calendar)
             .Select(a => (a.First.Owner, a.First.Parameter, a.Second)))
         : _times;
 
-    /// <summary>Seconds from the start to an entry of the stress calendar on one path, its jitter and wait
-    /// included.</summary>
+    /// <summary>
+    /// Returns the onset of a stress schedule entry on one path, in seconds from the start. It includes the random
+    /// jitter and waiting time.
+    /// </summary>
     public double OnsetOf(StressMoment moment, int path)
     {
         ArgumentNullException.ThrowIfNull(moment);
@@ -167,7 +182,7 @@ public sealed class ScenarioPlan
         return moment.Onset + ShockCalendar.Later(JittersOf(moment), tick, 0)[path % Vec.Width];
     }
 
-    /// <summary>Parameter values of a shock in a cell, as the sweep sets them.</summary>
+    /// <summary>Returns the parameter values of a shock in a cell.</summary>
     public double[] ValuesOf(ShockSpec spec, double[] settings)
     {
         ArgumentNullException.ThrowIfNull(spec);
@@ -189,44 +204,46 @@ public sealed class ScenarioPlan
         spec.Kind.CreateShock(ValuesOf(spec, settings)), Couplings.InPlaceOf(spec.Target, settings),
         spec.Kind.Shock!.Dial, moment, JittersOf(moment));
 
-    private (double Seconds, PhiloxKey Key, bool IsWait)[] JittersOf(StressMoment moment) =>
-        [.. moment.Jitters.Select(j => (j.Seconds, PhiloxKey.Of(Campaign.Seed, "shock:" + j.Name), j.IsWait))];
+    private ShockCalendar.RandomDelay[] JittersOf(StressMoment moment) =>
+        [.. moment.Jitters.Select(j =>
+            new ShockCalendar.RandomDelay(j.Seconds, PhiloxKey.Of(Campaign.Seed, "shock:" + j.Name), j.IsWait))];
 
-    /// <summary>Sets the measures that are sums of others.</summary>
-    /// <param name="settings">The cell.</param>
-    /// <param name="values">For each measure its values on all paths.</param>
-    /// <param name="first">The first path of those to be set.</param>
-    /// <param name="count">How many they are.</param>
+    /// <summary>Computes the measures that are weighted sums of other measures.</summary>
+    /// <param name="settings">The cell's settings.</param>
+    /// <param name="values">One array of per-path values for each measure.</param>
+    /// <param name="first">The first path to compute.</param>
+    /// <param name="count">The number of paths to compute.</param>
     public void AddUp(double[] settings, double[][] values, int first, int count)
     {
         ArgumentNullException.ThrowIfNull(values);
         foreach (var (sum, measure) in Campaign.Measures.Index().Where(m => m.Item.IsSum))
         {
-            var priced = measure.Priced.Sum(p => p.Price * ValuesOf(p.Instance, settings)[p.Parameter]);
+            var fixedCost = measure.Priced.Sum(p => p.Price * ValuesOf(p.Instance, settings)[p.Parameter]);
             for (var path = first; path < first + count; path++)
             {
-                var all = priced;
+                var total = fixedCost;
                 for (var t = 0; t < measure.Terms.Count; t++)
                 {
-                    all += measure.Factors[t] * values[measure.Terms[t]][path];
+                    total += measure.Factors[t] * values[measure.Terms[t]][path];
                 }
 
-                values[sum][path] = all;
+                values[sum][path] = total;
             }
         }
     }
 
-    /// <summary>The values of a measure on the first paths, with the bounds that its port sets.</summary>
-    /// <param name="measure">Position of the measure.</param>
-    /// <param name="values">For each measure its values on all paths; last their weights, where paths are
-    /// led.</param>
-    /// <param name="paths">How many paths.</param>
+    /// <summary>Creates the sample of a measure from the first paths, with the bounds that its port declares.</summary>
+    /// <param name="measure">The index of the measure.</param>
+    /// <param name="values">
+    /// One array of per-path values for each measure. With importance splitting, an extra last array holds the weights.
+    /// </param>
+    /// <param name="paths">The number of paths.</param>
     public Sample SampleOf(int measure, double[][] values, int paths)
     {
         ArgumentNullException.ThrowIfNull(values);
         var (lowest, highest) = Campaign.BoundsOf(measure);
-        var led = Campaign.Rare is null ? null
+        var weighted = Campaign.Rare is null ? null
             : new LedPaths(values[measure].AsMemory(0, paths), values[^1].AsMemory(0, paths), RareSpec.Group);
-        return new Sample(values[measure].AsSpan(0, paths), lowest, highest) { Led = led };
+        return new Sample(values[measure].AsSpan(0, paths), lowest, highest) { Led = weighted };
     }
 }

@@ -2,25 +2,25 @@ using ScenarioGrid.Campaigns;
 
 namespace ScenarioGrid.Scenarios;
 
-/// <summary>What a cell was on each of its paths.</summary>
-/// <param name="Ticks">The ticks kept.</param>
-/// <param name="Values">For each measure over time and each tick one value per path.</param>
-/// <param name="Ends">For each measure of the campaign one value per path, as statistics are made of.</param>
+/// <summary>The recorded time series and final values of a cell's paths.</summary>
+/// <param name="Ticks">The indices of the recorded ticks.</param>
+/// <param name="Values">The recorded values, indexed by recorded measure, time point and path.</param>
+/// <param name="Ends">The per-path values of every measure of the campaign, from which statistics are computed.</param>
 public sealed record CellPaths(int[] Ticks, double[][][] Values, double[][] Ends);
 
-/// <summary>Runs one cell again and keeps what some ports were over time, path by path.</summary>
+/// <summary>A recorder that reruns one cell and captures the time series of selected measures on each path.</summary>
 public static class SeriesRecorder
 {
-    /// <summary>Most points in time.</summary>
+    /// <summary>Maximum number of time points.</summary>
     public const int PointsMax = 145;
 
-    /// <summary>Most paths: the first so many of the cell.</summary>
+    /// <summary>Maximum number of paths. Only the first paths of a larger cell are recorded.</summary>
     public const int PathsMax = 4096;
 
-    /// <summary>Values of measures over time.</summary>
-    /// <param name="plan">The campaign.</param>
+    /// <summary>Records the values of measures over time.</summary>
+    /// <param name="plan">The campaign's plan.</param>
     /// <param name="cell">Number of the cell.</param>
-    /// <param name="measures">Positions of the measures whose ports are kept.</param>
+    /// <param name="measures">The indices of the measures to record.</param>
     public static CellPaths Record(ScenarioPlan plan, long cell, IReadOnlyList<int> measures)
     {
         plan = plan.Plain;

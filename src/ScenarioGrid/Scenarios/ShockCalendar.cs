@@ -5,105 +5,110 @@ using ScenarioGrid.Models.Kernel;
 namespace ScenarioGrid.Scenarios;
 
 /// <summary>
-/// Turns the dials of a scenario: every tick, every dial that a shock strikes is the product or the sum of its shocks.
+/// The schedule that applies shocks to stress inputs. In every tick, a stress input is set to the product or sum of the
+/// shocks that target it.
 /// </summary>
 /// <remarks>
-/// Shocks of one dial act in the order of the campaign file, so the result has one order of rounding.
+/// Shocks on the same input are applied in the order of the campaign file, so that rounding is reproducible.
 /// </remarks>
 public sealed class ShockCalendar
 {
-    /// <summary>A shock as it is in one cell.</summary>
+    /// <summary>A random delay of a shock's onset, drawn once per path.</summary>
+    /// <param name="Seconds">The mean of an exponential wait, or the maximum of a uniform jitter.</param>
+    /// <param name="Key">The key of the random stream.</param>
+    /// <param name="IsWait">True for an exponential wait, false for a uniform jitter.</param>
+    public readonly record struct RandomDelay(double Seconds, PhiloxKey Key, bool IsWait);
+
+    /// <summary>A shock with its parameters and timing in one cell.</summary>
     public sealed record Entry(
-        Shock Shock, string Target, string Dial, StressMoment Moment,
-        IReadOnlyList<(double Seconds, PhiloxKey Key, bool IsWait)> Jitters)
+        Shock Shock, string Target, string Dial, StressMoment Moment, IReadOnlyList<RandomDelay> Jitters)
     {
-        /// <summary>What the dial is turned by so many seconds after the onset.</summary>
+        /// <summary>Returns the shock's multiplier or increment at the given time after its onset.</summary>
         public double At(double seconds) => Shock.At(seconds / Moment.Scale, Moment.Severity);
     }
 
-    private readonly List<DialTurns> _dials = [];
+    private readonly List<ShockedInput> _inputs = [];
 
-    /// <param name="entries">Shocks of a cell.</param>
-    /// <param name="instances">Whom they strike.</param>
-    /// <param name="pushed">Dials that instances turn further, after the shocks.</param>
+    /// <param name="entries">The shocks of a cell.</param>
+    /// <param name="instances">The instances that shocks can target.</param>
+    /// <param name="pushed">The stress inputs that instances also modify, after the shocks have been applied.</param>
     public ShockCalendar(IReadOnlyList<Entry> entries, IReadOnlyList<Instance> instances, IEnumerable<Lane> pushed)
     {
         foreach (var group in entries.GroupBy(e => (e.Target, e.Dial)))
         {
             var instance = instances.First(i => i.Name == group.Key.Target);
-            _dials.Add(new DialTurns(instance.Port(group.Key.Dial)[0], [.. group]));
+            _inputs.Add(new ShockedInput(instance.Port(group.Key.Dial)[0], [.. group]));
         }
 
-        _dials.AddRange(pushed.Where(p => _dials.All(d => d.Dial != p)).Select(p => new DialTurns(p, [])).ToArray());
+        var withoutShocks = pushed.Where(p => _inputs.All(d => d.Dial != p));
+        _inputs.AddRange(withoutShocks.Select(p => new ShockedInput(p, [])).ToArray());
     }
 
-    /// <summary>Seconds by which an entry with these jitters begins later than written on the paths of a
-    /// vector.</summary>
-    public static Vec Later(
-        IReadOnlyList<(double Seconds, PhiloxKey Key, bool IsWait)> jitters, in Tick tick, int i)
+    /// <summary>Returns the total random delay of an onset, in seconds, for the paths of one vector.</summary>
+    public static Vec Later(IReadOnlyList<RandomDelay> jitters, in Tick tick, int i)
     {
-        var later = Vec.Zero;
+        var delay = Vec.Zero;
         foreach (var (seconds, key, isWait) in jitters)
         {
-            var own = tick.With(key);
-            var share = isWait ? -LaneMath.Log(own.PathUniform(1, i)) : own.PathUniform(0, i);
-            later += share * seconds;
+            var stream = tick.With(key);
+            var share = isWait ? -LaneMath.Log(stream.PathUniform(1, i)) : stream.PathUniform(0, i);
+            delay += share * seconds;
         }
 
-        return later;
+        return delay;
     }
 
-    /// <summary>Sets every struck dial for this tick.</summary>
+    /// <summary>Sets every targeted stress input for this tick.</summary>
     public void Turn(in Tick tick)
     {
-        foreach (var dial in _dials)
+        foreach (var input in _inputs)
         {
-            dial.Turn(tick);
+            input.Turn(tick);
         }
     }
 
-    private sealed class DialTurns(Lane dial, Entry[] entries)
+    private sealed class ShockedInput(Lane input, Entry[] entries)
     {
-        private readonly bool _multiplies = dial.Initial != 0;
+        private readonly bool _multiplies = input.Initial != 0;
 
-        public Lane Dial => dial;
+        public Lane Dial => input;
 
         public void Turn(in Tick tick)
         {
-            dial.Span.Fill(dial.Initial);
+            input.Span.Fill(input.Initial);
             foreach (var entry in entries)
             {
                 if (entry.Jitters.Count > 0)
                 {
-                    TurnEachPath(entry, tick);
+                    ApplyPerPath(entry, tick);
                 }
                 else if (tick.Start >= entry.Moment.Onset)
                 {
-                    TurnAll(entry.At(tick.Start - entry.Moment.Onset));
+                    ApplyToAllPaths(entry.At(tick.Start - entry.Moment.Onset));
                 }
             }
         }
 
-        private void TurnAll(double value)
+        private void ApplyToAllPaths(double value)
         {
-            foreach (ref var path in dial.Span)
+            foreach (ref var path in input.Span)
             {
                 path = _multiplies ? path * value : path + value;
             }
         }
 
-        private void TurnEachPath(Entry entry, in Tick tick)
+        private void ApplyPerPath(Entry entry, in Tick tick)
         {
             for (var i = 0; i < tick.Vectors; i++)
             {
-                var later = Later(entry.Jitters, tick, i);
+                var delay = Later(entry.Jitters, tick, i);
                 for (var lane = 0; lane < Vec.Width; lane++)
                 {
-                    var since = tick.Start - entry.Moment.Onset - later[lane];
-                    if (since >= 0)
+                    var elapsed = tick.Start - entry.Moment.Onset - delay[lane];
+                    if (elapsed >= 0)
                     {
-                        ref var path = ref dial.Span[i * Vec.Width + lane];
-                        var value = entry.At(since);
+                        ref var path = ref input.Span[i * Vec.Width + lane];
+                        var value = entry.At(elapsed);
                         path = _multiplies ? path * value : path + value;
                     }
                 }

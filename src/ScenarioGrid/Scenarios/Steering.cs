@@ -3,38 +3,44 @@ using ScenarioGrid.Models.Kernel;
 
 namespace ScenarioGrid.Scenarios;
 
-/// <summary>Leads the paths of a group to a rare event: again and again, histories that have come nearer take the place
-/// of others, and each path counts by a weight.</summary>
+/// <summary>
+/// Importance splitting by the weighted ensemble method. At fixed times, paths of a group that are closer to the rare
+/// event are cloned in place of others, and the path weights are adjusted to compensate.
+/// </summary>
 /// <remarks>
 /// <code>
-/// odds(s) = weight of the paths that have come as far as s, over that of all; at least 10^(-12 sqrt(t / horizon))
-/// pull    = 1 / odds, summed over what rises and the judged events
-/// copies  = paths (weight / all weights + 3 weight pull / sum of that) / 4        in the mean
-/// weight' = weight / copies                                                       of each copy
+/// P(s)       = weight of the paths with a score of at least s / total weight; at least 10^(-12 sqrt(t / horizon))
+/// importance = sum of 1 / P over the rare-event score and the events used by objectives and limits
+/// copies     = paths (weight / total weight + 3 weight importance / sum(weight importance)) / 4    on average
+/// weight'    = weight / copies                                                                     for each copy
 /// </code>
 /// <para>
-/// A quarter of the paths stay where chance has them, so no weight is above some 4 and ordinary measures stay sharp;
-/// the others spread evenly over the decades of the odds. Copies times their weight is in the mean what was there, and
-/// their further random numbers are new, so every weighted sum is without bias, whatever the pull is made of: there are
-/// no levels to be set or learned. Dividing by the sum of all weights, which is off by 1 to 2 % in a group, adds a bias
-/// of less than a hundredth of the error.
+/// A quarter of the paths are allocated in proportion to their weight. This keeps every weight below about 4, so
+/// ordinary measures remain precise. The other paths are spread evenly over the orders of magnitude of the probability.
+/// Resampling preserves the expected weight of each path, and copies continue with fresh random numbers. Every weighted
+/// sum is therefore unbiased for any importance function, and no splitting levels have to be set or learned.
+/// Normalising by the total weight, which varies by 1 to 2 % in a group, adds a bias of less than 1 % of the standard
+/// error.
 /// </para>
-/// <para>Sources: weighted ensembles, Huber and Kim, Biophysical Journal 70 (1996); free of bias for any choice of
-/// copies, Zhang, Jasnow and Zuckerman, J. Chem. Phys. 132, 054107 (2010); selection at fixed times, Del Moral and
-/// Garnier, Ann. Appl. Probab. 15 (2005); the quarter that is left alone, Hesterberg, Technometrics 37 (1995). That the
-/// odds looked for fall with the root of time is own choice: it does as well as any for walks and for counts.</para>
+/// <para>
+/// Sources: weighted ensembles, Huber and Kim, Biophysical Journal 70 (1996); unbiasedness for any resampling rule,
+/// Zhang, Jasnow and Zuckerman, J. Chem. Phys. 132, 054107 (2010); selection at fixed times, Del Moral and Garnier,
+/// Ann. Appl. Probab. 15 (2005); the defensive mixture, Hesterberg, Technometrics 37 (1995). The square root of time in
+/// the probability floor is a heuristic. It performed as well as any alternative for random walks and counting
+/// processes.
+/// </para>
 /// </remarks>
 internal sealed class Steering
 {
     private const int Selections = 128;
 
-    /// <summary>Twelve decades.</summary>
+    /// <summary>ln(10^12), which makes the final probability floor 10^-12.</summary>
     private const double Depth = 27.631021115928547;
 
     private readonly Campaign _campaign;
     private readonly PhiloxKey _key;
     private readonly int[] _events;
-    private readonly double[] _scores = new double[RareSpec.Group], _pull = new double[RareSpec.Group];
+    private readonly double[] _scores = new double[RareSpec.Group], _importance = new double[RareSpec.Group];
     private readonly int[] _order = new int[RareSpec.Group];
     private readonly List<(int From, int To)> _copies = [];
 
@@ -42,26 +48,27 @@ internal sealed class Steering
     {
         _campaign = campaign;
         _key = KeyOf("");
-        _events = [.. campaign.Objectives.Select(o => (o.Measure, o.Statistic))
-            .Concat(campaign.Thresholds.Select(t => (t.Measure, t.Statistic)))
-            .Where(j => j.Statistic == "prob" || campaign.Measures[j.Measure].Parts(j.Measure)
-                .Any(m => campaign.Measures[m].Port is { IsHarm: true } or { IsEvent: true }))
-            .Select(j => j.Measure).Distinct()];
+        bool IsLossOrEvent(int measure) => campaign.Measures[measure].Parts(measure)
+            .Any(m => campaign.Measures[m].Port is { IsHarm: true } or { IsEvent: true });
+        var criteria = campaign.Objectives.Select(o => (o.Measure, o.Statistic))
+            .Concat(campaign.Thresholds.Select(t => (t.Measure, t.Statistic)));
+        _events = [.. criteria.Where(c => c.Statistic == "prob" || IsLossOrEvent(c.Measure))
+            .Select(c => c.Measure).Distinct()];
     }
 
-    /// <summary>Adds up what a measure has come to on each path; the past counts where asked.</summary>
-    public delegate void Look(int measure, bool countsPast, Span<double> paths);
+    /// <summary>Adds a measure's score to each path, using either its accumulated or its current value.</summary>
+    public delegate void Look(int measure, bool includeHistory, Span<double> paths);
 
-    /// <summary>What each path counts for; 1 in the mean.</summary>
+    /// <summary>Weight of each path. The expected weight is 1.</summary>
     public double[] Weights { get; } = new double[RareSpec.Group];
 
-    /// <summary>The path with which the history of each began.</summary>
+    /// <summary>Index of the original path from which each path descends.</summary>
     public ulong[] Histories { get; } = new ulong[RareSpec.Group];
 
-    /// <summary>Random numbers that nothing but the copies to an instance use.</summary>
+    /// <summary>Returns the key of a random stream that is reserved for cloning paths of the given instance.</summary>
     public PhiloxKey KeyOf(string instance) => PhiloxKey.Of(_campaign.Seed, "rare:" + instance);
 
-    /// <summary>Begins with paths as chance has them.</summary>
+    /// <summary>Starts a group of independent paths with equal weights.</summary>
     public void Start(int firstPath)
     {
         Array.Fill(Weights, 1);
@@ -71,78 +78,80 @@ internal sealed class Steering
         }
     }
 
-    /// <summary>True after the ticks in which histories are chosen.</summary>
+    /// <summary>Returns true if the paths are resampled after this tick.</summary>
     public bool IsDue(int tick) => tick < _campaign.Ticks - 1
         && (tick + 1L) * Selections / _campaign.Ticks > (long)tick * Selections / _campaign.Ticks;
 
-    /// <summary>Chooses after a tick which histories go on, how often, and in whose place.</summary>
-    public (int From, int To)[] Select(in Tick tick, Look look)
+    /// <summary>Resamples the group and returns the paths to clone, each with the path it replaces.</summary>
+    public (int From, int To)[] Select(in Tick tick, Look readScores)
     {
-        var least = LaneMath.Exp(-Depth * Math.Sqrt((tick.Index + 1.0) / tick.Count));
-        Array.Clear(_pull);
-        foreach (var happened in _events)
+        var minProbability = LaneMath.Exp(-Depth * Math.Sqrt((tick.Index + 1.0) / tick.Count));
+        Array.Clear(_importance);
+        foreach (var measure in _events)
         {
-            Pull(happened, true, 1, least, look);
+            Pull(measure, true, 1, minProbability, readScores);
         }
 
-        Pull(_campaign.Rare!.Measure, false, _campaign.Rare.Falls ? -1 : 1, least, look);
+        Pull(_campaign.Rare!.Measure, false, _campaign.Rare.Falls ? -1 : 1, minProbability, readScores);
         Copy(tick.With(_key).Uniform(0, 0)[0]);
         return [.. _copies];
     }
 
-    private void Pull(int measure, bool countsPast, int sign, double least, Look look)
+    private void Pull(int measure, bool includeHistory, int sign, double minProbability, Look readScores)
     {
         Array.Clear(_scores);
-        look(measure, countsPast, _scores);
-        var all = 0.0;
+        readScores(measure, includeHistory, _scores);
+        var totalWeight = 0.0;
         for (var path = 0; path < _scores.Length; path++)
         {
             (_scores[path], _order[path]) = (-sign * _scores[path], path);
-            all += Weights[path];
+            totalWeight += Weights[path];
         }
 
         Array.Sort(_scores, _order);
-        var ahead = 0.0;
+        var tailWeight = 0.0;
         for (var (first, next) = (0, 0); first < _order.Length; first = next)
         {
             for (; next < _order.Length && _scores[next].Equals(_scores[first]); next++)
             {
             }
 
-            // Who have come equally far stand in the order of their numbers, not in that of the sorting.
-            var equals = _order.AsSpan(first..next);
-            equals.Sort();
-            foreach (var path in equals)
+            // Ties are ordered by path index, because Array.Sort is not stable.
+            var ties = _order.AsSpan(first..next);
+            ties.Sort();
+            foreach (var path in ties)
             {
-                ahead += Weights[path];
+                tailWeight += Weights[path];
             }
 
-            foreach (var path in equals)
+            foreach (var path in ties)
             {
-                _pull[path] += 1 / Math.Max(ahead / all, least);
+                _importance[path] += 1 / Math.Max(tailWeight / totalWeight, minProbability);
             }
         }
     }
 
-    /// <summary>One uniform settles all copies, path after path in the order of how far they have come: each gets its
-    /// mean number of them, rounded up or down.</summary>
+    /// <summary>
+    /// Performs systematic resampling in order of score, with a single uniform variate. Each path gets its expected
+    /// number of copies, rounded up or down.
+    /// </summary>
     private void Copy(double uniform)
     {
-        var (all, pulled) = (0.0, 0.0);
+        var (totalWeight, totalImportance) = (0.0, 0.0);
         for (var path = 0; path < Weights.Length; path++)
         {
-            all += Weights[path];
-            pulled += Weights[path] * _pull[path];
+            totalWeight += Weights[path];
+            totalImportance += Weights[path] * _importance[path];
         }
 
-        var (sum, made) = (uniform, 0);
+        var (sum, assigned) = (uniform, 0);
         Span<int> copies = stackalloc int[Weights.Length];
-        foreach (var (place, path) in _order.Index())
+        foreach (var (rank, path) in _order.Index())
         {
-            var mean = Weights.Length * Weights[path] * (1 / all + 3 * _pull[path] / pulled) / 4;
+            var mean = Weights.Length * Weights[path] * (1 / totalWeight + 3 * _importance[path] / totalImportance) / 4;
             sum += mean;
-            var until = place == _order.Length - 1 ? Weights.Length : Math.Min((int)sum, Weights.Length);
-            (copies[path], made) = (until - made, until);
+            var until = rank == _order.Length - 1 ? Weights.Length : Math.Min((int)sum, Weights.Length);
+            (copies[path], assigned) = (until - assigned, until);
             Weights[path] /= mean;
         }
 

@@ -3,44 +3,52 @@ using ScenarioGrid.Models.Kernel;
 
 namespace ScenarioGrid.Scenarios;
 
-/// <summary>Memory that a worker needs for the cells of a campaign, known before one is run.</summary>
+/// <summary>An estimate of the memory that a worker needs for a campaign, available before any cell is run.</summary>
 /// <remarks>
 /// <code>
 /// bytes = 8 (rows of all lanes * paths of a block + (measures + 1) * paths of a cell)
 /// </code>
-/// Quantiles are exact, so the values of all measures are kept until a cell is done; one more is their sorted copy.
+/// Quantiles are exact, so the per-path values of all measures are kept until a cell is complete. One extra array holds
+/// a sorted copy.
 /// </remarks>
 public static class WorkerMemory
 {
     private const double ShareOfMachine = 0.5;
 
-    /// <summary>Bytes that one of so many workers may use: half of what this process may have, shared evenly.</summary>
+    /// <summary>
+    /// Returns the memory budget of one worker in bytes. Half of the process's available memory is divided evenly
+    /// between the workers.
+    /// </summary>
     public static long ShareOf(int workers) =>
         (long)(ShareOfMachine * GC.GetGCMemoryInfo().TotalAvailableMemoryBytes / Math.Max(1, workers));
 
-    /// <summary>Bytes that a worker needs. Lanes can have as many rows as a swept parameter says, so the largest of its
-    /// extreme settings counts.</summary>
+    /// <summary>
+    /// Estimates the bytes that a worker needs. A swept parameter can determine the number of rows in a lane, so the
+    /// estimate is the larger of those for the lowest and the highest settings.
+    /// </summary>
     public static long Of(ScenarioPlan plan) =>
         Math.Max(Lanes(plan, a => a.Ends.Low), Lanes(plan, a => a.Ends.High))
         + BytesOfPath(plan) * plan.Campaign.Paths;
 
-    /// <summary>What is wrong when workers may use only so many bytes, and what to change; or null.</summary>
-    public static string? Problem(ScenarioPlan plan, long most)
+    /// <summary>
+    /// Returns an error message with a remedy if a worker needs more than its budget. Otherwise returns null.
+    /// </summary>
+    public static string? Problem(ScenarioPlan plan, long budget)
     {
         var need = Of(plan);
-        if (need <= most)
+        if (need <= budget)
         {
             return null;
         }
 
         var lanes = need - BytesOfPath(plan) * plan.Campaign.Paths;
-        var paths = Math.Max(0, (most - lanes) / BytesOfPath(plan));
+        var paths = Math.Max(0, (budget - lanes) / BytesOfPath(plan));
         var remedy = paths > 0
             ? Text($"at most {paths:N0} paths")
-            : Text($"blocks of less than {plan.BlockPaths} paths");
+            : Text($"blocks of fewer than {plan.BlockPaths} paths");
         return Text($"MEMORY: a worker needs {need / 1048576.0:N0} MiB for {plan.Campaign.Paths:N0} paths of ")
-            + Text($"{plan.Campaign.Measures.Count} measures and may use {most / 1048576.0:N0} MiB: ")
-            + $"take {remedy}, or fewer workers";
+            + Text($"{plan.Campaign.Measures.Count} measures but is limited to {budget / 1048576.0:N0} MiB. ")
+            + $"Use {remedy}, or fewer workers.";
     }
 
     private static long BytesOfPath(ScenarioPlan plan) => (plan.Campaign.Measures.Count + 1L) * sizeof(double);
@@ -55,7 +63,7 @@ public static class WorkerMemory
         }
         catch (ScenarioFault)
         {
-            // No cell has these settings.
+            // These extreme settings violate a constraint, so use the first cell instead.
             settings = plan.Cells.Settings(0);
         }
 

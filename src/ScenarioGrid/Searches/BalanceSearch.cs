@@ -6,48 +6,63 @@ using ScenarioGrid.Measures;
 namespace ScenarioGrid.Searches;
 
 /// <summary>Runs cells of a campaign.</summary>
-/// <param name="cells">Their numbers, ascending.</param>
-/// <param name="isRough">True for few paths, which tell where to look and decide nothing.</param>
-/// <param name="why">What is looked at, for people.</param>
-public delegate Task<IReadOnlyList<CellResult>> CellRun(IReadOnlyList<long> cells, bool isRough, string why);
+/// <param name="cells">The cell numbers, in ascending order.</param>
+/// <param name="isRough">
+/// True for a screening run with few paths, which guides the search but does not affect verdicts.
+/// </param>
+/// <param name="description">A description of this step of the search, for progress output.</param>
+public delegate Task<IReadOnlyList<CellResult>> CellRun(IReadOnlyList<long> cells, bool isRough, string description);
 
-/// <summary>Finds the cell that a whole grid would recommend, and its frontier, from few of its cells.</summary>
+/// <summary>
+/// An adaptive search that finds the recommended configuration and the Pareto frontier of a grid by running only a
+/// small share of its cells.
+/// </summary>
 /// <remarks>
-/// <para>A few levels of every setting are run on few paths. Then come the neighbours of what looks promising, first
-/// far ones, then nearer ones, until no neighbour is new. What is promising then gets all its paths, with all
-/// neighbours of the choice, until the choice stays.</para>
+/// <para>
+/// The search first screens a few levels of every parameter with few paths. It then screens the neighbours of promising
+/// cells, with a shrinking step size, until there are no new neighbours. Finally it runs the promising cells and all
+/// neighbours of the recommendation with the full number of paths, until the recommendation is stable.
+/// </para>
 /// <code>
-/// promising  = the choice, its runners-up, whatever is hardly worse than it, and the frontier of those that may pass
+/// promising = the recommendation, its runners-up, nearly equal cells, and the frontier of cells that may pass
 /// </code>
-/// <para>Which cells are run depends on the results alone, so that the search goes the same way everywhere. All cells
-/// meet the same shocks path by path: few paths tell which of two is better long before they tell how good it
-/// is.</para>
+/// <para>
+/// The selection of cells depends only on results, so the search is deterministic. All cells use common random numbers,
+/// so a few paths are enough to rank two cells even though each estimate is imprecise.
+/// </para>
 /// </remarks>
 public sealed class BalanceSearch(Campaign campaign, CellRun run)
 {
-    /// <summary>Cells of a grid that is run whole: there is little to save, and nothing is missed.</summary>
+    /// <summary>Largest grid that is run exhaustively, because a search would save little.</summary>
     private const int SmallMost = 500;
 
-    /// <summary>Share of the paths of a cell that a first look takes, and the least.</summary>
-    private const int RoughShare = 8, RoughLeast = 8;
+    /// <summary>Factor by which a screening run reduces the number of paths.</summary>
+    private const int RoughShare = 8;
 
-    /// <summary>Cells of the coarse design at most, as a share of the grid, and the least.</summary>
+    /// <summary>Minimum number of paths in a screening run.</summary>
+    private const int RoughLeast = 8;
+
+    /// <summary>Size budget of the coarse design, as a share of the grid.</summary>
     private const double CoarseShare = 0.03;
+
+    /// <summary>Smallest size budget of the coarse design, in cells.</summary>
     private const int CoarseLeast = 64;
 
-    /// <summary>How much worse than the choice a cell may be, of the range of an objective, and be looked at.</summary>
+    /// <summary>
+    /// Largest gap to the recommendation at which a cell is still promising, as a share of an objective's range.
+    /// </summary>
     private const double Near = 0.03;
 
-    /// <summary>How many such cells are looked at, the nearest first.</summary>
+    /// <summary>Maximum number of such nearly equal cells. The closest are taken first.</summary>
     private const int NearMost = 100;
 
-    /// <summary>Side of a box in which one cell of the frontier is enough, of the range of an objective.</summary>
+    /// <summary>Side of a box that is represented by one frontier cell, as a share of an objective's range.</summary>
     private const double Box = 0.07;
 
     private readonly CellGrid _grid = new(campaign.Sweep, campaign.Seed);
-    private readonly SortedDictionary<long, CellResult> _rough = [], _whole = [];
+    private readonly SortedDictionary<long, CellResult> _screened = [], _full = [];
 
-    /// <summary>Paths of a first look.</summary>
+    /// <summary>Returns the number of paths in a screening run.</summary>
     public static int RoughPaths(Campaign campaign)
     {
         ArgumentNullException.ThrowIfNull(campaign);
@@ -55,14 +70,14 @@ public sealed class BalanceSearch(Campaign campaign, CellRun run)
             : Math.Min(campaign.PathsFirst, Math.Max(RoughLeast, campaign.PathsFirst / RoughShare));
     }
 
-    /// <summary>Searches.</summary>
-    /// <returns>The results of all cells that got all their paths, in cell order.</returns>
+    /// <summary>Runs the search.</summary>
+    /// <returns>The results of all cells that were run with the full number of paths, in cell order.</returns>
     public async Task<IReadOnlyCollection<CellResult>> Run()
     {
         if (_grid.Count <= SmallMost)
         {
             await Take(Enumerable.Range(0, (int)_grid.Count).Select(c => (long)c), isRough: false, "the whole grid");
-            return _whole.Values;
+            return _full.Values;
         }
 
         // The verdict is about the current configuration, so it is always evaluated, however unpromising it is.
@@ -79,7 +94,7 @@ public sealed class BalanceSearch(Campaign campaign, CellRun run)
         do
         {
             strides = [.. strides.Select(s => Math.Max(1, (s + 1) / 2))];
-            while (await Take(Promising(_rough).SelectMany(c => Around(c, strides)), isRough: true,
+            while (await Take(Promising(_screened).SelectMany(c => Around(c, strides)), isRough: true,
                 "round what looks promising"))
             {
             }
@@ -87,57 +102,73 @@ public sealed class BalanceSearch(Campaign campaign, CellRun run)
         while (strides.Any(s => s > 1));
 
         await Take(
-            Promising(_rough).Concat(Ends()).Concat(named), isRough: false, "the frontier, and near the choice");
+            Promising(_screened).Concat(Ends()).Concat(named), isRough: false, "the frontier, and near the choice");
         while (await Take(Neighbours(), isRough: false, "round the choice"))
         {
         }
 
-        return _whole.Values;
+        return _full.Values;
     }
 
-    /// <summary>Runs those cells that are not known yet.</summary>
-    /// <returns>True where there were any.</returns>
-    private async Task<bool> Take(IEnumerable<long> cells, bool isRough, string why)
+    /// <summary>Runs those of the cells that have no result yet.</summary>
+    /// <returns>True if any cell was run.</returns>
+    private async Task<bool> Take(IEnumerable<long> cells, bool isRough, string description)
     {
-        var known = isRough ? _rough : _whole;
-        long[] fresh = [.. cells.Distinct().Where(c => !known.ContainsKey(c)).Order()];
-        foreach (var result in fresh.Length == 0 ? [] : await run(fresh, isRough, why))
+        var known = isRough ? _screened : _full;
+        long[] missing = [.. cells.Distinct().Where(c => !known.ContainsKey(c)).Order()];
+        foreach (var result in missing.Length == 0 ? [] : await run(missing, isRough, description))
         {
             known[result.Cell] = result;
         }
 
-        return fresh.Length > 0;
+        return missing.Length > 0;
     }
 
-    /// <summary>The best and the worst cell on every objective in every world, of those that hold in most: a choice
-    /// scales by them.</summary>
+    /// <summary>
+    /// Returns the best and worst cell for each objective in each case, among the cells that pass the most stress
+    /// cases. The recommendation normalises objectives by these extremes.
+    /// </summary>
     private IEnumerable<long> Ends()
     {
-        MeasuredCell[] cells = [.. Frontier.Choice(campaign, _grid, _rough.Values).Cells
+        MeasuredCell[] cells = [.. Frontier.Choice(campaign, _grid, _screened.Values).Cells
             .Where(c => c.Verdict != Verdict.Fail)];
         var safest = cells.Where(c => c.Held == cells.Max(o => o.Held)).ToArray();
-        return safest.Length == 0 ? [] : MeasuredCell.Together(safest).SelectMany(there =>
+        return safest.Length == 0 ? [] : MeasuredCell.Together(safest).SelectMany(estimates =>
             Enumerable.Range(0, campaign.Objectives.Count).SelectMany(o => new[]
             {
-                safest[Enumerable.Range(0, safest.Length).MinBy(c => there[c][o].Value)].Index,
-                safest[Enumerable.Range(0, safest.Length).MaxBy(c => there[c][o].Value)].Index,
+                safest[Enumerable.Range(0, safest.Length).MinBy(c => estimates[c][o].Value)].Index,
+                safest[Enumerable.Range(0, safest.Length).MaxBy(c => estimates[c][o].Value)].Index,
             }));
     }
 
-    /// <summary>What the choice is compared with: a step of each setting either way, and each as it is today.</summary>
+    /// <summary>
+    /// Returns the cells that the recommendation is compared with. Each has one parameter moved by one level or reset
+    /// to its current value.
+    /// </summary>
     private IEnumerable<long> Neighbours()
     {
-        if (Frontier.Choice(campaign, _grid, _whole.Values).Recommendation?.Cell.Index is not { } choice)
+        if (Frontier.Choice(campaign, _grid, _full.Values).Recommendation?.Cell.Index is not { } choice)
         {
             return [];
         }
 
-        var today = campaign.Current is { } current ? _grid.Settings(current) : null;
-        return Around(choice, [.. _grid.Axes.Select(_ => 1)]).Concat(today is null ? [] : Around(choice, (a, _) =>
-            _grid.Axes[a].Nearest(today[a]) is var level && _grid.Axes[a].Value(level) == today[a] ? [level] : []));
+        var neighbours = Around(choice, [.. _grid.Axes.Select(_ => 1)]);
+        if (campaign.Current is not { } current)
+        {
+            return neighbours;
+        }
+
+        var currentSettings = _grid.Settings(current);
+        IEnumerable<int> GetCurrentLevel(int axis)
+        {
+            var level = _grid.Axes[axis].Nearest(currentSettings[axis]);
+            return _grid.Axes[axis].Value(level) == currentSettings[axis] ? [level] : [];
+        }
+
+        return neighbours.Concat(Around(choice, (axis, _) => GetCurrentLevel(axis)));
     }
 
-    /// <summary>Cells that may be chosen, or stand on the frontier.</summary>
+    /// <summary>Returns the cells that could be recommended or lie on the frontier.</summary>
     private IEnumerable<long> Promising(SortedDictionary<long, CellResult> known)
     {
         var frontier = Frontier.Choice(campaign, _grid, known.Values);
@@ -146,21 +177,23 @@ public sealed class BalanceSearch(Campaign campaign, CellRun run)
             return [];
         }
 
-        MeasuredCell[] open = [.. frontier.Cells.Where(c => c.Verdict != Verdict.Fail)];
+        MeasuredCell[] viable = [.. frontier.Cells.Where(c => c.Verdict != Verdict.Fail)];
         Direction[] directions = [.. frontier.Objectives.Select(o => o.Direction)];
         var rows = Rows.Normalised(Rows.Minimised(
-            [.. open.Select(c => c.Means.Select(m => m.Value).ToArray())], directions));
-        var own = Array.IndexOf(open, choice.Cell);
-        var near = own < 0 ? [] : open
-            .Select((cell, i) => (Cell: cell, Behind: rows[i].Zip(rows[own], (a, b) => a - b).Max()))
-            .Where(c => c.Cell.Held >= choice.Cell.Held && c.Behind <= Near).OrderBy(c => c.Behind)
-            .ThenBy(c => c.Cell.Index).Take(NearMost).Select(c => c.Cell);
-        return choice.RunnersUp.Select(r => r.Cell).Prepend(choice.Cell).Concat(near).Concat(Leading(open, rows))
+            [.. viable.Select(c => c.Means.Select(m => m.Value).ToArray())], directions));
+        var chosen = Array.IndexOf(viable, choice.Cell);
+        var gaps = chosen < 0 ? [] : viable
+            .Select((cell, i) => (Cell: cell, Gap: rows[i].Zip(rows[chosen], (a, b) => a - b).Max()));
+        var near = gaps.Where(c => c.Cell.Held >= choice.Cell.Held && c.Gap <= Near)
+            .OrderBy(c => c.Gap).ThenBy(c => c.Cell.Index).Take(NearMost).Select(c => c.Cell);
+        return choice.RunnersUp.Select(r => r.Cell).Prepend(choice.Cell).Concat(near).Concat(Leading(viable, rows))
             .Select(c => c.Index);
     }
 
-    /// <summary>Cells that no other beats: one of each box of objectives, so that a frontier of thousands is known by
-    /// some hundreds (Laumanns et al., Evolutionary Computation 10, 2002).</summary>
+    /// <summary>
+    /// Returns one non-dominated cell per box of the objective space, so that a few hundred cells represent a frontier
+    /// of thousands (epsilon-dominance; Laumanns et al., Evolutionary Computation 10, 2002).
+    /// </summary>
     private static IEnumerable<MeasuredCell> Leading(MeasuredCell[] cells, double[][] rows)
     {
         var kept = Dominance.NonDominated(rows, keepDuplicates: false);
@@ -169,13 +202,15 @@ public sealed class BalanceSearch(Campaign campaign, CellRun run)
             .Select(box => cells[box.MinBy(i => rows[i].Sum())]);
     }
 
-    /// <summary>Levels of every axis in the coarse design: both ends, and as many between as there is room
-    /// for.</summary>
+    /// <summary>
+    /// Returns the number of levels of each axis in the coarse design. Both ends are always included, with as many
+    /// intermediate levels as the budget allows.
+    /// </summary>
     private int[] CoarseLevels()
     {
         int[] levels = [.. _grid.Axes.Select(a => a.IsSwept ? a.Levels : 1)];
-        var most = Math.Max(CoarseLeast, CoarseShare * _grid.Swept);
-        while (levels.Aggregate(1.0, (n, l) => n * l) > most && levels.Max() > 2)
+        var budget = Math.Max(CoarseLeast, CoarseShare * _grid.Swept);
+        while (levels.Aggregate(1.0, (n, l) => n * l) > budget && levels.Max() > 2)
         {
             levels[Array.IndexOf(levels, levels.Max())]--;
         }
@@ -200,22 +235,26 @@ public sealed class BalanceSearch(Campaign campaign, CellRun run)
         return cells;
     }
 
-    /// <summary>Cells that differ in one setting: by a stride either way, or in any way where levels have no
-    /// order.</summary>
+    /// <summary>
+    /// Returns the cells that differ in one parameter. A numeric parameter moves by its stride in both directions, and
+    /// a categorical parameter takes every other level.
+    /// </summary>
     private IEnumerable<long> Around(long cell, int[] strides) => Around(cell, (a, level) => _grid.Axes[a] switch
     {
         { Unit: null, Levels: var all } => Enumerable.Range(0, all),
         { Levels: var all } => [Math.Max(0, level - strides[a]), Math.Min(all - 1, level + strides[a])],
     });
 
-    /// <summary>Cells that differ in one setting, which has some other levels.</summary>
-    private IEnumerable<long> Around(long cell, Func<int, int, IEnumerable<int>> levelsOf)
+    /// <summary>
+    /// Returns the cells that differ in one parameter, which takes the levels that the function returns.
+    /// </summary>
+    private IEnumerable<long> Around(long cell, Func<int, int, IEnumerable<int>> getLevels)
     {
         var step = 1L;
         for (var a = _grid.Axes.Count - 1; a >= 0 && _grid.IsFullGrid && cell < _grid.Swept; a--)
         {
             var level = _grid.Level(cell, a);
-            foreach (var other in levelsOf(a, level).Where(l => l != level))
+            foreach (var other in getLevels(a, level).Where(l => l != level))
             {
                 yield return cell + (other - level) * step;
             }

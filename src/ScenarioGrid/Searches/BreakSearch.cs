@@ -2,77 +2,88 @@ using ScenarioGrid.Measures;
 
 namespace ScenarioGrid.Searches;
 
-/// <summary>Runs one setting in worlds.</summary>
-/// <param name="worlds">For each world how hard each hardship comes.</param>
-/// <param name="why">What is looked at, for people.</param>
-public delegate Task<IReadOnlyList<TriedWorld>> WorldRun(IReadOnlyList<double[]> worlds, string why);
+/// <summary>Runs one configuration in several stress cases.</summary>
+/// <param name="cases">For each stress case, the severity in each stress direction.</param>
+/// <param name="description">A description of this step of the search, for progress output.</param>
+public delegate Task<IReadOnlyList<TriedWorld>> WorldRun(IReadOnlyList<double[]> cases, string description);
 
-/// <summary>What a setting came to in a world.</summary>
-/// <param name="Shares">How hard each hardship came: 1 is as hard as the campaign names it.</param>
-/// <param name="Result">All measures; an error where the world cannot be run.</param>
-/// <param name="Thresholds">Each threshold.</param>
+/// <summary>The result of a configuration in one stress case of a reverse stress test.</summary>
+/// <param name="Shares">
+/// The severity in each stress direction. A value of 1 is the severity declared in the campaign.
+/// </param>
+/// <param name="Result">The estimates of all measures, or an error if the case could not be run.</param>
+/// <param name="Thresholds">The verdict of each limit.</param>
 public sealed record TriedWorld(double[] Shares, CellResult Result, IReadOnlyList<ThresholdVerdict> Thresholds)
 {
-    /// <summary>How far out the world is: hardships come independently of each other.</summary>
+    /// <summary>Euclidean distance from the base case. It treats the stress directions as independent.</summary>
     public double Distance => Math.Sqrt(Shares.Sum(s => s * s));
 
-    /// <summary>True where an estimate is beyond its limit.</summary>
+    /// <summary>True if a point estimate violates its limit.</summary>
     public bool Breaks => Thresholds.Any(t => t.Margin < 0);
 }
 
-/// <summary>The nearest world on a line that breaks a setting.</summary>
-/// <param name="World">The world.</param>
-/// <param name="Holds">The last distance before it at which every threshold surely holds.</param>
-/// <param name="Fails">The first distance from it on at which one surely does not; infinite where none was
-/// seen.</param>
+/// <summary>The mildest stress case along a direction in which a configuration violates a limit.</summary>
+/// <param name="World">The stress case and its result.</param>
+/// <param name="Holds">The largest smaller distance up to which every limit passes at 95 % confidence.</param>
+/// <param name="Fails">
+/// The first distance, at or beyond this point, at which a limit fails at 95 % confidence. It is infinite if none was
+/// found.
+/// </param>
 public sealed record BreakingPoint(TriedWorld World, double Holds, double Fails);
 
-/// <summary>Finds the smallest shock that breaks a setting.</summary>
+/// <summary>A reverse stress test, which finds the smallest stress at which a configuration violates a limit.</summary>
 /// <remarks>
 /// <code>
-/// alone      each hardship grows until an estimate is beyond its limit:  r_d times as hard as the campaign names it
-/// together   the nearest world that breaks, distance = sqrt(sum_d share_d^2):  were the limit a plane, its shares
-///            would be as 1 / r_d, so the search begins there and turns the line while that brings it nearer
+/// single     increase each stress d until an estimate violates its limit, at r_d times the declared severity
+/// combined   find the failing case with the smallest distance = sqrt(sum_d severity_d^2). If the failure boundary
+///            were a plane, the severities would be proportional to 1 / r_d. The search starts in that direction
+///            and rotates it to reduce the distance.
 /// </code>
-/// <para>All worlds share their random numbers, so that the point does not jump. A line is looked at from its
-/// beginning, and the first world that breaks counts: beyond it there may be some that hold again.</para>
+/// <para>
+/// All cases use common random numbers, so the breaking point is stable. Each direction is scanned outwards from the
+/// base case and the first failure is reported, although more severe cases may pass again.
+/// </para>
 /// </remarks>
-/// <param name="most">For each hardship how hard it can come.</param>
-/// <param name="run">Runs worlds.</param>
-public sealed class BreakSearch(IReadOnlyList<double> most, WorldRun run)
+/// <param name="maxSeverities">The maximum severity in each stress direction.</param>
+/// <param name="run">Runs the stress cases.</param>
+public sealed class BreakSearch(IReadOnlyList<double> maxSeverities, WorldRun run)
 {
-    /// <summary>How far a turn of the line goes, first and last.</summary>
+    /// <summary>Initial and minimum step sizes for rotating the direction.</summary>
     private const double TurnFirst = 0.5, TurnLast = 0.1;
 
-    /// <summary>Worlds between two that are known, and how often a line is divided.</summary>
+    /// <summary>Number of points inserted into a bracket per round, and number of rounds per direction.</summary>
     private const int Inside = 4, Rounds = 3;
 
     private static readonly double[] First = [0.25, 0.5, 0.75, 1, 1.5, 2, 3, 4, 6, 8, 12, 16];
 
-    /// <summary>How many times as hard as named anything is tried.</summary>
+    /// <summary>Largest severity that is tried, as a multiple of the declared severity.</summary>
     public static double Farthest => First[^1];
 
-    /// <summary>The setting in the scenario as written.</summary>
-    public async Task<TriedWorld> Expected() => (await run([new double[most.Count]], "the scenario as written"))[0];
+    /// <summary>Evaluates the configuration in the base case.</summary>
+    public async Task<TriedWorld> Expected() => (await run([new double[maxSeverities.Count]], "the scenario as written"))[0];
 
-    /// <summary>Where each hardship alone breaks the setting; null where it does not.</summary>
+    /// <summary>
+    /// Finds the breaking point of each single stress direction. An entry is null if no limit is violated.
+    /// </summary>
     public Task<BreakingPoint?[]> Alone() => Along(
-        [.. most.Select((_, d) => most.Select((_, i) => i == d ? 1.0 : 0).ToArray())], "each alone");
+        [.. maxSeverities.Select((_, d) => maxSeverities.Select((_, i) => i == d ? 1.0 : 0).ToArray())], "each alone");
 
-    /// <summary>The nearest world in which hardships together break the setting; null where none does.</summary>
-    /// <param name="alone">What <see cref="Alone"/> found.</param>
+    /// <summary>Finds the mildest combined stress that violates a limit, or null if there is none.</summary>
+    /// <param name="alone">The result of <see cref="Alone"/>.</param>
     public async Task<BreakingPoint?> Together(IReadOnlyList<BreakingPoint?> alone)
     {
         double[] line = [.. alone.Select(p => p is null ? 0 : 1 / p.World.Distance)];
-        line = line.Any(s => s > 0) ? line : [.. most.Select(_ => 1.0)];
+        line = line.Any(s => s > 0) ? line : [.. maxSeverities.Select(_ => 1.0)];
         var best = (await Along([Normal(line)], "all together"))[0];
         for (var turn = TurnFirst; best is not null && turn >= TurnLast; turn /= 2)
         {
-            var own = Normal(best.World.Shares);
-            double[][] turned = [.. own.Index().SelectMany(s => new[] { turn, -turn }.Select(by =>
-                Normal([.. own.Select((o, i) => i == s.Index ? Math.Max(0, o + by) : o)])))
+            var current = Normal(best.World.Shares);
+            double[] Rotate(int axis, double step) =>
+                Normal([.. current.Select((value, i) => i == axis ? Math.Max(0, value + step) : value)]);
+            double[][] rotated = [.. Enumerable.Range(0, current.Length)
+                .SelectMany(axis => new[] { Rotate(axis, turn), Rotate(axis, -turn) })
                 .Where(l => l.All(double.IsFinite))];
-            var nearer = (await Along(turned, "other mixtures")).OfType<BreakingPoint>()
+            var nearer = (await Along(rotated, "other mixtures")).OfType<BreakingPoint>()
                 .Where(p => p.World.Distance < best.World.Distance).MinBy(p => p.World.Distance);
             best = nearer ?? best;
         }
@@ -86,51 +97,56 @@ public sealed class BreakSearch(IReadOnlyList<double> most, WorldRun run)
         return [.. line.Select(s => s / length)];
     }
 
-    private async Task<BreakingPoint?[]> Along(double[][] lines, string why)
+    private async Task<BreakingPoint?[]> Along(double[][] lines, string description)
     {
         var tried = lines.Select(_ => new SortedDictionary<double, TriedWorld>()).ToArray();
         for (var round = 0; round < Rounds; round++)
         {
-            (int Line, double At)[] asked = [.. lines.Index().SelectMany(l => Points(l.Item, tried[l.Index], round)
+            (int Line, double At)[] requests = [.. lines.Index().SelectMany(l => Points(l.Item, tried[l.Index], round)
                 .Select(at => (l.Index, at)))];
-            if (asked.Length == 0)
+            if (requests.Length == 0)
             {
                 break;
             }
 
-            var worlds = await run([.. asked.Select(a => lines[a.Line].Select(s => s * a.At).ToArray())], why);
-            foreach (var ((line, at), world) in asked.Zip(worlds).Where(w => w.Second.Result.Error is null))
+            var cases = await run([.. requests.Select(a => lines[a.Line].Select(s => s * a.At).ToArray())], description);
+            foreach (var ((line, at), evaluation) in requests.Zip(cases).Where(w => w.Second.Result.Error is null))
             {
-                tried[line][at] = world;
+                tried[line][at] = evaluation;
             }
         }
 
         return [.. tried.Select(Found)];
     }
 
-    /// <summary>Distances to try next: all over the line, then between the last that holds and the first that does
-    /// not.</summary>
+    /// <summary>
+    /// Returns the distances to try next. The first round scans the whole direction. Later rounds refine the bracket
+    /// between the last pass and the first failure.
+    /// </summary>
     private IEnumerable<double> Points(double[] line, SortedDictionary<double, TriedWorld> tried, int round)
     {
         if (round == 0)
         {
-            var end = line.Zip(most).Where(l => l.First > 0).Min(l => l.Second / l.First);
+            var end = line.Zip(maxSeverities).Where(l => l.First > 0).Min(l => l.Second / l.First);
             return First.Where(at => at < end).Append(Math.Min(end, First[^1])).Distinct();
         }
 
-        var broken = FirstBroken(tried)?.Key ?? 0;
-        var held = tried.Keys.Where(at => at < broken).DefaultIfEmpty(0).Last();
-        return broken == 0 ? [] : Enumerable.Range(1, Inside).Select(i => held + (broken - held) * i / (Inside + 1));
+        var failing = FirstBroken(tried)?.Key ?? 0;
+        var passing = tried.Keys.Where(at => at < failing).DefaultIfEmpty(0).Last();
+        return failing == 0 ? [] : Enumerable.Range(1, Inside).Select(i => passing + (failing - passing) * i / (Inside + 1));
     }
 
-    /// <summary>The first world that surely breaks, or from which on all do: an estimate alone may be luck.</summary>
+    /// <summary>
+    /// Returns the first case that fails at 95 % confidence, or from which all point estimates violate a limit. An
+    /// isolated violation could be sampling error.
+    /// </summary>
     private static KeyValuePair<double, TriedWorld>? FirstBroken(SortedDictionary<double, TriedWorld> tried)
     {
-        foreach (var (at, world) in tried.Where(t => t.Value.Breaks))
+        foreach (var (at, evaluation) in tried.Where(t => t.Value.Breaks))
         {
-            if (world.Thresholds.Any(t => t.Verdict == Verdict.Fail) || tried.All(t => t.Key < at || t.Value.Breaks))
+            if (evaluation.Thresholds.Any(t => t.Verdict == Verdict.Fail) || tried.All(t => t.Key < at || t.Value.Breaks))
             {
-                return new(at, world);
+                return new(at, evaluation);
             }
         }
 
@@ -139,16 +155,15 @@ public sealed class BreakSearch(IReadOnlyList<double> most, WorldRun run)
 
     private static BreakingPoint? Found(SortedDictionary<double, TriedWorld> tried)
     {
-        if (FirstBroken(tried) is not var (at, broken))
+        if (FirstBroken(tried) is not var (at, failing))
         {
             return null;
         }
 
-        return new BreakingPoint(
-            broken,
-            tried.TakeWhile(t => t.Value.Thresholds.All(v => v.Verdict == Verdict.Pass)).Select(t => t.Key)
-                .Where(d => d < at).DefaultIfEmpty(0).Last(),
-            tried.Where(t => t.Key >= at && t.Value.Thresholds.Any(v => v.Verdict == Verdict.Fail))
-                .Select(t => t.Key).DefaultIfEmpty(double.PositiveInfinity).First());
+        var lastPass = tried.TakeWhile(t => t.Value.Thresholds.All(v => v.Verdict == Verdict.Pass))
+            .Select(t => t.Key).Where(d => d < at).DefaultIfEmpty(0).Last();
+        var firstFailure = tried.Where(t => t.Key >= at && t.Value.Thresholds.Any(v => v.Verdict == Verdict.Fail))
+            .Select(t => t.Key).DefaultIfEmpty(double.PositiveInfinity).First();
+        return new BreakingPoint(failing, lastPass, firstFailure);
     }
 }

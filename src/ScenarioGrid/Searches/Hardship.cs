@@ -3,41 +3,77 @@ using ScenarioGrid.Models.Kernel;
 
 namespace ScenarioGrid.Searches;
 
-/// <summary>Something that may come harder than the scenario says: one uncertainty to one side, or several that get
-/// worse together. Choices, correlations and steps from or to <c>none</c> cannot be scaled.</summary>
-/// <param name="Name">Name of the world that it is taken from.</param>
-/// <param name="Steps">For each uncertainty of the campaign how far it goes in that world.</param>
-/// <param name="Most">How many times as hard it can be, before a parameter is at the end of its range.</param>
+/// <summary>
+/// A search direction for reverse stress testing: one uncertainty moved in one direction, or several moved together.
+/// Categorical parameters, correlations and changes from or to <c>none</c> are excluded because they cannot be scaled.
+/// </summary>
+/// <param name="Name">The name of the stress case that defines the direction.</param>
+/// <param name="Steps">The change of each uncertainty between the base case and that stress case.</param>
+/// <param name="Most">The largest multiple of the steps that keeps every parameter within its valid range.</param>
 public sealed record Hardship(string Name, double[] Steps, double Most)
 {
-    /// <summary>The one uncertainty that it moves, or -1.</summary>
+    /// <summary>Index of the only uncertainty that changes, or -1 if several do.</summary>
     public int Axis => Steps.Count(s => s != 0) == 1 ? Array.FindIndex(Steps, s => s != 0) : -1;
 
-    /// <summary>All that a campaign says may come, each at its worst level; of the worlds of the product's own each
-    /// that moves something which none before it does.</summary>
+    /// <summary>
+    /// Returns the stress directions of a campaign. User-defined uncertainties give one direction for each side of the
+    /// base value, at the most extreme level. A default stress case gives a direction unless it changes an uncertainty
+    /// that an earlier direction already changes.
+    /// </summary>
     public static IReadOnlyList<Hardship> Of(Campaign campaign)
     {
         ArgumentNullException.ThrowIfNull(campaign);
-        var worlds = campaign.Worlds;
-        var known = worlds.All.Where(w => w.Settings is not null).Select(w => (w.Name, Steps: w.Settings!
-            .Zip(worlds.Expected, worlds.Axes).Select(s => s.Third is { Unit: not null, Setting: not null }
-                && double.IsFinite(s.First - s.Second) ? s.First - s.Second : 0).ToArray()));
-        var found = worlds.IsAsked
-            ? known.SelectMany(w => w.Steps.Index().Where(s => s.Item != 0).Select(s => (w.Name, s.Index, s.Item)))
-                .GroupBy(s => (s.Index, s.Item > 0)).Select(side => side.MaxBy(s => Math.Abs(s.Item)))
-                .Select(s => (s.Name, Steps: worlds.Expected.Select((_, i) => i == s.Index ? s.Item : 0).ToArray()))
-            : known.Aggregate(new List<(string Name, double[] Steps)>(), (all, w) =>
-            {
-                if (!all.Any(a => a.Steps.Zip(w.Steps).Any(s => s.First != 0 && s.Second != 0)))
-                {
-                    all.Add(w);
-                }
-
-                return all;
-            });
-        return [.. found.Where(w => w.Steps.Any(s => s != 0)).Select(w => new Hardship(
-            w.Name, w.Steps, w.Steps.Index().Where(s => s.Item != 0).Min(s =>
-                ((s.Item > 0 ? worlds.Axes[s.Index].Setting!.High : worlds.Axes[s.Index].Setting!.Low)
-                    - worlds.Expected[s.Index]) / s.Item)))];
+        var cases = campaign.Worlds;
+        var moves = cases.All.Where(w => w.Settings is not null).Select(w => (w.Name, GetSteps(cases, w.Settings!)));
+        var selected = cases.IsAsked ? SelectExtremes(moves) : SelectDisjoint(moves);
+        return [.. selected.Where(move => move.Steps.Any(step => step != 0))
+            .Select(move => new Hardship(move.Name, move.Steps, GetMaxMultiple(cases, move.Steps)))];
     }
+
+    private static double[] GetSteps(Worlds cases, double[] settings)
+    {
+        var steps = settings.Zip(cases.Expected, (value, baseValue) => value - baseValue);
+        return [.. steps.Zip(cases.Axes, (step, axis) =>
+            axis is { Unit: not null, Setting: not null } && double.IsFinite(step) ? step : 0)];
+    }
+
+    /// <summary>Returns the largest step of each uncertainty in each direction, as a move of its own.</summary>
+    private static List<(string Name, double[] Steps)> SelectExtremes(IEnumerable<(string Name, double[] Steps)> moves)
+    {
+        var changes = moves.SelectMany(move => move.Steps.Index().Where(step => step.Item != 0)
+            .Select(step => (move.Name, Axis: step.Index, Step: step.Item, move.Steps.Length)));
+        var extremes = new List<(string Name, double[] Steps)>();
+        foreach (var side in changes.GroupBy(change => (change.Axis, change.Step > 0)))
+        {
+            var largest = side.MaxBy(change => Math.Abs(change.Step));
+            var steps = new double[largest.Length];
+            steps[largest.Axis] = largest.Step;
+            extremes.Add((largest.Name, steps));
+        }
+
+        return extremes;
+    }
+
+    /// <summary>Returns the moves that share no uncertainty with an earlier selected move.</summary>
+    private static List<(string Name, double[] Steps)> SelectDisjoint(IEnumerable<(string Name, double[] Steps)> moves)
+    {
+        var selected = new List<(string Name, double[] Steps)>();
+        foreach (var move in moves)
+        {
+            if (!selected.Any(other => other.Steps.Zip(move.Steps).Any(s => s.First != 0 && s.Second != 0)))
+            {
+                selected.Add(move);
+            }
+        }
+
+        return selected;
+    }
+
+    private static double GetMaxMultiple(Worlds cases, double[] steps) =>
+        steps.Index().Where(step => step.Item != 0).Min(step =>
+        {
+            var parameter = cases.Axes[step.Index].Setting!;
+            var bound = step.Item > 0 ? parameter.High : parameter.Low;
+            return (bound - cases.Expected[step.Index]) / step.Item;
+        });
 }

@@ -86,7 +86,7 @@ public sealed class CampaignFrontTests : IAsyncLifetime
         var large = Text.Replace("paths: 16", "paths: 1000000", StringComparison.Ordinal);
         var refused = await Refused(
             "INVALID", () => small.Front.Submit(new CampaignSubmission(large, 64), Caller.Local));
-        Assert.Contains("may use 1 MiB: take at most ", refused.Message, StringComparison.Ordinal);
+        Assert.Contains("limited to 1 MiB. Use at most ", refused.Message, StringComparison.Ordinal);
         await small.Front.Submit(new CampaignSubmission(Text, 64), Caller.Local);
     }
 

@@ -13,7 +13,7 @@ internal sealed class AdjacentFailureRule : IFindingRule
             yield break;
         }
 
-        // Another oracle or auction rule is a different design, not a step too far.
+        // Only numeric parameters have adjacent values. Categorical ones, such as the choice of oracle, are skipped.
         var numericParameters = context.Grid.Axes
             .Where(axis => axis.Setting is { Choices: null, IsSwitch: false, Property: not null })
             .Select(axis => axis.Name)

@@ -45,7 +45,8 @@ internal sealed class BlockedAttackRule : IFindingRule
         }
 
         var current = context.Campaign.Current;
-        return new Finding(GetCode(obstacle), GetSeverity(obstacle)) { Subject = attack.Name, Cell = cell }
+        var finding = new Finding(GetCode(obstacle), GetSeverity(obstacle)) { Subject = attack.Name, Cell = cell };
+        return finding
             .With("attemptRate", attemptRate)
             .With("cost", GetValue(cell, "expectedCost", "p50"))
             .With("potentialGain", GetValue(cell, "winnable", "p50"))
@@ -63,7 +64,7 @@ internal sealed class BlockedAttackRule : IFindingRule
         _ => FindingCode.AttackWithoutOpportunity,
     };
 
-    /// <summary>An attack that the design itself deters is expected. Any other reason deserves attention.</summary>
+    /// <summary>Returns Info if the configuration itself deters the attack, and Warning for any other reason.</summary>
     private static FindingSeverity GetSeverity(Obstacle obstacle) =>
         obstacle is Obstacle.Cost or Obstacle.Reach ? FindingSeverity.Info : FindingSeverity.Warning;
 }

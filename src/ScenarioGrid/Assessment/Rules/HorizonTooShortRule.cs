@@ -7,7 +7,9 @@ namespace ScenarioGrid.Assessment.Rules;
 /// nothing.</remarks>
 internal sealed class HorizonTooShortRule : IFindingRule
 {
-    /// <summary>The share of paths from which an unfinished pause is typical and not a chance alarm.</summary>
+    /// <summary>
+    /// Minimum share of paths with an unfinished pause. A smaller share is attributed to false alarms.
+    /// </summary>
     private const double MinPausedShare = 0.25;
 
     public IEnumerable<Finding> Apply(AssessmentContext context)
