@@ -3,25 +3,28 @@ using ScenarioGrid.Campaigns;
 
 namespace ScenarioGrid.Checks;
 
-/// <summary>Gives the successors of a state: every enabled action, and where it leads.</summary>
+/// <summary>A successor state, as two words, and the index of the action instance that leads to it.</summary>
+public readonly record struct Successor(ulong Low, ulong High, int Action);
+
+/// <summary>A reusable list of the successors of a state, with one entry per enabled action instance.</summary>
 public sealed class Successors
 {
     private ulong[] _states = new ulong[256];
     private int[] _actions = new int[128];
 
-    /// <summary>How many there are.</summary>
+    /// <summary>Number of successors.</summary>
     public int Count { get; private set; }
 
     /// <summary>The action instance that was being evaluated when an evaluation error occurred.</summary>
     public int CurrentAction { get; set; }
 
-    /// <summary>A successor, and the action that leads to it.</summary>
-    public (ulong Low, ulong High, int Action) this[int i] => (_states[2 * i], _states[2 * i + 1], _actions[i]);
+    /// <summary>The successor at the given index.</summary>
+    public Successor this[int i] => new(_states[2 * i], _states[2 * i + 1], _actions[i]);
 
-    /// <summary>Forgets them.</summary>
+    /// <summary>Removes all successors.</summary>
     public void Clear() => Count = 0;
 
-    /// <summary>Takes a successor.</summary>
+    /// <summary>Adds a successor.</summary>
     public void Add(ulong low, ulong high, int action)
     {
         if (Count == _actions.Length)
@@ -54,29 +57,32 @@ public sealed record Premise(string Text, Func<ulong, ulong, bool> IsTrue);
 /// <param name="IsDeclaredNeverEnabled">True if <c>never-enabled</c> applies to it with these constants.</param>
 public sealed record DeclaredAction(string Name, bool IsDeclaredNeverEnabled);
 
-/// <summary>Where one thing is true, another must follow.</summary>
+/// <summary>
+/// A leads-to property, which requires that a state satisfying the premise is eventually followed by one satisfying the
+/// consequence.
+/// </summary>
 /// <param name="Name">Its name in the model.</param>
-/// <param name="Text">As written.</param>
-/// <param name="From">What begins it.</param>
-/// <param name="To">What must follow.</param>
+/// <param name="Text">The formula.</param>
+/// <param name="From">Evaluates the premise.</param>
+/// <param name="To">Evaluates the consequence.</param>
 public sealed record LeadsTo(string Name, string Text, Func<ulong, ulong, bool> From, Func<ulong, ulong, bool> To);
 
-/// <summary>A finite model, compiled: states, and what every action makes of them.</summary>
+/// <summary>A compiled finite-state model, with its state layout, transition relation and properties.</summary>
 public sealed class CheckModel
 {
     /// <summary>Name of the model.</summary>
     public required string Name { get; init; }
 
-    /// <summary>What a reader should learn from it.</summary>
+    /// <summary>Description of the model.</summary>
     public string About { get; init; } = "";
 
-    /// <summary>Its constants with their values.</summary>
+    /// <summary>The constants and their values.</summary>
     public required IReadOnlyDictionary<string, BigInteger> Constants { get; init; }
 
-    /// <summary>Where the variables stand in a state.</summary>
+    /// <summary>The bit positions of the variables in a state.</summary>
     public required StateLayout Layout { get; init; }
 
-    /// <summary>Actions with their parameters: "off(2)".</summary>
+    /// <summary>Names of the action instances, including their arguments, such as "off(2)".</summary>
     public required IReadOnlyList<string> Actions { get; init; }
 
     /// <summary>The actions as the file declares them.</summary>
@@ -88,19 +94,19 @@ public sealed class CheckModel
     /// <summary>Adds the successors of a state. Throws if an evaluation is undefined.</summary>
     public required Action<ulong, ulong, Successors> Next { get; init; }
 
-    /// <summary>What must hold, then what is looked for.</summary>
+    /// <summary>The invariants, followed by the goals.</summary>
     public required IReadOnlyList<StateRule> Rules { get; init; }
 
-    /// <summary>What must follow.</summary>
+    /// <summary>The leads-to properties.</summary>
     public IReadOnlyList<LeadsTo> Follows { get; init; } = [];
 
     /// <summary>Weakly fair groups of actions, as positions in <see cref="DeclaredActions"/>.</summary>
     public IReadOnlyList<IReadOnlySet<int>> Fair { get; init; } = [];
 
-    /// <summary>True where a state without a successor is a fault.</summary>
+    /// <summary>True if a state without successors fails the check.</summary>
     public bool IsDeadlockAFault { get; init; }
 
-    /// <summary>What each action is in a campaign, for replays; null without one.</summary>
+    /// <summary>The <c>replay</c> section, which maps actions to shocks and attacks in a campaign, or null.</summary>
     public SpecMap? Replay { get; init; }
 
     /// <summary>True if a search visits only one of the states that differ by a symmetry.</summary>

@@ -1,80 +1,86 @@
 namespace ScenarioGrid.Checks;
 
-/// <summary>How far an exploration is.</summary>
-/// <param name="Distinct">States found.</param>
-/// <param name="Generated">Steps taken, and the first state.</param>
-/// <param name="Depth">Levels.</param>
-/// <param name="Frontier">States of the last level.</param>
+/// <summary>The progress of a state-space exploration.</summary>
+/// <param name="Distinct">The number of distinct states found.</param>
+/// <param name="Generated">The number of states generated, including duplicates and the initial state.</param>
+/// <param name="Depth">The number of breadth-first levels.</param>
+/// <param name="Frontier">The number of states in the latest level.</param>
 public readonly record struct ExplorationProgress(long Distinct, long Generated, int Depth, long Frontier);
 
-/// <summary>What parts say when a level ends.</summary>
-/// <param name="Frontier">States that are looked at next.</param>
-/// <param name="Distinct">States found.</param>
-/// <param name="Generated">Successors found, and the first state.</param>
-/// <param name="Bytes">Memory.</param>
-/// <param name="Firsts">As <see cref="StatePart.Firsts"/>.</param>
+/// <summary>The counts that a partition reports at the end of a breadth-first level.</summary>
+/// <param name="Frontier">The number of states to expand in the next level.</param>
+/// <param name="Distinct">The number of distinct states found.</param>
+/// <param name="Generated">The number of states generated, including duplicates and the initial state.</param>
+/// <param name="Bytes">The memory in use.</param>
+/// <param name="Firsts">The first state for each search event (see <see cref="StatePart.Firsts"/>).</param>
 public sealed record LevelEnd(long Frontier, long Distinct, long Generated, long Bytes, Found?[] Firsts)
 {
-    /// <summary>What all parts say together.</summary>
+    /// <summary>Combines the reports of all partitions.</summary>
     public static LevelEnd Of(IEnumerable<LevelEnd> parts) => parts.Aggregate((a, b) => new LevelEnd(
         a.Frontier + b.Frontier, a.Distinct + b.Distinct, a.Generated + b.Generated, a.Bytes + b.Bytes,
         [.. a.Firsts.Zip(b.Firsts, Found.First)]));
 }
 
-/// <summary>All parts of the states, wherever they are.</summary>
+/// <summary>All partitions of a state space, either in this process or on a cluster.</summary>
 public interface IStateParts
 {
-    /// <summary>Ends a level in every part.</summary>
+    /// <summary>Ends the current level in every partition.</summary>
     Task<LevelEnd> NextLevel();
 
-    /// <summary>Finds the successors of some states of each part, and hands them to those that they fall to.</summary>
-    /// <returns>True while there are more of this level.</returns>
+    /// <summary>
+    /// Expands a batch of states in each partition and sends the successors to the partitions that own them.
+    /// </summary>
+    /// <returns>True if the current level has more states to expand.</returns>
     Task<bool> Expand();
 
-    /// <summary>The least state of a level from which an action leads to this one, and that action.</summary>
+    /// <summary>
+    /// Finds the smallest predecessor of a state in the given level, with the action that connects them.
+    /// </summary>
     Task<Found> Before(int level, ulong low, ulong high);
 }
 
-/// <summary>Visits every reachable state, level by level.</summary>
+/// <summary>A breadth-first search of all reachable states of a model.</summary>
 public static class Exploration
 {
     /// <summary>Explores a model on this machine.</summary>
     /// <param name="model">The model.</param>
-    /// <param name="threads">Parts that work side by side.</param>
-    /// <param name="statesMost">States after which it gives up.</param>
-    /// <param name="memory">Bytes for the states themselves; the set of those seen comes on top.</param>
-    /// <param name="progress">Hears of every level.</param>
-    /// <param name="stop">Stops.</param>
+    /// <param name="threads">The number of partitions that are explored in parallel.</param>
+    /// <param name="maxStates">The number of states after which the search stops.</param>
+    /// <param name="memory">
+    /// The memory limit in bytes for the state logs. The set of visited states is not included.
+    /// </param>
+    /// <param name="progress">Called after every level.</param>
+    /// <param name="stop">Cancels the search.</param>
     public static CheckOutcome Run(
-        CheckModel model, int threads, long statesMost, long memory, Action<ExplorationProgress> progress,
+        CheckModel model, int threads, long maxStates, long memory, Action<ExplorationProgress> progress,
         CancellationToken stop)
     {
         using var parts = new ThreadParts(model, threads, memory);
-        var outcome = Run(model, parts, statesMost, progress, stop).GetAwaiter().GetResult();
+        var outcome = Run(model, parts, maxStates, progress, stop).GetAwaiter().GetResult();
         return Liveness.Decide(model, outcome, stop: stop);
     }
 
-    /// <summary>Explores a model in parts. What must follow is left open: <see cref="Liveness.Decide"/>.</summary>
+    /// <summary>Explores a partitioned model. Leads-to properties are left to <see cref="Liveness.Decide"/>.</summary>
     /// <param name="model">The model.</param>
-    /// <param name="parts">Its parts, which are new.</param>
-    /// <param name="statesMost">States after which it gives up.</param>
-    /// <param name="progress">Hears of every level.</param>
-    /// <param name="stop">Stops.</param>
+    /// <param name="parts">Newly created partitions of the model.</param>
+    /// <param name="maxStates">The number of states after which the search stops.</param>
+    /// <param name="progress">Called after every level.</param>
+    /// <param name="stop">Cancels the search.</param>
     public static async Task<CheckOutcome> Run(
-        CheckModel model, IStateParts parts, long statesMost, Action<ExplorationProgress> progress,
+        CheckModel model, IStateParts parts, long maxStates, Action<ExplorationProgress> progress,
         CancellationToken stop)
     {
         ArgumentNullException.ThrowIfNull(model);
         ArgumentNullException.ThrowIfNull(parts);
         ArgumentNullException.ThrowIfNull(progress);
-        var (depth, isWhole) = (0, true);
-        LevelEnd now;
-        for (; (now = await parts.NextLevel()).Frontier > 0; depth++)
+        var (depth, isComplete) = (0, true);
+        LevelEnd level;
+        for (; (level = await parts.NextLevel()).Frontier > 0; depth++)
         {
-            progress(new ExplorationProgress(now.Distinct, now.Generated, depth + 1, now.Frontier));
-            if (now.Distinct > statesMost || now.Firsts[model.Events.Error] is not null)
+            progress(new ExplorationProgress(level.Distinct, level.Generated, depth + 1, level.Frontier));
+            if (level.Distinct > maxStates || level.Firsts[model.Events.Error] is not null)
             {
-                (isWhole, depth) = (false, depth + 1);
+                (isComplete, depth) = (false, depth + 1);
                 break;
             }
 
@@ -85,14 +91,14 @@ public static class Exploration
         }
 
         // An error in the last level leaves no frontier, but the successors of its state are unknown.
-        var isExhaustive = isWhole && now.Firsts[model.Events.Error] is null;
-        var rules = await new OutcomeBuilder(model, parts, now.Firsts, isExhaustive).BuildAsync();
-        var counts = new ExplorationProgress(now.Distinct, now.Generated, depth, 0);
-        return new CheckOutcome(isExhaustive, counts, now.Bytes, rules);
+        var isExhaustive = isComplete && level.Firsts[model.Events.Error] is null;
+        var rules = await new OutcomeBuilder(model, parts, level.Firsts, isExhaustive).BuildAsync();
+        var counts = new ExplorationProgress(level.Distinct, level.Generated, depth, 0);
+        return new CheckOutcome(isExhaustive, counts, level.Bytes, rules);
     }
 }
 
-/// <summary>Parts that are threads of this process. Every call is done when it returns.</summary>
+/// <summary>Partitions that run on threads of this process. All methods complete synchronously.</summary>
 internal sealed class ThreadParts(CheckModel model, int threads, long memory) : IStateParts, IDisposable
 {
     private const int ChunkStates = 1 << 17;

@@ -9,7 +9,7 @@ namespace ScenarioGrid.Checks;
 /// or   and   not   = != &lt; &lt;= &gt; &gt;=   + -   * / %   unary -
 /// name   name[index]   name(a, b)   all(i in 1..N: f)   any(i in 1..N: f)   count(i in 1..N: f)
 /// </code>
-/// Every method throws <see cref="FormulaException"/> for text that does not fit.
+/// Every method throws <see cref="FormulaException"/> for a syntax error.
 /// </remarks>
 internal sealed partial class FormulaParser
 {
@@ -71,12 +71,12 @@ internal sealed partial class FormulaParser
     public static Syntax ParseVariableHead(string text) => Parse(text, parser => parser.NameOrElement());
 
     /// <summary>Parses <c>low..high</c> or <c>low..high = initial</c>.</summary>
-    public static (Syntax Low, Syntax High, Syntax Initial) ParseBounds(string text) => Parse(text, parser =>
+    public static BoundsSyntax ParseBounds(string text) => Parse(text, parser =>
     {
         var low = parser.Sum();
         parser.Expect("..");
         var high = parser.Sum();
-        return (low, high, parser.Accept("=") ? parser.Sum() : low);
+        return new BoundsSyntax(low, high, parser.Accept("=") ? parser.Sum() : low);
     });
 
     private static T Parse<T>(string text, Func<FormulaParser, T> parse)

@@ -1,11 +1,17 @@
 namespace ScenarioGrid.Checks;
 
-/// <summary>Looks for a way on which what must follow never does.</summary>
+/// <summary>
+/// The check of leads-to properties, which searches for a fair execution that never reaches the consequence.
+/// </summary>
 /// <remarks>
-/// <para>Nobody has to take a step, but a fair group of actions does not wait for ever while one of them can be taken
-/// (weak fairness). So a way breaks "P leads to Q" when it reaches P without Q and then stays, without ever meeting Q,
-/// in states that reach each other, in which each fair group either is taken or cannot be taken somewhere.</para>
-/// <para>It needs all states in memory, so that of too many nothing is proven.</para>
+/// <para>
+/// An execution may stutter for ever, but a fair group of actions that stays enabled must eventually be taken (weak
+/// fairness). An execution violates "P leads to Q" if it reaches P and then avoids Q for ever. It must therefore end in
+/// a strongly connected component without Q, in which each fair group is either taken or disabled in some state.
+/// </para>
+/// <para>
+/// The check needs the whole state graph in memory. If the graph is too large, the properties remain unproven.
+/// </para>
 /// </remarks>
 public static class Liveness
 {
@@ -127,7 +133,7 @@ public static class Liveness
     ];
 }
 
-/// <summary>All states of a small model with the steps between them.</summary>
+/// <summary>The in-memory graph of all reachable states and transitions of a model.</summary>
 internal sealed class StateGraph
 {
     private readonly long _maxBytes;
@@ -150,7 +156,7 @@ internal sealed class StateGraph
             return number;
         }
 
-        // Elements that change places would be taken for each other on the way, so symmetry does not count here.
+        // Symmetry reduction is not used, because it would confuse array elements along an execution.
         var start = model.Layout.Start;
         NumberOf(((ulong)start, (ulong)(start >> 64)));
         var next = new Successors();
@@ -173,7 +179,7 @@ internal sealed class StateGraph
 
     public int Count => States.Count;
 
-    /// <summary>False where there are too many states; then some are missing.</summary>
+    /// <summary>False if the memory limit was exceeded, in which case some states are missing.</summary>
     public bool IsWhole => Liveness.EstimateBytes(States.Count, _steps.Count) <= _maxBytes;
 
     public IEnumerable<(int Action, int To)> Steps(int state)
@@ -184,7 +190,7 @@ internal sealed class StateGraph
         }
     }
 
-    /// <summary>States that some reach without leaving those allowed.</summary>
+    /// <summary>Marks the states that are reachable from the given states through allowed states only.</summary>
     public bool[] Reached(IEnumerable<int> from, bool[] allowed)
     {
         var reached = new bool[Count];
@@ -204,41 +210,43 @@ internal sealed class StateGraph
         return reached;
     }
 
-    /// <summary>The shortest way from one of some states to another.</summary>
+    /// <summary>Returns a shortest path from any of the given states to the target state.</summary>
     public List<(int Action, int State)> Way(IReadOnlyList<int> from, int to, bool[]? allowed)
     {
-        var before = new Dictionary<int, (int Action, int From)>();
+        var predecessors = new Dictionary<int, (int Action, int From)>();
         var open = new Queue<int>(from);
         foreach (var begin in from)
         {
-            before.TryAdd(begin, (-1, -1));
+            predecessors.TryAdd(begin, (-1, -1));
         }
 
-        while (!before.ContainsKey(to) && open.TryDequeue(out var state))
+        while (!predecessors.ContainsKey(to) && open.TryDequeue(out var state))
         {
             foreach (var (action, next) in Steps(state).Where(e => allowed is null || allowed[e.To]))
             {
-                if (before.TryAdd(next, (action, state)))
+                if (predecessors.TryAdd(next, (action, state)))
                 {
                     open.Enqueue(next);
                 }
             }
         }
 
-        var way = new List<(int, int)>();
-        for (var state = to; state >= 0; state = before[state].From)
+        var path = new List<(int, int)>();
+        for (var state = to; state >= 0; state = predecessors[state].From)
         {
-            way.Add((before[state].Action, state));
+            path.Add((predecessors[state].Action, state));
         }
 
-        way.Reverse();
-        return way;
+        path.Reverse();
+        return path;
     }
 
-    /// <summary>States that reach each other within those allowed (Tarjan 1972, without recursion).</summary>
+    /// <summary>
+    /// Enumerates the strongly connected components of the allowed states (an iterative version of Tarjan 1972).
+    /// </summary>
     public IEnumerable<List<int>> Components(bool[] allowed)
     {
-        var (index, low, stacked) = (new int[Count], new int[Count], new bool[Count]);
+        var (index, low, onStack) = (new int[Count], new int[Count], new bool[Count]);
         var (stack, calls, counter) = (new Stack<int>(), new Stack<(int State, int Edge)>(), 0);
         for (var root = 0; root < Count; root++)
         {
@@ -255,7 +263,7 @@ internal sealed class StateGraph
                 {
                     index[state] = low[state] = ++counter;
                     stack.Push(state);
-                    stacked[state] = true;
+                    onStack[state] = true;
                 }
 
                 var isDone = true;
@@ -270,7 +278,7 @@ internal sealed class StateGraph
                         break;
                     }
 
-                    low[state] = allowed[to] && stacked[to] ? Math.Min(low[state], low[to]) : low[state];
+                    low[state] = allowed[to] && onStack[to] ? Math.Min(low[state], low[to]) : low[state];
                 }
 
                 if (isDone && low[state] == index[state])
@@ -280,7 +288,7 @@ internal sealed class StateGraph
                     do
                     {
                         member = stack.Pop();
-                        stacked[member] = false;
+                        onStack[member] = false;
                         component.Add(member);
                     }
                     while (member != state);

@@ -77,10 +77,15 @@ internal sealed class OutcomeBuilder(CheckModel model, IStateParts parts, Found?
     }
 
     /// <summary>Decides the claim that an event occurs in no reachable state.</summary>
-    private async Task<RuleOutcome> DecideAbsenceAsync(int searchEvent, RuleKind kind, string name, string text) =>
-        firsts[searchEvent] is { } found
-            ? new RuleOutcome(kind, name, text, false, await TraceAsync(found))
-            : new RuleOutcome(kind, name, text, isExhaustive ? true : null, []);
+    private async Task<RuleOutcome> DecideAbsenceAsync(int searchEvent, RuleKind kind, string name, string text)
+    {
+        if (firsts[searchEvent] is { } found)
+        {
+            return new RuleOutcome(kind, name, text, false, await TraceAsync(found));
+        }
+
+        return new RuleOutcome(kind, name, text, isExhaustive ? true : null, []);
+    }
 
     /// <summary>Returns a shortest execution that ends in a state, or in a permutation of it.</summary>
     private async Task<List<TraceStep>> TraceAsync(Found last)

@@ -4,23 +4,27 @@ using ScenarioGrid.Models.Kernel;
 
 namespace ScenarioGrid.Checks;
 
-/// <summary>Makes a campaign of a counterexample: what the model says can happen, happens to the system it stands
-/// for.</summary>
+/// <summary>
+/// The conversion of a model checker's counterexample into a campaign that simulates the same events.
+/// </summary>
 /// <remarks>
 /// <code>
 /// replay:
-///   step: 1h                         each step of the trace comes so much later than the one before
+///   step: 1h                         simulated time between consecutive steps of the trace
 ///   actions: {price-falls: {shock: price-jump, market: eth, size: -25 %}}
-///   campaign: {...}                  the system, without its stress
+///   campaign: {...}                  the campaign, without a stress schedule
 /// </code>
-/// An attack comes once, where its action first does.
+/// An attack is scheduled only once, at the first occurrence of its action.
 /// </remarks>
 public static class Replay
 {
-    /// <summary>The campaign of a trace; null where the model has none, or nothing in the trace is in it.</summary>
+    /// <summary>
+    /// Creates the campaign for a trace. Returns null if the model has no replay section or the section maps no action
+    /// of the trace.
+    /// </summary>
     /// <param name="model">The model.</param>
     /// <param name="trace">The counterexample.</param>
-    /// <param name="problems">Takes what is wrong with the replay of the model file.</param>
+    /// <param name="problems">Receives the errors in the replay section.</param>
     public static Campaign? Of(CheckModel model, IReadOnlyList<TraceStep> trace, Problems problems)
     {
         ArgumentNullException.ThrowIfNull(model);
@@ -48,7 +52,7 @@ public static class Replay
             [$"scenario.stress=[{string.Join(", ", stress)}]"], ComponentCatalog.Default, problems);
     }
 
-    /// <summary>A tree on one line.</summary>
+    /// <summary>Formats a node as single-line YAML (flow style).</summary>
     private static string Flow(SpecNode node) => node switch
     {
         SpecMap map => $"{{{string.Join(", ", map.Entries.Select(e => $"{e.Key}: {Flow(e.Value)}"))}}}",

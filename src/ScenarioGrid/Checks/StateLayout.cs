@@ -3,22 +3,29 @@ using System.Numerics;
 
 namespace ScenarioGrid.Checks;
 
-/// <summary>A variable of a model: whole numbers of a range, names, or true and false.</summary>
+/// <summary>A variable of a model. Its values are integers in a range, named values or Booleans.</summary>
 /// <param name="Name">Its name.</param>
 /// <param name="Count">Elements of an array; 0 for a single value.</param>
 /// <param name="Low">Lowest value.</param>
 /// <param name="High">Highest value.</param>
-/// <param name="Start">Value at the beginning, of every element.</param>
-/// <param name="Words">Names of the values; null for numbers.</param>
+/// <param name="Start">The initial value, which applies to every element of an array.</param>
+/// <param name="Words">The names of the values, or null for integers and Booleans.</param>
 public sealed record ModelVariable(
     string Name, int Count, long Low, long High, long Start, IReadOnlyList<string>? Words = null)
 {
-    /// <summary>True for true and false.</summary>
+    /// <summary>True for a Boolean variable.</summary>
     public bool IsSwitch { get; init; }
 
-    /// <summary>A value as people write it.</summary>
-    public string Text(long value) => IsSwitch ? (value != 0 ? "true" : "false")
-        : Words is not null ? Words[(int)value] : value.ToString(CultureInfo.InvariantCulture);
+    /// <summary>Formats a value as it is written in a model file.</summary>
+    public string Text(long value)
+    {
+        if (IsSwitch)
+        {
+            return value != 0 ? "true" : "false";
+        }
+
+        return Words is not null ? Words[(int)value] : value.ToString(CultureInfo.InvariantCulture);
+    }
 }
 
 /// <summary>The bits that a variable occupies in a state.</summary>
@@ -35,15 +42,17 @@ internal sealed record StateField(ModelVariable Variable, int Word, int Shift, i
     public int ShiftOf(int index) => Variable.Count == 0 ? Shift : Shift + (Bits * (index - 1));
 }
 
-/// <summary>Where each variable stands in the bits of a state: at most 128 of them, in two words.</summary>
+/// <summary>The packing of a model's variables into a state of at most 128 bits, stored as two words.</summary>
 public sealed class StateLayout
 {
     private const int WordBits = 64;
 
     private readonly Dictionary<string, StateField> _fields = new(StringComparer.Ordinal);
 
-    /// <summary>Places the variables, the widest arrays first where they fit.</summary>
-    /// <exception cref="ArgumentException">They need more than 128 bits, or an array more than 64.</exception>
+    /// <summary>Places each variable, in declaration order, in the first word that has room for it.</summary>
+    /// <exception cref="ArgumentException">
+    /// The variables need more than 128 bits, or one array needs more than 64.
+    /// </exception>
     public StateLayout(IReadOnlyList<ModelVariable> variables)
     {
         ArgumentNullException.ThrowIfNull(variables);
@@ -52,16 +61,16 @@ public sealed class StateLayout
         foreach (var variable in variables)
         {
             var bits = WordBits - BitOperations.LeadingZeroCount((ulong)(variable.High - variable.Low));
-            var all = bits * Math.Max(1, variable.Count);
-            var word = used[0] + all <= WordBits ? 0 : 1;
-            if (used[word] + all > WordBits)
+            var totalBits = bits * Math.Max(1, variable.Count);
+            var word = used[0] + totalBits <= WordBits ? 0 : 1;
+            if (used[word] + totalBits > WordBits)
             {
                 throw new ArgumentException("a state takes more than 128 bits, or an array more than 64: "
-                    + $"{variable.Name} does not fit; take smaller ranges");
+                    + $"{variable.Name} does not fit; use smaller ranges");
             }
 
             _fields.Add(variable.Name, new StateField(variable, word, used[word], bits));
-            used[word] += all;
+            used[word] += totalBits;
         }
 
         IsWide = used[1] > 0;
@@ -73,14 +82,14 @@ public sealed class StateLayout
     /// <summary>True when a state takes two words.</summary>
     public bool IsWide { get; }
 
-    /// <summary>The state in which every variable has its first value.</summary>
+    /// <summary>The initial state.</summary>
     public UInt128 Start => Variables.Aggregate(UInt128.Zero, (state, v) =>
         Enumerable.Range(1, Math.Max(1, v.Count)).Aggregate(state, (s, i) => With(s, v.Name, i, v.Start)));
 
-    /// <summary>A variable, or an element of one, in a state.</summary>
+    /// <summary>Returns the value of a variable or array element in a state.</summary>
     /// <param name="state">The state.</param>
     /// <param name="name">Name of the variable.</param>
-    /// <param name="index">Element from 1; any for a single value.</param>
+    /// <param name="index">The 1-based array index. It is ignored for a scalar.</param>
     public long Value(UInt128 state, string name, int index = 1)
     {
         var field = _fields[name];

@@ -2,12 +2,15 @@ using System.Runtime.InteropServices;
 
 namespace ScenarioGrid.Checks;
 
-/// <summary>States in the order in which they were found; what is old goes to a file when memory is short.</summary>
+/// <summary>
+/// An append-only list of states in order of discovery. The oldest chunks are spilled to a temporary file when the
+/// memory limit is reached.
+/// </summary>
 /// <param name="isWide">True for states of two words.</param>
-/// <param name="chunksMost">Chunks kept in memory.</param>
-public sealed class StateLog(bool isWide, int chunksMost) : IDisposable
+/// <param name="maxChunks">The maximum number of chunks kept in memory.</param>
+public sealed class StateLog(bool isWide, int maxChunks) : IDisposable
 {
-    /// <summary>States of a chunk.</summary>
+    /// <summary>Number of states per chunk.</summary>
     public const int ChunkStates = 1 << 16;
 
     private readonly int _words = isWide ? 2 : 1;
@@ -16,7 +19,7 @@ public sealed class StateLog(bool isWide, int chunksMost) : IDisposable
     private int _spilled;
     private (int Chunk, ulong[] States) _read = (-1, []);
 
-    /// <summary>States in it.</summary>
+    /// <summary>Number of states.</summary>
     public long Count { get; private set; }
 
     /// <summary>Bytes in memory.</summary>
@@ -25,36 +28,36 @@ public sealed class StateLog(bool isWide, int chunksMost) : IDisposable
     /// <summary>Bytes in the file.</summary>
     public long SpilledBytes => 8L * _words * ChunkStates * _spilled;
 
-    /// <summary>Keeps a state.</summary>
+    /// <summary>Appends a state.</summary>
     public void Add(ulong low, ulong high)
     {
-        var place = (int)(Count % ChunkStates);
-        if (place == 0)
+        var offset = (int)(Count % ChunkStates);
+        if (offset == 0)
         {
             _chunks.Add(new ulong[_words * ChunkStates]);
-            if (_chunks.Count - _spilled > chunksMost)
+            if (_chunks.Count - _spilled > maxChunks)
             {
                 Spill();
             }
         }
 
         var chunk = _chunks[^1]!;
-        chunk[_words * place] = low;
+        chunk[_words * offset] = low;
         if (isWide)
         {
-            chunk[2 * place + 1] = high;
+            chunk[2 * offset + 1] = high;
         }
 
         Count++;
     }
 
-    /// <summary>A state, by its number.</summary>
+    /// <summary>The state at the given index.</summary>
     public (ulong Low, ulong High) this[long index]
     {
         get
         {
-            var (chunk, place) = (ChunkOf((int)(index / ChunkStates)), (int)(index % ChunkStates));
-            return (chunk[_words * place], isWide ? chunk[2 * place + 1] : 0);
+            var (chunk, offset) = (GetChunk((int)(index / ChunkStates)), (int)(index % ChunkStates));
+            return (chunk[_words * offset], isWide ? chunk[2 * offset + 1] : 0);
         }
     }
 
@@ -64,7 +67,7 @@ public sealed class StateLog(bool isWide, int chunksMost) : IDisposable
         _file = null;
     }
 
-    private ulong[] ChunkOf(int number)
+    private ulong[] GetChunk(int number)
     {
         if (_chunks[number] is { } kept)
         {

@@ -3,25 +3,41 @@ using System.Runtime.InteropServices;
 
 namespace ScenarioGrid.Checks;
 
-/// <summary>What a part found first of something: how deep, and the least such state.</summary>
-/// <param name="Level">Level of the state; the first one is 0.</param>
+/// <summary>
+/// A state that the search found, such as the first violation of an invariant or a predecessor in a trace.
+/// </summary>
+/// <param name="Level">The breadth-first level of the state. The initial state has level 0.</param>
 /// <param name="Low">First word of the state.</param>
 /// <param name="High">Second word.</param>
 /// <param name="Action">The action that leads from it to the next state of a trace, or -1.</param>
 public readonly record struct Found(int Level, ulong Low, ulong High, int Action = -1)
 {
-    /// <summary>The one found earlier, or the lesser state; the same whoever found which first.</summary>
-    public static Found? First(Found? one, Found? other) => one is not { } a ? other : other is not { } b ? one
-        : (a.Level, a.High, a.Low, a.Action).CompareTo((b.Level, b.High, b.Low, b.Action)) <= 0 ? a : b;
+    /// <summary>
+    /// Returns the state with the lower level, or the smaller state in a tie. The result does not depend on the order
+    /// of discovery.
+    /// </summary>
+    public static Found? First(Found? one, Found? other)
+    {
+        if (one is not { } a || other is not { } b)
+        {
+            return one ?? other;
+        }
+
+        return (a.Level, a.High, a.Low, a.Action).CompareTo((b.Level, b.High, b.Low, b.Action)) <= 0 ? a : b;
+    }
 }
 
-/// <summary>One share of the states of a model: those whose key falls to it. It finds the successors of its own states,
-/// and hands over those that are others'.</summary>
-/// <remarks>All parts finish a level before the next begins, so that counts, depth and the first fault are the same for
-/// any number of parts.</remarks>
+/// <summary>
+/// One hash partition of a model's state space. It expands the states that it owns and forwards successors that belong
+/// to other partitions.
+/// </summary>
+/// <remarks>
+/// All partitions finish a level before the next one begins. The counts, the depth and the first violation therefore do
+/// not depend on the number of partitions.
+/// </remarks>
 public sealed class StatePart : IDisposable
 {
-    private const int Pending = 256;
+    private const int BatchSize = 256;
     private const int SentBits = 15;
 
     private readonly CheckModel _model;
@@ -42,14 +58,14 @@ public sealed class StatePart : IDisposable
 
     // The level of each entry of Firsts, for a quick test in the inner loops.
     private readonly int[] _firstLevels;
-    private readonly ulong[] _keys = new ulong[Pending], _lows = new ulong[Pending], _highs = new ulong[Pending];
+    private readonly ulong[] _keys = new ulong[BatchSize], _lows = new ulong[BatchSize], _highs = new ulong[BatchSize];
     private int _pending;
     private long _cursor;
 
     /// <param name="model">The model.</param>
-    /// <param name="part">Number of this part.</param>
-    /// <param name="parts">How many there are.</param>
-    /// <param name="memory">Bytes that its log may take; what is older goes to a file.</param>
+    /// <param name="part">The index of this partition.</param>
+    /// <param name="parts">The number of partitions.</param>
+    /// <param name="memory">The memory limit in bytes for the state log. Older states are spilled to a file.</param>
     public StatePart(CheckModel model, int part, int parts, long memory)
     {
         ArgumentNullException.ThrowIfNull(model);
@@ -66,17 +82,17 @@ public sealed class StatePart : IDisposable
         Firsts = new Found?[_events.Count];
         var start = model.Layout.Start;
         var (low, high) = model.Canonical((ulong)start, (ulong)(start >> 64));
-        if (OwnerOf(StateSet.KeyOf(low, high)) == part)
+        if (GetOwner(StateSet.KeyOf(low, high)) == part)
         {
             Generated = 1;
-            Put(StateSet.KeyOf(low, high), low, high);
+            Insert(StateSet.KeyOf(low, high), low, high);
         }
     }
 
-    /// <summary>States of this part.</summary>
+    /// <summary>Number of distinct states in this partition.</summary>
     public long Distinct => _seen.Count;
 
-    /// <summary>Successors found, and the first state.</summary>
+    /// <summary>Number of states generated, including duplicates and the initial state.</summary>
     public long Generated { get; private set; }
 
     /// <summary>Bytes of memory.</summary>
@@ -86,7 +102,7 @@ public sealed class StatePart : IDisposable
     /// is enabled, or an evaluation is undefined.</summary>
     public Found?[] Firsts { get; }
 
-    /// <summary>Ends a level: what was found becomes what is looked at next.</summary>
+    /// <summary>Ends the current level. The newly found states become the next frontier.</summary>
     public LevelEnd NextLevel()
     {
         _cursor = _levels[^1];
@@ -94,11 +110,11 @@ public sealed class StatePart : IDisposable
         return new LevelEnd(_log.Count - _cursor, Distinct, Generated, Bytes, Firsts);
     }
 
-    /// <summary>States of a level.</summary>
+    /// <summary>Returns the number of states in a level.</summary>
     public long CountOf(int level) => _levels[level + 1] - _levels[level];
 
-    /// <summary>Finds the successors of some states.</summary>
-    /// <returns>True while there are more of this level.</returns>
+    /// <summary>Expands up to the given number of frontier states.</summary>
+    /// <returns>True if the current level has more states to expand.</returns>
     public bool Expand(int states)
     {
         foreach (var outbox in _outboxes)
@@ -130,32 +146,34 @@ public sealed class StatePart : IDisposable
         return _cursor < _levels[^1];
     }
 
-    /// <summary>States that fall to another part, two words each.</summary>
+    /// <summary>Returns the successors that belong to another partition, as two words per state.</summary>
     public ReadOnlySpan<ulong> OutboxOf(int part) => CollectionsMarshal.AsSpan(_outboxes[part]);
 
-    /// <summary>Takes states from another part.</summary>
+    /// <summary>Receives states from another partition.</summary>
     public void Take(ReadOnlySpan<ulong> states)
     {
         for (var i = 0; i < states.Length; i += 2)
         {
-            Wait(StateSet.KeyOf(states[i], states[i + 1]), states[i], states[i + 1]);
+            Enqueue(StateSet.KeyOf(states[i], states[i + 1]), states[i], states[i + 1]);
         }
 
         Flush();
     }
 
-    /// <summary>The least state of a level from which an action leads to this one, and that action; null where there is
-    /// none here.</summary>
+    /// <summary>
+    /// Finds the smallest predecessor of a state in the given level, with the action that connects them. Returns null
+    /// if this partition has none in the searched range.
+    /// </summary>
     /// <param name="level">The level.</param>
     /// <param name="low">First word of the state.</param>
     /// <param name="high">Second word.</param>
-    /// <param name="from">The first state of the level that is looked at.</param>
-    /// <param name="most">How many are.</param>
-    public Found? Before(int level, ulong low, ulong high, long from, long most)
+    /// <param name="from">The offset within the level at which the search starts.</param>
+    /// <param name="maxCount">The maximum number of states to examine.</param>
+    public Found? Before(int level, ulong low, ulong high, long from, long maxCount)
     {
-        Found? least = null;
+        Found? smallest = null;
         var first = _levels[level] + from;
-        for (var s = first; s < _levels[level + 1] && s - first < most; s++)
+        for (var s = first; s < _levels[level + 1] && s - first < maxCount; s++)
         {
             var (l, h) = _log[s];
             _model.FindSuccessors(l, h, _next);
@@ -164,24 +182,24 @@ public sealed class StatePart : IDisposable
                 var (a, b, action) = _next[i];
                 if (_model.Canonical(a, b) == (low, high))
                 {
-                    least = Found.First(least, new Found(level, l, h, action));
+                    smallest = Found.First(smallest, new Found(level, l, h, action));
                 }
             }
         }
 
-        return least;
+        return smallest;
     }
 
     public void Dispose() => _log.Dispose();
 
-    private int OwnerOf(ulong key) => _parts == 1 ? 0 : (int)((uint)key % (uint)_parts);
+    private int GetOwner(ulong key) => _parts == 1 ? 0 : (int)((uint)key % (uint)_parts);
 
     private void Send(ulong key, ulong low, ulong high)
     {
-        var owner = OwnerOf(key);
+        var owner = GetOwner(key);
         if (owner == _part)
         {
-            Wait(key, low, high);
+            Enqueue(key, low, high);
         }
         else if (_sent[key >> (64 - SentBits)] != (key, high))
         {
@@ -191,12 +209,12 @@ public sealed class StatePart : IDisposable
         }
     }
 
-    /// <summary>States wait until many are there: meanwhile their places are loaded.</summary>
-    private void Wait(ulong key, ulong low, ulong high)
+    /// <summary>Buffers a state and prefetches its hash slot, so that batched insertion avoids cache misses.</summary>
+    private void Enqueue(ulong key, ulong low, ulong high)
     {
         _seen.Prefetch(key);
         (_keys[_pending], _lows[_pending], _highs[_pending]) = (key, low, high);
-        if (++_pending == Pending)
+        if (++_pending == BatchSize)
         {
             Flush();
         }
@@ -206,13 +224,13 @@ public sealed class StatePart : IDisposable
     {
         for (var i = 0; i < _pending; i++)
         {
-            Put(_keys[i], _lows[i], _highs[i]);
+            Insert(_keys[i], _lows[i], _highs[i]);
         }
 
         _pending = 0;
     }
 
-    private void Put(ulong key, ulong low, ulong high)
+    private void Insert(ulong key, ulong low, ulong high)
     {
         if (!_seen.Add(key, high))
         {

@@ -9,7 +9,7 @@ namespace ScenarioGrid.Checks;
 /// <param name="isWide">True for states of two words. Otherwise the high word is 0 and is not stored.</param>
 public sealed class StateSet(bool isWide)
 {
-    private const double LoadMost = 0.6;
+    private const double MaxLoadFactor = 0.6;
 
     // The high words of the states whose key is 0, which marks an empty slot.
     private readonly HashSet<ulong> _zeroKeys = [];
@@ -24,18 +24,18 @@ public sealed class StateSet(bool isWide)
     /// <summary>Bytes of memory.</summary>
     public long Bytes => (isWide ? 16L : 8L) * _slots.Length;
 
-    /// <summary>The key of a state: its bits mixed, so that neighbours are far apart.</summary>
+    /// <summary>Returns the hash key of a state.</summary>
     [MethodImpl(MethodImplOptions.AggressiveInlining)]
     public static ulong KeyOf(ulong low, ulong high)
     {
-        // For high = 0 each step can be undone: different states have different keys (Steele et al., SplitMix).
+        // For high = 0 every step is invertible, so different states have different keys (Steele et al., SplitMix).
         var key = low + high * 0x9E3779B97F4A7C15;
         key = (key ^ (key >> 30)) * 0xBF58476D1CE4E5B9;
         key = (key ^ (key >> 27)) * 0x94D049BB133111EB;
         return key ^ (key >> 31);
     }
 
-    /// <summary>Loads the place of a key before it is needed.</summary>
+    /// <summary>Prefetches the slot of a key into the CPU cache.</summary>
     [MethodImpl(MethodImplOptions.AggressiveInlining)]
     public unsafe void Prefetch(ulong key)
     {
@@ -59,18 +59,18 @@ public sealed class StateSet(bool isWide)
         }
 
         var slots = _slots;
-        var place = (int)(key >> _shift);
-        for (; slots[place] != 0; place = (place + 1) & (slots.Length - 1))
+        var index = (int)(key >> _shift);
+        for (; slots[index] != 0; index = (index + 1) & (slots.Length - 1))
         {
-            if (slots[place] == key && (_highs is null || _highs[place] == high))
+            if (slots[index] == key && (_highs is null || _highs[index] == high))
             {
                 return false;
             }
         }
 
-        slots[place] = key;
-        _highs?[place] = high;
-        if (++_count > LoadMost * slots.Length)
+        slots[index] = key;
+        _highs?[index] = high;
+        if (++_count > MaxLoadFactor * slots.Length)
         {
             Grow();
         }
@@ -90,14 +90,14 @@ public sealed class StateSet(bool isWide)
             var key = oldSlots[i];
             if (key != 0)
             {
-                var place = (int)(key >> _shift);
-                while (_slots[place] != 0)
+                var index = (int)(key >> _shift);
+                while (_slots[index] != 0)
                 {
-                    place = (place + 1) & (_slots.Length - 1);
+                    index = (index + 1) & (_slots.Length - 1);
                 }
 
-                _slots[place] = key;
-                _highs?[place] = oldHighs![i];
+                _slots[index] = key;
+                _highs?[index] = oldHighs![i];
             }
         }
     }

@@ -5,7 +5,7 @@ namespace ScenarioGrid.Checks;
 /// <summary>An error in a formula, found while the model is read.</summary>
 internal sealed class FormulaException(string message, int offset, string code = "EXPRESSION") : Exception(message)
 {
-    /// <summary>Index of the first wrong character.</summary>
+    /// <summary>Index of the character at which the error starts.</summary>
     public int Offset { get; } = offset;
 
     /// <summary>The code under which the error is reported.</summary>
@@ -30,7 +30,7 @@ internal enum SyntaxKind
     /// <summary><c>all</c>, <c>any</c> or <c>count</c>. The operands are a range and a condition.</summary>
     Quantifier,
 
-    /// <summary>A name that runs from the first operand to the second.</summary>
+    /// <summary>A bound name that ranges from the first operand to the second.</summary>
     Range,
 }
 
@@ -51,6 +51,9 @@ internal sealed record Syntax(SyntaxKind Kind, string Text, IReadOnlyList<Syntax
     /// <summary>Returns whether this node applies the given operator.</summary>
     public bool IsOperator(string symbol) => Kind == SyntaxKind.Operator && Text == symbol;
 }
+
+/// <summary>A parsed variable range: <c>low..high = initial</c>.</summary>
+internal sealed record BoundsSyntax(Syntax Low, Syntax High, Syntax Initial);
 
 /// <summary>A parsed action body: <c>guard -> target = value, ...</c>.</summary>
 internal sealed record ActionSyntax(Syntax Guard, IReadOnlyList<(Syntax Target, Syntax Value)> Assignments);

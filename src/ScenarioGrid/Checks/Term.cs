@@ -133,7 +133,8 @@ internal sealed class Term
             MayFail = index.MayFail || !isAlwaysValid,
         };
 
-        // An index that can fail has bounds that say nothing: 1 / 0 is reported as a division by zero.
+        // The bounds of an index that can fail are meaningless. For example, 1 / 0 must be reported as a division by
+        // zero.
         if (!index.MayFail && (index.Max < 1 || index.Min > array.Count))
         {
             element.InvalidElement = element;

@@ -60,7 +60,8 @@ public sealed class BreakSearch(IReadOnlyList<double> maxSeverities, WorldRun ru
     public static double Farthest => First[^1];
 
     /// <summary>Evaluates the configuration in the base case.</summary>
-    public async Task<TriedWorld> Expected() => (await run([new double[maxSeverities.Count]], "the scenario as written"))[0];
+    public async Task<TriedWorld> Expected() =>
+        (await run([new double[maxSeverities.Count]], "the scenario as written"))[0];
 
     /// <summary>
     /// Finds the breaking point of each single stress direction. An entry is null if no limit is violated.
@@ -109,7 +110,8 @@ public sealed class BreakSearch(IReadOnlyList<double> maxSeverities, WorldRun ru
                 break;
             }
 
-            var cases = await run([.. requests.Select(a => lines[a.Line].Select(s => s * a.At).ToArray())], description);
+            double[][] severities = [.. requests.Select(a => lines[a.Line].Select(s => s * a.At).ToArray())];
+            var cases = await run(severities, description);
             foreach (var ((line, at), evaluation) in requests.Zip(cases).Where(w => w.Second.Result.Error is null))
             {
                 tried[line][at] = evaluation;
@@ -133,7 +135,9 @@ public sealed class BreakSearch(IReadOnlyList<double> maxSeverities, WorldRun ru
 
         var failing = FirstBroken(tried)?.Key ?? 0;
         var passing = tried.Keys.Where(at => at < failing).DefaultIfEmpty(0).Last();
-        return failing == 0 ? [] : Enumerable.Range(1, Inside).Select(i => passing + (failing - passing) * i / (Inside + 1));
+        return failing == 0
+            ? []
+            : Enumerable.Range(1, Inside).Select(i => passing + (failing - passing) * i / (Inside + 1));
     }
 
     /// <summary>
@@ -144,7 +148,8 @@ public sealed class BreakSearch(IReadOnlyList<double> maxSeverities, WorldRun ru
     {
         foreach (var (at, evaluation) in tried.Where(t => t.Value.Breaks))
         {
-            if (evaluation.Thresholds.Any(t => t.Verdict == Verdict.Fail) || tried.All(t => t.Key < at || t.Value.Breaks))
+            if (evaluation.Thresholds.Any(t => t.Verdict == Verdict.Fail)
+                || tried.All(t => t.Key < at || t.Value.Breaks))
             {
                 return new(at, evaluation);
             }

@@ -72,19 +72,19 @@ public class CheckFileTests
     [InlineData("invariants:", "symmetry: [on]\ngoals: {g: 'on[1] and on[2]'}\ninvariants:", "cannot be verified")]
     [InlineData("invariants:", "symmetry: [on]\ngoals: {g: 'on[x]'}\ninvariants:", "depends on the state")]
     [InlineData("invariants:", "  b(i in 1..N): on[i] -> x = i\nsymmetry: [on]\ninvariants:", "cannot be verified")]
-    public void What_is_wrong_is_told_where_it_stands(string was, string becomes, string problem)
+    public void An_invalid_model_is_reported_with_the_location_of_the_error(string original, string replacement, string problem)
     {
         var problems = new Problems();
 
-        var model = CheckFile.Read("m", Encoding.UTF8.GetBytes(Text.Replace(was, becomes, StringComparison.Ordinal)),
-            new Dictionary<string, BigInteger>(), problems);
+        var bytes = Encoding.UTF8.GetBytes(Text.Replace(original, replacement, StringComparison.Ordinal));
+        var model = CheckFile.Read("m", bytes, new Dictionary<string, BigInteger>(), problems);
 
         Assert.Null(model);
         Assert.Contains(problems.Sorted(), p => p.ToString().Contains(problem, StringComparison.Ordinal));
     }
 
     [Fact]
-    public void A_constant_that_nobody_has_is_not_set_in_silence()
+    public void Overriding_an_unknown_constant_is_an_error()
     {
         var problems = new Problems();
 
@@ -97,7 +97,7 @@ public class CheckFileTests
     }
 
     [Fact]
-    public void A_value_that_does_not_fit_is_a_fault_with_the_way_to_it()
+    public void An_out_of_range_assignment_fails_with_its_trace()
     {
         var outcome = ModelTests.Explore(Text.Replace("x < N ->", "x <= N ->", StringComparison.Ordinal), "", 1);
 
@@ -107,7 +107,7 @@ public class CheckFileTests
     }
 
     [Fact]
-    public void A_state_in_which_nothing_can_happen_may_be_a_fault()
+    public void A_deadlock_fails_the_check_if_the_model_requests_it()
     {
         var outcome = ModelTests.Explore(Text + "\ndeadlock: fault\n", "", 1);
 

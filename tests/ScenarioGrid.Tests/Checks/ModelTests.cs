@@ -7,10 +7,12 @@ using ScenarioGrid.Tests.Campaigns;
 
 namespace ScenarioGrid.Tests.Checks;
 
-/// <summary>Shipped models against what TLC and an independent program counted: security.md section 13.</summary>
+/// <summary>
+/// Tests of the shipped models against the results of TLC and an independent checker (security.md section 13).
+/// </summary>
 public class ModelTests
 {
-    private const string Everyone = "symmetry: [[rm, tm-prepared, sent-prepared]]";
+    private const string FullSymmetry = "symmetry: [[rm, tm-prepared, sent-prepared]]";
 
     /// <summary>Rows MC-1 to MC-3, and MC-5, 6, 8, 9 and 10.</summary>
     [Theory]
@@ -34,7 +36,7 @@ public class ModelTests
     [InlineData("vault", "MA=12 MV=5 VS=10 VA=1", 13_161, 86_538, 14, 0)]
     [InlineData("swap", "", 41, 58, 10, 0)]
     [InlineData("swap", "TB=4", 46, 65, 10, 9)]
-    public void Counts_depth_and_the_shortest_trace_are_those_of_other_checkers(
+    public void State_counts_depth_and_shortest_trace_match_other_checkers(
         string model, string constants, int distinct, int generated, int depth, int trace)
     {
         foreach (var threads in new[] { 1, 3 })
@@ -68,25 +70,25 @@ public class ModelTests
 
     /// <summary>Rows MC-3 and MC-6.</summary>
     [Theory]
-    [InlineData("two-phase", "n=2", Everyone, 34)]
-    [InlineData("two-phase", "n=3", Everyone, 80)]
-    [InlineData("two-phase", "n=4", Everyone, 166)]
-    [InlineData("two-phase", "n=5", Everyone, 314)]
+    [InlineData("two-phase", "n=2", FullSymmetry, 34)]
+    [InlineData("two-phase", "n=3", FullSymmetry, 80)]
+    [InlineData("two-phase", "n=4", FullSymmetry, 166)]
+    [InlineData("two-phase", "n=5", FullSymmetry, 314)]
     [InlineData("bridge", "", "symmetry: [[on]]", 165)]
     [InlineData("bridge", "n=2 W=3 C=2", "symmetry: [[on]]", 48)]
-    public void Elements_that_may_change_places_are_looked_at_once(
+    public void Symmetry_reduction_visits_one_state_per_class(
         string model, string constants, string symmetry, int distinct) =>
         Assert.Equal(distinct, Check(model, constants, symmetry).Progress.Distinct);
 
     /// <summary>Row MC-7.</summary>
     [Fact]
-    public void What_must_follow_does_so_only_where_nobody_waits_for_ever()
+    public void Leads_to_properties_hold_only_with_fairness()
     {
         var text = File.ReadAllText(PathOf("bridge"));
-        var patient = text[..text.IndexOf("fair:", StringComparison.Ordinal)];
+        var unfair = text[..text.IndexOf("fair:", StringComparison.Ordinal)];
 
         Assert.Equal([true, true, true], Check("bridge", "").Rules.Where(r => r.IsProperty).Select(r => r.Holds));
-        Assert.Equal([true, false, false], Explore(patient, "", 1).Rules.Where(r => r.IsProperty).Select(r => r.Holds));
+        Assert.Equal([true, false, false], Explore(unfair, "", 1).Rules.Where(r => r.IsProperty).Select(r => r.Holds));
     }
 
     [Fact]
@@ -99,9 +101,9 @@ public class ModelTests
     }
 
     [Fact]
-    public void A_search_that_gives_up_proves_nothing()
+    public void A_truncated_search_leaves_invariants_unproven()
     {
-        var outcome = Check("two-phase", "n=5", most: 1000);
+        var outcome = Check("two-phase", "n=5", maxStates: 1000);
 
         Assert.False(outcome.IsExhaustive);
         Assert.Null(outcome.Rules[0].Holds);
@@ -110,7 +112,7 @@ public class ModelTests
     [Fact]
     public void States_on_disk_are_read_back()
     {
-        using var log = new StateLog(isWide: true, chunksMost: 2);
+        using var log = new StateLog(isWide: true, maxChunks: 2);
         for (var i = 0UL; i < 5 * StateLog.ChunkStates; i++)
         {
             log.Add(i, ~i);
@@ -122,11 +124,11 @@ public class ModelTests
     }
 
     internal static CheckOutcome Check(
-        string model, string constants, string more = "", int threads = 1, long most = long.MaxValue) =>
-        Explore(File.ReadAllText(PathOf(model)) + more, constants, threads, most);
+        string model, string constants, string extra = "", int threads = 1, long maxStates = long.MaxValue) =>
+        Explore(File.ReadAllText(PathOf(model)) + extra, constants, threads, maxStates);
 
-    internal static CheckOutcome Explore(string text, string constants, int threads, long most = long.MaxValue) =>
-        Exploration.Run(Read(text, constants), threads, most, 1 << 24, _ => { }, default);
+    internal static CheckOutcome Explore(string text, string constants, int threads, long maxStates = long.MaxValue) =>
+        Exploration.Run(Read(text, constants), threads, maxStates, 1 << 24, _ => { }, default);
 
     internal static CheckModel Read(string text, string constants = "")
     {

@@ -3,7 +3,7 @@ using static ScenarioGrid.Tests.Checks.ReferenceFormula;
 
 namespace ScenarioGrid.Tests.Checks;
 
-/// <summary>How a random model relates to symmetry.</summary>
+/// <summary>The use of symmetry in a random model.</summary>
 public enum SymmetryUse
 {
     /// <summary>No symmetry is declared, and indexes are arbitrary formulas.</summary>
@@ -97,9 +97,13 @@ internal sealed class RandomModel
         leads-to:
           response: "{LeadsTo.Premise.Text} ~> {LeadsTo.Consequence.Text}"
         deadlock: fault
-        fair: [{string.Join(", ", FairGroups.Select(group => $"[{string.Join(", ", group)}]"))}]
-        symmetry: [{(Symmetry == SymmetryUse.None ? "" : "[a, b]")}]
+        fair: [{FairGroupsText}]
+        symmetry: [{SymmetryText}]
         """;
+
+    private string FairGroupsText => string.Join(", ", FairGroups.Select(group => $"[{string.Join(", ", group)}]"));
+
+    private string SymmetryText => Symmetry == SymmetryUse.None ? "" : "[a, b]";
 
     /// <summary>Returns a random integer formula in which the given index names are bound.</summary>
     public ReferenceFormula Integer(int depth, string[] indexes)

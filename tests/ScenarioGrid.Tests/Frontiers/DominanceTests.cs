@@ -9,7 +9,7 @@ public class DominanceTests
 
     // security.md section 11, row TO-9; source S33 (moocore, is_nondominated).
     [Fact]
-    public void TO_9_weakly_dominated_copies_are_dropped_or_kept()
+    public void Duplicate_points_are_kept_or_dropped_as_requested()
     {
         Assert.Equal([false, true, true, false],
             Dominance.NonDominated(Four, [Minimise, Minimise], keepDuplicates: false));
@@ -31,7 +31,7 @@ public class DominanceTests
             });
 
     [Fact]
-    public void A_hundred_thousand_points_of_a_plane_are_all_kept_and_the_shifted_ones_are_not()
+    public void Of_100000_points_those_on_a_plane_are_kept_and_their_shifted_copies_are_not()
     {
         double[][] plane =
             [.. Enumerable.Range(0, 50_000).Select(i => new[] { i % 250, i / 250.0, -i % 250 - i / 250.0 })];
@@ -42,7 +42,7 @@ public class DominanceTests
     }
 
     [Fact]
-    public void Infinite_values_compare_and_no_data_is_worse_than_any()
+    public void Infinite_values_are_comparable_and_missing_data_ranks_last()
     {
         double[][] points = [[1, 2], [1, double.PositiveInfinity], [double.NegativeInfinity, 3]];
         Assert.Equal([true, false, true], Dominance.NonDominated(points, [Minimise, Minimise]));

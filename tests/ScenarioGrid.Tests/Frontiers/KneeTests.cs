@@ -28,7 +28,7 @@ public class KneeTests
         });
 
     [Fact]
-    public void A_frontier_that_bulges_outwards_has_no_knee_but_a_nearest_point_to_the_ideal()
+    public void A_frontier_without_a_knee_uses_the_point_nearest_to_the_ideal()
     {
         double[][] points = [[0, 10], [5.5, 6], [10, 0]];
         Assert.Equal((1, false), Knee.Find(points, Two));
@@ -36,7 +36,7 @@ public class KneeTests
     }
 
     [Fact]
-    public void Ties_go_to_the_lower_number() =>
+    public void Ties_go_to_the_lower_index() =>
         Assert.Equal((0, false), Knee.Find([[0, 1], [1, 0]], Two));
 
     [Fact]

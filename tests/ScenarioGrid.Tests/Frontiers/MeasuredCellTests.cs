@@ -19,15 +19,16 @@ public class MeasuredCellTests
     [InlineData(Comparison.GreaterOrEqual, 8, Verdict.Pass)]
     [InlineData(Comparison.Greater, 13, Verdict.Fail)]
     [InlineData(Comparison.GreaterOrEqual, 13, Verdict.Undecided)]
-    public void A_threshold_passes_only_on_the_confidence_bound(Comparison comparison, double limit, Verdict expected)
+    public void A_limit_passes_only_if_its_confidence_bound_passes(
+        Comparison comparison, double limit, Verdict expected)
     {
-        var threshold = ThresholdVerdict.Of("x", Ten, comparison, limit);
-        Assert.Equal(expected, threshold.Verdict);
-        Assert.Equal(expected == Verdict.Pass, new MeasuredCell(0, [], [], [threshold]).Passes);
+        var outcome = ThresholdVerdict.Of("x", Ten, comparison, limit);
+        Assert.Equal(expected, outcome.Verdict);
+        Assert.Equal(expected == Verdict.Pass, new MeasuredCell(0, [], [], [outcome]).Passes);
     }
 
     [Fact]
-    public void Misses_are_relative_to_the_limit()
+    public void Violations_are_relative_to_the_limit()
     {
         var below = ThresholdVerdict.Of("x", Ten, Comparison.Less, 5);
         Assert.Equal((1.6, 1.0), (below.BoundMiss, below.ValueMiss));
@@ -38,29 +39,29 @@ public class MeasuredCellTests
     }
 
     [Fact]
-    public void A_bound_that_is_not_known_decides_nothing() =>
+    public void An_unbounded_interval_is_undecided() =>
         Assert.Equal(Verdict.Undecided,
             ThresholdVerdict.Of("x", Estimate.Unbounded(1, 1), Comparison.Less, 1e300).Verdict);
 
     [Fact]
-    public void Worlds_that_change_nothing_are_no_worlds_that_broke_nothing()
+    public void Stress_cases_without_any_effect_are_not_counted_as_passed()
     {
-        static MeasuredWorld World(string name, params double[] values) =>
+        static MeasuredWorld Case(string name, params double[] values) =>
             new(name, [.. values.Select(v => new Estimate(v, v - 1, v + 1, v > 0 ? 0.5 : 0, 64))], [], true);
         MeasuredCell[] cells =
         [
-            new(0, [], [], []) { Worlds = [World("keys", 7), World("pools", 7), World("traffic", 9)] },
-            new(1, [], [], []) { Worlds = [World("keys", 8), World("pools", 8), World("traffic", 8)] },
+            new(0, [], [], []) { Worlds = [Case("keys", 7), Case("pools", 7), Case("traffic", 9)] },
+            new(1, [], [], []) { Worlds = [Case("keys", 8), Case("pools", 8), Case("traffic", 8)] },
         ];
         Assert.All(MeasuredCell.WithoutIdleWorlds(cells), c => Assert.Equal(["traffic"], c.Worlds.Select(w => w.Name)));
 
-        // What breaks a cell did something.
-        MeasuredCell[] broken = [.. cells.Select(
+        // A case that a cell fails has had an effect, so it is kept.
+        MeasuredCell[] failing = [.. cells.Select(
             c => c with { Worlds = [.. c.Worlds.Select(w => w with { Holds = false })] })];
-        Assert.Equal(broken, MeasuredCell.WithoutIdleWorlds(broken));
+        Assert.Equal(failing, MeasuredCell.WithoutIdleWorlds(failing));
 
-        // Where nothing is random, nothing tells whether a world did anything.
-        var calm = new MeasuredCell(0, [], [], []) { Worlds = [World("keys", 0), World("pools", 0)] };
+        // Without sampling error, identical results do not show that a case had no effect.
+        var calm = new MeasuredCell(0, [], [], []) { Worlds = [Case("keys", 0), Case("pools", 0)] };
         Assert.Equal([calm], MeasuredCell.WithoutIdleWorlds([calm]));
     }
 }

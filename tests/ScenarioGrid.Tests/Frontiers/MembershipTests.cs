@@ -7,7 +7,7 @@ namespace ScenarioGrid.Tests.Frontiers;
 public class MembershipTests
 {
     [Fact]
-    public void One_objective_with_equal_noise_gives_the_probability_of_being_least()
+    public void With_one_objective_the_result_is_the_probability_of_being_the_minimum()
     {
         // P(N(0, 1) < N(1, 1)) is Phi(1 / sqrt(2)) = 0.760250.
         var shares = Membership.Probabilities([[Normal(0, 1)], [Normal(1, 1)]], [Minimise], 20_000, seed: 1);
@@ -16,13 +16,13 @@ public class MembershipTests
     }
 
     [Fact]
-    public void Without_noise_it_is_membership_itself() =>
+    public void Without_sampling_error_every_probability_is_0_or_1() =>
         Assert.Equal([1, 0, 1], Membership.Probabilities(
             [[Normal(0, 0), Normal(1, 0)], [Normal(1, 0), Normal(1, 0)], [Normal(1, 0), Normal(0, 0)]],
             [Minimise, Minimise], 50, seed: 1));
 
     [Fact]
-    public void Equal_seeds_give_equal_bits_and_others_do_not()
+    public void The_seed_determines_the_result()
     {
         Estimate[][] cells = [.. Enumerable.Range(0, 12).Select(i => new[] { Normal(i, 3), Normal(12 - i % 5, 3) })];
         var first = Membership.Probabilities(cells, [Minimise, Minimise], 200, seed: 1);

@@ -17,7 +17,7 @@ public class NeighbourhoodTests
     [InlineData(4, 30, 0, new[] { 230L })]
     [InlineData(3, 30, 0, new[] { 230L, 430 })]
     [InlineData(3, 30, 1, new long[0])]
-    public void Next_to_a_cell_are_those_a_step_lower_and_higher_also_of_one_beside_the_sweep(
+    public void Neighbours_are_one_level_lower_and_higher_even_for_a_cell_outside_the_sweep(
         double a, double b, int parameter, long[] near) => Assert.Equal(near,
         new Neighbourhood([.. Cells.Reverse(), Cells[0] with { Index = 7, Settings = [2.5, 30], IsSwept = false }], 2)
             .Of(new MeasuredCell(0, [a, b], [], []), parameter).Select(c => c.Index));

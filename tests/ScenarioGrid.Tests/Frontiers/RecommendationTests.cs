@@ -30,7 +30,7 @@ public class RecommendationTests
     }
 
     [Fact]
-    public void Steps_are_data_as_well_as_sentences()
+    public void Parameter_steps_are_available_as_structured_data()
     {
         var step = Recommendation.Of(Windows(limit: 120), Parameters, Objectives).Reasons[^1];
         Assert.Equal((ReasonKind.Step, "window", 3), (step.Kind, step.Parameter, step.Neighbour!.Index));
@@ -39,7 +39,7 @@ public class RecommendationTests
     }
 
     [Fact]
-    public void Runners_up_say_what_they_change_and_which_threshold_they_lose()
+    public void Runners_up_report_their_changes_and_the_limits_they_fail()
     {
         var result = Recommendation.Of(Windows(limit: 120), Parameters, Objectives, (_, v) => $"{v} min");
         Assert.Equal([3, 1, 4], result.RunnersUp.Select(r => r.Cell.Index));
@@ -54,7 +54,7 @@ public class RecommendationTests
     }
 
     [Fact]
-    public void If_nothing_passes_the_nearest_is_named_as_such()
+    public void If_no_cell_passes_the_one_with_the_smallest_violation_is_reported()
     {
         var result = Recommendation.Of(Windows(limit: 20), Parameters, Objectives);
         Assert.Equal((4, ChoiceRule.LeastViolation, 0, false),
@@ -66,7 +66,7 @@ public class RecommendationTests
     }
 
     [Fact]
-    public void Of_equal_misses_a_cell_that_another_beats_is_never_named()
+    public void A_dominated_cell_is_not_reported_when_violations_are_equal()
     {
         MeasuredCell[] cells = [Cell(0, 1, (90, 1), (10, 0.1)), Cell(1, 2, (30, 1), (9, 0.1))];
         var alike = ThresholdVerdict.Of("drained < 5 %", Normal(0.9, 0.01), Comparison.Less, 0.05);
@@ -75,34 +75,34 @@ public class RecommendationTests
     }
 
     [Fact]
-    public void The_cell_that_holds_in_the_most_worlds_is_chosen_before_the_balance()
+    public void Passing_more_stress_cases_takes_priority_over_the_balance_of_objectives()
     {
         var cells = Windows(limit: 120);
-        MeasuredWorld World(MeasuredCell cell, bool holds) => new("thinner pools", cell.Objectives, [], holds);
+        MeasuredWorld Case(MeasuredCell cell, bool holds) => new("thinner pools", cell.Objectives, [], holds);
         var result = Recommendation.Of(
-            [.. cells.Select(c => c with { Worlds = [World(c, holds: c.Index >= 3)] })], Parameters, Objectives);
+            [.. cells.Select(c => c with { Worlds = [Case(c, holds: c.Index >= 3)] })], Parameters, Objectives);
         Assert.Equal([3, 4], result.Candidates);
         Assert.Equal(4, result.Passing);
     }
 
     [Fact]
-    public void What_worse_worlds_show_counts_although_each_shows_it_within_noise()
+    public void Insignificant_differences_count_when_they_recur_across_stress_cases()
     {
-        // The cheapest has more bad debt in every world, but never beyond noise.
+        // The fastest cell has more bad debt in every case, but the difference is never significant.
         MeasuredCell[] cells =
             [Cell(0, 1, (10, 9), (1, 0)), Cell(1, 2, (6, 9), (1.1, 0)), Cell(2, 3, (5, 9), (9, 0))];
         Assert.Equal(0, Recommendation.Of(cells, Parameters, Objectives).Cell.Index);
-        MeasuredWorld World(MeasuredCell cell, string name) => new(name, cell.Objectives, [], true);
+        MeasuredWorld Case(MeasuredCell cell, string name) => new(name, cell.Objectives, [], true);
         var result = Recommendation.Of(
-            [.. cells.Select(c => c with { Worlds = [World(c, "thinner pools"), World(c, "harsher shocks")] })],
+            [.. cells.Select(c => c with { Worlds = [Case(c, "thinner pools"), Case(c, "harsher shocks")] })],
             Parameters, Objectives);
         Assert.Equal((1, ChoiceRule.Knee), (result.Cell.Index, result.Rule));
     }
 
     [Fact]
-    public void A_small_difference_between_two_good_cells_is_small()
+    public void Normalisation_does_not_exaggerate_a_small_difference_between_two_good_cells()
     {
-        // The second has a little bad debt, next to what the third has, and half the lag.
+        // The second cell has half the lag of the first, and little bad debt compared with the third.
         MeasuredCell[] cells = [Cell(0, 1, (0, 0), (10, 0)), Cell(1, 2, (2, 0), (5, 0)), Cell(2, 3, (20, 0), (6, 0))];
         var result = Recommendation.Of([.. cells.Select(c => c with
         {
@@ -113,7 +113,7 @@ public class RecommendationTests
     }
 
     [Fact]
-    public void Differences_within_noise_are_called_so()
+    public void Insignificant_differences_are_described_as_such()
     {
         MeasuredCell[] cells =
             [Cell(0, 1, (10, 5), (3, 0.1)), Cell(1, 2, (11, 5), (3, 0.1)), Cell(2, 3, (11, 5), (2, 0.1))];
@@ -126,18 +126,18 @@ public class RecommendationTests
     }
 
     [Fact]
-    public void Luck_on_an_objective_without_differences_does_not_choose()
+    public void Sampling_error_in_an_otherwise_constant_objective_does_not_affect_the_choice()
     {
-        // The third objective is the same everywhere but for noise, and the knee was unlucky.
-        double[] luck = [1.0, 1.1, 1.4, 0.9, 1.0];
+        // The third objective differs only by sampling error, which is least favourable for the knee.
+        double[] sampled = [1.0, 1.1, 1.4, 0.9, 1.0];
         var cells = Windows(limit: 120)
-            .Select((c, i) => c with { Objectives = [.. c.Objectives, Normal(luck[i], 0.3)] }).ToArray();
+            .Select((c, i) => c with { Objectives = [.. c.Objectives, Normal(sampled[i], 0.3)] }).ToArray();
         var result = Recommendation.Of(cells, Parameters, [.. Objectives, new("efficiency", "cost.mean", Minimise)]);
         Assert.Equal((2, ChoiceRule.Knee), (result.Cell.Index, result.Rule));
     }
 
     [Fact]
-    public void Of_cells_within_noise_the_best_estimate_is_named_as_such()
+    public void Among_cells_that_do_not_differ_significantly_the_best_estimate_is_chosen()
     {
         MeasuredCell[] cells = [Cell(0, 1, (10, 5), (3, 1)), Cell(1, 2, (9, 5), (3, 1)), Cell(2, 3, (30, 1), (3, 1))];
         var result = Recommendation.Of(
@@ -149,7 +149,7 @@ public class RecommendationTests
     }
 
     [Fact]
-    public void A_change_from_nothing_has_its_unit()
+    public void A_change_from_zero_is_shown_with_its_unit()
     {
         MeasuredCell[] cells = [Cell(0, 1, (0, 0), (10, 0.1)), Cell(1, 2, (2e6, 1), (9, 0.1))];
         var result = Recommendation.Of(cells, Parameters, Objectives, outcome: (_, v) => $"{v / 1e6}M USD");
@@ -182,7 +182,7 @@ public class RecommendationTests
     [Theory]
     [InlineData(double.PositiveInfinity)]
     [InlineData(double.NaN)]
-    public void An_objective_that_no_cell_has_a_number_for_leaves_the_choice_to_the_others(double debt)
+    public void An_objective_without_finite_values_is_ignored(double debt)
     {
         MeasuredCell[] cells = [Cell(0, 1, (1, 0), (9, 0.1)), Cell(1, 2, (1, 0), (3, 0.1))];
         var result = Recommendation.Of(

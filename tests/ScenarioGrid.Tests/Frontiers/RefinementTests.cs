@@ -18,11 +18,12 @@ public class RefinementTests
     [InlineData(118, 0.6, 20, null)]
     [InlineData(100, 0.415, 0, null)]
     [InlineData(60, 0.37, 1, null)]
-    public void Next_to_nothing_is_given_up_for_a_gain(double debt, double useful, double error, string? why) =>
-        Check(Cell(2, debt, useful, error), null, why);
+    public void A_negligible_loss_is_accepted_for_a_material_gain(
+        double debt, double useful, double error, string? expectedReason) =>
+        Check(Cell(2, debt, useful, error), null, expectedReason);
 
     [Fact]
-    public void Of_equals_the_one_further_from_a_limit_is_taken_before_the_one_that_is_live()
+    public void Headroom_takes_priority_over_keeping_the_current_settings()
     {
         var further = Cell(2, 101, 0.4, limit: 400);
         Check(further, null, "stands further from a limit");
@@ -33,14 +34,14 @@ public class RefinementTests
     }
 
     [Fact]
-    public void Of_equals_the_one_away_from_a_cliff_is_taken()
+    public void A_tie_goes_to_the_cell_with_more_passing_neighbours()
     {
         Check(Cell(2, 101, 0.4), null, "has more neighbours that pass", passingAround: 1);
         Check(Cell(2, 104.9, 0.4, error: 0.1), null, null, passingAround: 1);
     }
 
     [Fact]
-    public void What_no_cell_has_a_number_for_is_no_reason_to_stay()
+    public void An_objective_without_data_does_not_block_a_better_cell()
     {
         MeasuredCell Without(MeasuredCell cell) =>
             cell with { Objectives = [cell.Objectives[0], Estimate.Unbounded(double.NaN, 1)] };
@@ -48,13 +49,13 @@ public class RefinementTests
         Assert.Equal(other, Refinement.Of(best, [best, other], Objectives, null, _ => 0).Cell);
     }
 
-    private static void Check(MeasuredCell other, MeasuredCell? today, string? why, int passingAround = 0)
+    private static void Check(MeasuredCell other, MeasuredCell? current, string? expectedReason, int passingAround = 0)
     {
-        var (cell, reason) = Refinement.Of(Best, [Best, other], Objectives, today?.Settings,
+        var (cell, reason) = Refinement.Of(Best, [Best, other], Objectives, current?.Settings,
             c => c == other ? passingAround : 0);
-        Assert.Equal(why is null ? Best : other, cell);
-        Assert.Equal(why is null ? null
-            : $"Cell 1 balances them best; this one is hardly worse on anything, and {why}.", reason);
+        Assert.Equal(expectedReason is null ? Best : other, cell);
+        Assert.Equal(expectedReason is null ? null
+            : $"Cell 1 balances them best; this one is hardly worse on anything, and {expectedReason}.", reason);
     }
 
     private static MeasuredCell Cell(long index, double debt, double useful, double error = 1, double limit = 200)

@@ -8,7 +8,7 @@ public class SensitivityTests
     private static readonly string[] Names = ["x", "y", "z"];
 
     [Fact]
-    public void Saltelli_and_Jansen_on_Ishigami_come_close_to_the_exact_indices()
+    public void The_Saltelli_and_Jansen_estimators_approximate_the_exact_Ishigami_indices()
     {
         const int n = 4096;
         var sobol = new SobolSequence(6, seed: 11);
@@ -29,7 +29,7 @@ public class SensitivityTests
     }
 
     [Fact]
-    public void A_grid_of_a_sum_and_a_product_by_hand()
+    public void The_indices_of_a_bilinear_function_match_a_hand_calculation()
     {
         // f = 3 x + y + 2 x y on {-1, 1}^2: variances 9, 1 and 4 of 14.
         double[][] settings = [[-1, -1], [1, -1], [-1, 1], [1, 1]];
@@ -45,7 +45,7 @@ public class SensitivityTests
     }
 
     [Fact]
-    public void On_a_grid_of_three_axes_all_shares_with_the_triple_add_up() =>
+    public void The_variance_shares_of_a_three_axis_grid_are_consistent_with_the_total_effects() =>
         Gen.Double[-5, 5].Array[2 * 3 * 4].Sample(values =>
         {
             double[][] settings = [.. Enumerable.Range(0, 24).Select(i => new double[] { i % 2, i / 2 % 3, i / 6 })];
@@ -74,19 +74,19 @@ public class SensitivityTests
     {
         double[][] settings = [.. Enumerable.Range(0, 20).Select(i => new double[] { i % 5, i / 5 })];
         double[] values = [.. settings.Select(s => 3 * s[0] + s[1])];
-        var (whole, holed) = (Sensitivity.Of(settings, values, ["x", "y"]),
+        var (whole, incomplete) = (Sensitivity.Of(settings, values, ["x", "y"]),
             Sensitivity.Of(settings[..^1], values[..^1], ["x", "y"]));
-        Assert.False(holed.IsExact);
+        Assert.False(incomplete.IsExact);
         for (var axis = 0; axis < 2; axis++)
         {
-            var (all, left) = (whole.Axes[axis], holed.Axes[axis]);
+            var (all, left) = (whole.Axes[axis], incomplete.Axes[axis]);
             Assert.Equal(all.Levels.Select(l => l.Setting), left.Levels.Select(l => l.Setting));
             Assert.Equal(all.Share, left.Share, 0.1);
         }
     }
 
     [Fact]
-    public void An_objective_that_nothing_moves_has_no_shares()
+    public void A_constant_objective_has_indices_of_zero()
     {
         var result = Sensitivity.Of([[1], [2]], [7, 7], ["x"]);
         Assert.Equal((0, 0), (result.Axes[0].Share, result.Axes[0].TotalShare));
@@ -113,8 +113,9 @@ public class SensitivityTests
         // The midpoint rule on periodic functions converges fast; only the fourth power of z is not periodic.
         double[][] settings =
         [
-            .. Enumerable.Range(0, 40 * 40 * 40).Select(i => Ishigami.Point(d =>
-                ((d == 0 ? i % 40 : d == 1 ? i / 40 % 40 : i / 1600) + 0.5) / 40)),
+            .. Enumerable.Range(0, 40 * 40 * 40)
+                .Select(i => new[] { i % 40, i / 40 % 40, i / 1600 })
+                .Select(levels => Ishigami.Point(d => (levels[d] + 0.5) / 40)),
         ];
         var result = Sensitivity.Of(settings, [.. settings.Select(Ishigami.Value)], Names);
         Assert.True(result.IsExact);
@@ -123,7 +124,7 @@ public class SensitivityTests
     }
 
     [Fact]
-    public void Noise_alone_explains_nothing()
+    public void Pure_noise_gives_indices_near_zero()
     {
         var design = new LatinHypercube(2000, 3, seed: 3);
         double[][] settings = [.. Enumerable.Range(0, 2000)
@@ -133,6 +134,6 @@ public class SensitivityTests
     }
 
     [Fact]
-    public void Cells_without_a_finite_value_are_refused() =>
+    public void Cells_without_a_finite_value_are_rejected() =>
         Assert.Throws<ArgumentException>(() => Sensitivity.Of([[1], [2]], [1, double.PositiveInfinity], ["x"]));
 }

@@ -10,7 +10,10 @@ namespace ScenarioGrid.Tests.Frontiers;
 
 public class SobolIndicesTests
 {
-    /// <summary>0.3139, 0.4424, 0 and 0.5576, 0.4424, 0.2437 (Saltelli et al. 2008).</summary>
+    /// <summary>
+    /// Exact first-order indices (0.3139, 0.4424, 0) and total-effect indices (0.5576, 0.4424, 0.2437), from Saltelli
+    /// et al. (2008).
+    /// </summary>
     private static readonly double[] Exact = [.. Ishigami.First, .. Ishigami.Total];
 
     private const string Pairs = """
@@ -40,14 +43,14 @@ public class SobolIndicesTests
         Assert.All(found, e => Assert.InRange(e.High - e.Low, 0, 0.13));
     }
 
-    /// <summary>95 % of the intervals should: of points by chance nearly as many do, of Sobol points more.</summary>
+    /// <summary>Coverage is close to 95 % with random points and higher with Sobol points.</summary>
     [Fact]
-    public void Intervals_cover_the_exact_indices_as_often_as_they_say()
+    public void The_intervals_have_their_nominal_coverage()
     {
         double Covered(Func<int, double[]> values) => Enumerable.Range(1, 300).SelectMany(seed =>
             Estimates(values(seed)).Zip(Exact, (e, exact) => e.Low <= exact && exact <= e.High ? 1.0 : 0)).Average();
 
-        Assert.InRange(Covered(seed => ByChance(seed, rows: 256)), 0.92, 0.97);
+        Assert.InRange(Covered(seed => RandomlySampled(seed, rows: 256)), 0.92, 0.97);
         Assert.InRange(Covered(seed => Sampled((ulong)seed, rows: 256)), 0.97, 1);
     }
 
@@ -55,8 +58,8 @@ public class SobolIndicesTests
     public void A_row_with_a_failed_cell_is_left_out()
     {
         var values = Sampled(seed: 7, rows: 64);
-        double[] holed = [.. values.Select((v, cell) => cell == 12 ? double.NaN : v)];
-        Assert.Equal(Estimates([.. values[..10], .. values[15..]]), Estimates(holed));
+        double[] incomplete = [.. values.Select((v, cell) => cell == 12 ? double.NaN : v)];
+        Assert.Equal(Estimates([.. values[..10], .. values[15..]]), Estimates(incomplete));
         Assert.Empty(SobolIndices.Of(values[..9], 3));
         Assert.Empty(SobolIndices.Of(new double[50], 3));
     }
@@ -64,7 +67,7 @@ public class SobolIndicesTests
     [Theory]
     [InlineData("sweep", 7, "saltelli needs 4 points for a pair of settings, and two pairs; there are 7")]
     [InlineData("across", 8, "design is 'saltelli'; it must be one of sobol, latin-hypercube")]
-    public void Pairs_are_for_sweeps_that_have_two_of_them(string where, int points, string message)
+    public void A_Saltelli_design_requires_a_sweep_with_at_least_two_rows(string where, int points, string message)
     {
         var problems = new Problems();
         var text = Pairs.Replace("points: 40", $"points: {points}", StringComparison.Ordinal)
@@ -74,7 +77,7 @@ public class SobolIndicesTests
     }
 
     [Fact]
-    public void A_report_shows_them_with_their_intervals()
+    public void A_report_shows_the_indices_with_their_intervals()
     {
         var outcome = Band.Outcome(Written.Campaign(Pairs));
         var effect = Assert.Single(outcome.Frontier.Effects)!;
@@ -98,7 +101,7 @@ public class SobolIndicesTests
             Ishigami.Value(Ishigami.Point(d => design.Coordinate(cell, d))))];
     }
 
-    private static double[] ByChance(int seed, int rows)
+    private static double[] RandomlySampled(int seed, int rows)
     {
         var random = new Random(seed);
         return [.. Enumerable.Range(0, rows).SelectMany(_ =>

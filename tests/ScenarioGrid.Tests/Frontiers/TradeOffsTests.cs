@@ -22,30 +22,31 @@ public class TradeOffsTests
 
     // security.md section 11, row TO-8; computed independently.
     [Fact]
-    public void Regret_is_the_most_that_an_option_is_behind_the_best_of_any_world() =>
+    public void Regret_is_the_largest_gap_to_the_best_option_in_any_case() =>
         Assert.Equal([5, 3, 5, 8], TradeOffs.Regrets([[5, 9, 2], [6, 6, 5], [8, 4, 7], [3, 12, 6]])
             .Select(r => r.Regret));
 
     [Fact]
-    public void A_limit_that_keeps_a_better_cell_out_is_named_with_that_cell()
+    public void A_limit_that_excludes_a_better_cell_is_reported_with_that_cell()
     {
-        // The frontier bends at the fourth cell, which is too slow.
-        var offs = Of([(90, 10, 60), (70, 12, 60), (50, 20, 60), (10, 22, 600), (9, 90, 600)]);
+        // The knee is the fourth cell, which violates the delay limit.
+        var tradeOffs = Analyse([(90, 10, 60), (70, 12, 60), (50, 20, 60), (10, 22, 600), (9, 90, 600)]);
 
-        Assert.Equal([(0, 3L)], offs.WithoutLimit.Select(o => (o.Threshold, o.Cell.Index)));
+        Assert.Equal([(0, 3L)], tradeOffs.WithoutLimit.Select(o => (o.Threshold, o.Cell.Index)));
     }
 
     [Fact]
-    public void An_objective_that_counts_twice_moves_the_choice_towards_its_best_cell()
+    public void Doubling_the_weight_of_an_objective_moves_the_choice_towards_its_best_cell()
     {
-        var offs = Of([(100, 0, 60), (60, 20, 60), (35, 40, 60), (15, 70, 60), (0, 100, 60)]);
+        var tradeOffs = Analyse([(100, 0, 60), (60, 20, 60), (35, 40, 60), (15, 70, 60), (0, 100, 60)]);
 
-        Assert.All(offs.CountingTwice, o => Assert.True(o.Objective == 0 ? o.Cell.Index >= 3 : o.Cell.Index <= 1));
-        Assert.NotEmpty(offs.CountingTwice);
-        Assert.Empty(offs.WithoutLimit);
+        Assert.All(
+            tradeOffs.CountingTwice, o => Assert.True(o.Objective == 0 ? o.Cell.Index >= 3 : o.Cell.Index <= 1));
+        Assert.NotEmpty(tradeOffs.CountingTwice);
+        Assert.Empty(tradeOffs.WithoutLimit);
     }
 
-    private static TradeOffs Of((double Stolen, double Cost, double Delay)[] cells)
+    private static TradeOffs Analyse((double Stolen, double Cost, double Delay)[] cells)
     {
         var results = cells.Select((c, i) =>
         {

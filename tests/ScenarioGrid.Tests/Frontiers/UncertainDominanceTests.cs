@@ -12,7 +12,7 @@ public class UncertainDominanceTests
                 cells.Select(c => c.Item2).ToArray()));
 
     [Fact]
-    public void Without_noise_it_is_plain_dominance() => Cells.Sample(cells =>
+    public void Without_sampling_error_the_result_is_ordinary_dominance() => Cells.Sample(cells =>
     {
         var directions = Directions(cells.Values);
         Assert.Equal(
@@ -22,23 +22,23 @@ public class UncertainDominanceTests
     });
 
     [Fact]
-    public void Every_removed_cell_is_beaten_by_a_kept_one_and_one_is_always_kept() => Cells.Sample(cells =>
+    public void Every_removed_cell_is_dominated_by_a_kept_cell_and_at_least_one_is_kept() => Cells.Sample(cells =>
     {
         var kept = UncertainDominance.NonDominated(cells.Values, cells.Errors, Directions(cells.Values));
         Assert.Contains(true, kept);
         for (var a = 0; a < kept.Length; a++)
         {
-            Assert.True(kept[a] || Enumerable.Range(0, kept.Length).Any(b => kept[b] && Beats(cells, b, a)));
+            Assert.True(kept[a] || Enumerable.Range(0, kept.Length).Any(b => kept[b] && Dominates(cells, b, a)));
         }
     });
 
     [Fact]
-    public void Two_objectives_equal_within_noise_keep_both_cells()
+    public void Cells_that_do_not_differ_significantly_are_both_kept()
     {
         double[][] errors = [[1, 1], [1, 1]];
         Assert.Equal([true, true],
             UncertainDominance.NonDominated([[10, 10], [11, 12]], errors, [Minimise, Minimise]));
-        // 2 sqrt(2) = 2.83: a difference of 3 is beyond noise, the loss of 2 on the other is not.
+        // The tolerance is 2 sqrt(2) = 2.83, so the gain of 3 is significant and the loss of 2 is not.
         Assert.Equal([true, false],
             UncertainDominance.NonDominated([[12, 10], [10, 13]], errors, [Minimise, Minimise]));
         Assert.Equal([false, true],
@@ -46,7 +46,7 @@ public class UncertainDominanceTests
     }
 
     [Fact]
-    public void Errors_that_are_a_share_of_the_value_hide_no_cell_that_beats_another()
+    public void Dominance_is_detected_when_errors_are_proportional_to_the_values()
     {
         double[][] values = [[100, 100e3], [101, 1e3], [50, 50e6]];
         double[][] errors = [.. values.Select(v => v.Select(o => 0.01 * o).ToArray())];
@@ -54,17 +54,18 @@ public class UncertainDominanceTests
     }
 
     [Fact]
-    public void A_circle_of_cells_that_beat_each_other_keeps_one()
+    public void A_cycle_of_mutually_dominating_cells_keeps_one()
     {
-        // Each cell gains 4 on one objective and loses 2 on the others: beyond and within 2 sqrt(2).
+        // Each cell gains 4 in one objective and loses 2 in the others. Only the gain exceeds the tolerance 2 sqrt(2).
         double[][] values = [[0, 4, 2], [2, 0, 4], [4, 2, 0]];
         double[][] errors = [[1, 1, 1], [1, 1, 1], [1, 1, 1]];
-        Assert.True(Beats((values, errors), 0, 2) && Beats((values, errors), 1, 0) && Beats((values, errors), 2, 1));
+        var cells = (values, errors);
+        Assert.True(Dominates(cells, 0, 2) && Dominates(cells, 1, 0) && Dominates(cells, 2, 1));
         Assert.Contains(true, UncertainDominance.NonDominated(values, errors, [Minimise, Minimise, Minimise]));
     }
 
     [Fact]
-    public void A_known_paired_error_removes_what_independent_noise_would_keep()
+    public void A_paired_error_detects_dominance_that_independent_errors_would_miss()
     {
         double[][] values = [[10, 10], [11, 11]], errors = [[1, 1], [1, 1]];
         Assert.Equal([true, false],
@@ -72,18 +73,19 @@ public class UncertainDominanceTests
     }
 
     [Fact]
-    public void A_cell_that_nothing_is_known_of_is_kept() =>
+    public void A_cell_with_infinite_errors_is_kept() =>
         Assert.Equal([true, true], UncertainDominance.NonDominated(
             [[0, 0], [5, 5]], [[0, 0], [double.PositiveInfinity, double.PositiveInfinity]], [Minimise, Minimise]));
 
     [Fact]
-    public void A_negative_error_is_refused() =>
+    public void A_negative_error_is_rejected() =>
         Assert.Throws<ArgumentException>(() => UncertainDominance.NonDominated([[0]], [[-1]], [Minimise]));
 
     [Fact]
     public void A_hundred_thousand_noisy_cells_are_filtered()
     {
-        // Arcs behind arcs: the front one is a frontier, of which noise leaves cells apart; those behind are beaten.
+        // The cells lie on concentric arcs. Part of the outermost arc forms the frontier, and the inner arcs are
+        // dominated.
         double[][] values =
         [
             .. Enumerable.Range(0, 100_000).Select(i =>
@@ -100,12 +102,12 @@ public class UncertainDominanceTests
 
     private static Direction[] Directions(double[][] values) => [.. values[0].Select(_ => Minimise)];
 
-    private static bool Beats((double[][] Values, double[][] Errors) cells, int b, int a)
+    private static bool Dominates((double[][] Values, double[][] Errors) cells, int b, int a)
     {
-        var pairs = Enumerable.Range(0, cells.Values[a].Length).Select(j => (
-            Gain: cells.Values[a][j] - cells.Values[b][j],
-            Tolerance: 2 * Math.Sqrt(
-                cells.Errors[a][j] * cells.Errors[a][j] + cells.Errors[b][j] * cells.Errors[b][j]))).ToArray();
+        double Tolerance(int j) =>
+            2 * Math.Sqrt(cells.Errors[a][j] * cells.Errors[a][j] + cells.Errors[b][j] * cells.Errors[b][j]);
+        var pairs = Enumerable.Range(0, cells.Values[a].Length)
+            .Select(j => (Gain: cells.Values[a][j] - cells.Values[b][j], Tolerance: Tolerance(j))).ToArray();
         return pairs.All(p => p.Gain >= -p.Tolerance - 1e-12) && pairs.Any(p => p.Gain > p.Tolerance - 1e-12);
     }
 }

@@ -3,7 +3,7 @@ using ScenarioGrid.Models.Kernel;
 
 namespace ScenarioGrid.Tests.Measures;
 
-/// <summary>How often the interval of a statistic holds the true value, over repeated samples.</summary>
+/// <summary>The empirical coverage of a statistic's confidence interval over repeated samples.</summary>
 internal static class Coverage
 {
     public static double Of(string statistic, int paths, int repetitions, Func<double, double> inverse, double truth)

@@ -5,18 +5,18 @@ namespace ScenarioGrid.Tests.Measures;
 public class ExpectedShortfallTests
 {
     [Fact]
-    public void Mean_of_the_highest_tail_with_a_share_of_the_boundary_path()
+    public void Expected_shortfall_is_the_tail_mean_with_a_fraction_of_the_boundary_path()
     {
         double[] hundred = [.. Enumerable.Range(1, 100).Select(i => (double)i)];
         Assert.Equal(98, Statistics.Find("es95")!.Of(new Sample(hundred)).Value, 1e-12);
         // 2.5 paths of 50: (50 + 49 + 48 / 2) / 2.5.
         Assert.Equal((50 + 49 + 24) / 2.5, Statistics.Find("es95")!.Of(new Sample(hundred[..50])).Value, 1e-12);
-        // Half a path: the highest.
+        // A tail of half a path gives the maximum.
         Assert.Equal(10, Statistics.Find("es95")!.Of(new Sample(hundred[..10])).Value, 1e-12);
     }
 
     [Fact]
-    public void It_lies_between_the_quantile_and_the_maximum() =>
+    public void Expected_shortfall_lies_between_the_quantile_and_the_maximum() =>
         Gen.Double[-100, 100].Array[1, 300].Sample(values =>
         {
             var sample = new Sample(values);
@@ -25,7 +25,7 @@ public class ExpectedShortfallTests
         });
 
     [Fact]
-    public void It_is_subadditive() =>
+    public void Expected_shortfall_is_subadditive() =>
         Gen.Double[-100, 100].Array[50].Select(Gen.Double[-100, 100].Array[50]).Sample((a, b) =>
         {
             double Shortfall(double[] v) => Statistics.Find("es90")!.Of(new Sample(v)).Value;
@@ -35,7 +35,8 @@ public class ExpectedShortfallTests
     [Theory]
     [InlineData("es95", 0.05, 2000)]
     [InlineData("es99", 0.01, 8000)]
-    public void The_interval_covers_the_truth_of_exponential_paths(string name, double tail, int paths) =>
+    public void The_interval_covers_the_true_value_for_an_exponential_distribution(
+        string name, double tail, int paths) =>
         // The quantile is -ln(tail), and the mean excess of an exponential is 1 everywhere.
         Assert.InRange(Coverage.Of(name, paths, 300, u => -Math.Log(u), 1 - Math.Log(tail)), 0.90, 0.99);
 }

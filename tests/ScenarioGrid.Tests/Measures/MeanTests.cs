@@ -11,7 +11,7 @@ public class MeanTests
     [InlineData(11, 2.2281388519649385)]
     [InlineData(31, 2.0422724563012373)]
     [InlineData(1001, 1.9623390808264078)]
-    public void The_interval_is_Students(int paths, double quantile)
+    public void The_interval_uses_the_Student_t_quantile(int paths, double quantile)
     {
         double[] values = [.. Enumerable.Range(0, paths).Select(i => i % 7 + 0.25 * i)];
         var estimate = new Mean().Of(new Sample(values));
@@ -24,7 +24,7 @@ public class MeanTests
     }
 
     [Fact]
-    public void The_quantile_of_Student_is_continuous_where_the_series_takes_over()
+    public void The_t_quantile_is_continuous_at_the_switch_to_the_series_expansion()
     {
         double Quantile(int paths)
         {

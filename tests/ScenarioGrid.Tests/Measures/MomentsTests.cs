@@ -17,5 +17,6 @@ public class MomentsTests
         });
 
     [Fact]
-    public void Four_values_by_hand() => Assert.Equal(new Moments(4, 2.5, 5), Moments.Of([1, 2, 3, 4]));
+    public void The_moments_of_four_values_match_a_hand_calculation() =>
+        Assert.Equal(new Moments(4, 2.5, 5), Moments.Of([1, 2, 3, 4]));
 }

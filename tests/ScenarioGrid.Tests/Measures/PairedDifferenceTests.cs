@@ -18,6 +18,6 @@ public class PairedDifferenceTests
         Assert.Equal(0, PairedDifference.Of([1, double.PositiveInfinity], [1, double.PositiveInfinity]).Value);
 
     [Fact]
-    public void Cells_with_other_paths_are_refused() =>
+    public void Samples_of_different_lengths_are_rejected() =>
         Assert.Throws<ArgumentException>(() => PairedDifference.Of([1, 2], [1]));
 }

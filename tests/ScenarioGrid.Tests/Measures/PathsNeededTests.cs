@@ -11,7 +11,7 @@ public class PathsNeededTests
     [InlineData("p1", Comparison.GreaterOrEqual, 5, 368)]
     [InlineData("es99", Comparison.Less, 0, 200)]
     [InlineData("mean", Comparison.Less, -3, 2)]
-    public void So_many_paths_can_pass_a_threshold_and_one_less_cannot(
+    public void The_result_is_the_smallest_sample_size_that_can_pass_the_limit(
         string statistic, Comparison comparison, double limit, int paths)
     {
         Assert.Equal(paths, PathsNeeded.Of(Statistics.Find(statistic)!, comparison, limit));
@@ -20,6 +20,6 @@ public class PathsNeededTests
     }
 
     [Fact]
-    public void What_no_number_of_paths_shows_has_none() =>
+    public void A_limit_that_can_never_pass_has_no_required_sample_size() =>
         Assert.Null(PathsNeeded.Of(new Probability(), Comparison.Less, 0));
 }

@@ -6,7 +6,7 @@ namespace ScenarioGrid.Tests.Measures;
 public class PinnedBitsTests
 {
     [Fact]
-    public void Statistics_have_the_same_bits_on_every_processor()
+    public void Statistics_are_bit_for_bit_reproducible_on_every_processor()
     {
         var sample = new Sample(Coverage.Values(3, 1000, u => u * u * 1000 - 100));
         string Bits(string name)
@@ -21,7 +21,7 @@ public class PinnedBitsTests
     }
 
     [Fact]
-    public void Memberships_have_the_same_bits_on_every_processor()
+    public void Frontier_probabilities_are_bit_for_bit_reproducible_on_every_processor()
     {
         Estimate[][] cells =
         [

@@ -11,13 +11,13 @@ public class PlainNamesTests
     [InlineData("p50", "bad debt in the middle case")]
     [InlineData("mean", "bad debt on average")]
     [InlineData("prob", "chance of bad debt")]
-    public void A_statistic_is_called_what_people_call_it(string name, string words) =>
-        Assert.Equal(words, Statistics.Find(name)!.Words("bad debt"));
+    public void A_statistic_has_the_expected_display_label(string name, string label) =>
+        Assert.Equal(label, Statistics.Find(name)!.Words("bad debt"));
 
     [Fact]
-    public void Every_plain_name_leads_back_to_its_statistic() => Assert.All(Statistics.Names, name =>
+    public void Every_display_label_parses_back_to_its_statistic() => Assert.All(Statistics.Names, name =>
     {
-        var told = Statistics.Told(Statistics.Find(name)!.Words("bad debt"));
-        Assert.Equal((name, "bad debt"), (told?.Statistic.Name, told?.Measure));
+        var parsed = Statistics.Told(Statistics.Find(name)!.Words("bad debt"));
+        Assert.Equal((name, "bad debt"), (parsed?.Statistic.Name, parsed?.Measure));
     });
 }

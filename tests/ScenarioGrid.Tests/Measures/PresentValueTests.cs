@@ -6,18 +6,18 @@ public class PresentValueTests
 {
     // security.md section 12, row CB-1; source S36 (the example of Excel's NPV).
     [Fact]
-    public void Flows_are_worth_what_a_spreadsheet_says() =>
+    public void The_present_value_matches_the_NPV_function_of_Excel() =>
         Assert.Equal(1188.4434123352, PresentValue.Of(0.1, -10_000, 3000, 4200, 6800), 1e-9);
 
     // Rows CB-9 and CB-10; computed independently.
     [Theory]
     [InlineData(0.08, 5, 3.99271003708)]
     [InlineData(0.12, 10, 5.65022302841)]
-    public void A_dollar_a_year_is_worth_an_annuity(double rate, int years, double value) =>
+    public void A_constant_annual_flow_matches_the_annuity_factor(double rate, int years, double value) =>
         Assert.Equal(value, PresentValue.Of(rate, Enumerable.Repeat(1.0, years)), 1e-9);
 
-    // Row CB-10: it saves 2M, costs 600k a year and 3M at once.
+    // Row CB-10: a control saves 2M per year, and costs 600k per year plus 3M up front.
     [Fact]
-    public void A_saving_pays_for_what_it_costs_at_once() =>
+    public void The_net_present_value_of_a_control_matches_the_reference() =>
         Assert.Equal(2_307_101.47717, PresentValue.Of(0.1, Enumerable.Repeat(1.4e6, 5)) - 3e6, 1e-4);
 }

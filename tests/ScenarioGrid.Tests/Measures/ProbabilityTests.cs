@@ -6,7 +6,7 @@ namespace ScenarioGrid.Tests.Measures;
 public class ProbabilityTests
 {
     [Fact]
-    public void It_counts_paths_above_zero_and_not_those_at_it() =>
+    public void The_probability_counts_only_paths_strictly_above_zero() =>
         Gen.Int[-2, 2].Array[1, 300].Sample(values =>
         {
             var estimate = new Probability().Of(new Sample([.. values.Select(v => (double)v)]));
@@ -18,7 +18,7 @@ public class ProbabilityTests
         });
 
     [Fact]
-    public void An_event_that_no_path_met_is_still_uncertain()
+    public void An_unobserved_event_still_has_a_positive_upper_bound()
     {
         var estimate = new Probability().Of(new Sample(new double[1000]));
         Assert.Equal((0, 0), (estimate.Value, estimate.Low));
@@ -30,6 +30,6 @@ public class ProbabilityTests
     [InlineData(0.001)]
     [InlineData(0.02)]
     [InlineData(0.5)]
-    public void The_interval_covers_the_truth_at_least_as_often_as_it_says(double truth) =>
+    public void The_interval_has_at_least_its_nominal_coverage(double truth) =>
         Assert.InRange(Coverage.Of("prob", 500, 1500, u => u < truth ? 1 : 0, truth), 0.94, 1);
 }

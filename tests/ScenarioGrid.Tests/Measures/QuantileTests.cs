@@ -49,7 +49,7 @@ public class QuantileTests
     [InlineData("p50", 200)]
     [InlineData("p95", 500)]
     [InlineData("p99", 2000)]
-    public void The_interval_covers_the_truth_at_least_as_often_as_it_says(string name, int paths)
+    public void The_interval_has_at_least_its_nominal_coverage(string name, int paths)
     {
         var q = double.Parse(name[1..], System.Globalization.CultureInfo.InvariantCulture) / 100;
         Assert.InRange(Coverage.Of(name, paths, 500, u => u, truth: q), 0.93, 1);

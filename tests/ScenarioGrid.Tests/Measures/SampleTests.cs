@@ -5,7 +5,7 @@ namespace ScenarioGrid.Tests.Measures;
 public class SampleTests
 {
     [Fact]
-    public void A_path_on_which_nothing_happened_is_left_out_and_not_counted()
+    public void Paths_without_data_are_excluded()
     {
         var estimate = new Mean().Of(new Sample([1, 2, double.NaN, 6]));
         Assert.Equal((3, 3), (estimate.Value, estimate.Paths));
@@ -31,7 +31,7 @@ public class SampleTests
     public void A_sample_needs_a_path() => Assert.Throws<ArgumentException>(() => new Sample([]));
 
     [Fact]
-    public void Sums_survive_cancellation() =>
+    public void Compensated_sums_avoid_catastrophic_cancellation() =>
         Assert.Equal(0.5, new Sample([1e100, 1, -1e100, 1]).Mean);
 
     [Fact]
@@ -52,9 +52,9 @@ public class SampleTests
         Assert.Equal(expected, new Sample([4, 2, 1, 3]).Quantile(q));
 
     [Fact]
-    public void A_share_that_falls_on_a_whole_path_is_not_moved_by_rounding()
+    public void Rounding_error_does_not_shift_an_integer_rank()
     {
-        // 0.07 * 100 is 7.000000000000001 in binary; the 7th of 100 paths is meant.
+        // 0.07 * 100 is 7.000000000000001 in floating point, but the rank must be 7.
         var sample = new Sample([.. Enumerable.Range(1, 100).Select(i => (double)i)]);
         Assert.All(Enumerable.Range(1, 99), percent => Assert.Equal(percent, sample.Quantile(percent / 100.0)));
     }

@@ -7,71 +7,71 @@ public class SharedNoiseTests
 {
     private const int Paths = 512, Repeats = 200;
 
-    /// <summary>What the error of a difference says, against how much the difference really varies.</summary>
+    /// <summary>Compares the estimated standard error with the standard deviation over repeated samples.</summary>
     [Theory]
     [InlineData("mean", 0.0), InlineData("mean", 0.8), InlineData("mean", 0.99)]
     [InlineData("es95", 0.0), InlineData("es95", 0.8), InlineData("es95", 0.99)]
     [InlineData("p90", 0.0), InlineData("p90", 0.8), InlineData("p90", 0.99)]
     [InlineData("prob", 0.8), InlineData("sd", 0.8)]
-    public void The_error_of_a_difference_is_how_much_it_varies(string name, double correlation)
+    public void The_standard_error_of_a_difference_matches_its_empirical_spread(string name, double correlation)
     {
         var statistic = Statistics.Find(name)!;
-        var (sum, squares, told) = (0.0, 0.0, 0.0);
+        var (sum, squares, estimatedError) = (0.0, 0.0, 0.0);
         for (var repeat = 0; repeat < Repeats; repeat++)
         {
             var (a, b) = Pair(repeat, correlation);
             var difference = Difference(statistic, a, b);
             sum += difference.Value / Repeats;
             squares += difference.Value * difference.Value / Repeats;
-            told += difference.StandardError / Repeats;
+            estimatedError += difference.StandardError / Repeats;
         }
 
-        // The spread of 200 differences is known to 5 %, that of a tail less well.
-        Assert.InRange(told / Math.Sqrt(squares - sum * sum), 0.8, 1.25);
+        // The standard deviation of 200 differences has a relative error of 5 %, and more for tail statistics.
+        Assert.InRange(estimatedError / Math.Sqrt(squares - sum * sum), 0.8, 1.25);
     }
 
     [Fact]
-    public void Equal_cells_differ_by_nothing()
+    public void Identical_cells_have_zero_difference_and_zero_error()
     {
         var (a, _) = Pair(0, 1);
         foreach (var name in new[] { "mean", "es99", "p95", "prob", "sd" })
         {
             var difference = Difference(Statistics.Find(name)!, a, a);
-            Assert.Equal((0, 0, false), (difference.Value, difference.StandardError, IsBeyondNoise(difference)));
+            Assert.Equal((0, 0, false), (difference.Value, difference.StandardError, IsSignificant(difference)));
         }
     }
 
     [Fact]
-    public void A_small_gain_on_every_path_is_beyond_noise()
+    public void A_small_gain_on_every_path_is_significant_only_when_paired()
     {
         var (a, _) = Pair(0, 1);
         double[] better = [.. a.Select(v => v - 0.01)];
         Assert.True(Difference(new Mean(), better, a).High < 0);
-        Assert.False(IsBeyondNoise(SharedNoise.Difference(
+        Assert.False(IsSignificant(SharedNoise.Difference(
             new Mean().Of(new Sample(better)), null, new Mean().Of(new Sample(a)), null)));
     }
 
     [Fact]
-    public void What_no_path_has_met_stays_uncertain()
+    public void A_single_event_does_not_differ_significantly_from_none()
     {
         var never = new double[Paths];
         var once = new double[Paths];
         once[5] = 1;
-        Assert.False(IsBeyondNoise(Difference(Statistics.Find("prob")!, once, never)));
+        Assert.False(IsSignificant(Difference(Statistics.Find("prob")!, once, never)));
     }
 
-    private static bool IsBeyondNoise(Estimate difference) => difference.Low > 0 || difference.High < 0;
+    private static bool IsSignificant(Estimate difference) => difference.Low > 0 || difference.High < 0;
 
     private static Estimate Difference(Statistic statistic, double[] a, double[] b)
     {
         var (first, second) = (new Sample(a), new Sample(b));
-        var (ofA, ofB) = (statistic.Of(first), statistic.Of(second));
+        var (estimateA, estimateB) = (statistic.Of(first), statistic.Of(second));
         return SharedNoise.Difference(
-            ofA, SharedNoise.Of(statistic, first, a, ofA.StandardError),
-            ofB, SharedNoise.Of(statistic, second, b, ofB.StandardError));
+            estimateA, SharedNoise.Of(statistic, first, a, estimateA.StandardError),
+            estimateB, SharedNoise.Of(statistic, second, b, estimateB.StandardError));
     }
 
-    /// <summary>Two normal samples of this correlation.</summary>
+    /// <summary>Returns two normal samples with the given correlation.</summary>
     private static (double[] A, double[] B) Pair(int repeat, double correlation)
     {
         var key = PhiloxKey.Of((ulong)repeat, "pairs");

@@ -5,7 +5,7 @@ namespace ScenarioGrid.Tests.Measures;
 public class StandardDeviationTests
 {
     [Fact]
-    public void Three_paths_by_hand()
+    public void The_standard_deviation_of_three_paths_matches_a_hand_calculation()
     {
         // Deviations -1, 0, 1: s^2 = 1, m4 = 2/3, Var(s^2) = (2/3 - 0) / 3.
         var estimate = new StandardDeviation().Of(new Sample([4, 5, 6]));
@@ -15,6 +15,6 @@ public class StandardDeviationTests
     }
 
     [Fact]
-    public void The_interval_covers_the_truth_of_exponential_paths() =>
+    public void The_interval_covers_the_true_value_for_an_exponential_distribution() =>
         Assert.InRange(Coverage.Of("sd", 4000, 300, u => -Math.Log(u), truth: 1), 0.90, 0.99);
 }

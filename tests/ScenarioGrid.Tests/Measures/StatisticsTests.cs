@@ -56,7 +56,7 @@ public class StatisticsTests
         });
 
     [Fact]
-    public void Shifting_and_scaling_the_paths_shifts_and_scales_every_location() =>
+    public void Location_statistics_follow_a_shift_and_scaling_of_the_values() =>
         Gen.Int[-1000, 1000].Array[40, 100].Sample(values =>
         {
             var sample = new Sample([.. values.Select(v => (double)v)]);
@@ -70,7 +70,7 @@ public class StatisticsTests
         });
 
     [Fact]
-    public void Equal_paths_give_intervals_without_width()
+    public void Constant_values_give_intervals_of_zero_width()
     {
         var sample = new Sample(Enumerable.Repeat(7.25, 4000).ToArray());
         foreach (var name in new[] { "mean", "min", "max", "p5", "p50", "p99", "es95", "es99" })
@@ -82,7 +82,7 @@ public class StatisticsTests
     }
 
     [Fact]
-    public void One_path_bounds_nothing_but_its_own_extremes()
+    public void A_single_path_gives_unbounded_intervals_for_means_and_quantiles()
     {
         var sample = new Sample([3.0]);
         foreach (var name in new[] { "mean", "p50", "es95", "es99" })
@@ -96,7 +96,7 @@ public class StatisticsTests
     }
 
     [Fact]
-    public void Infinite_values_are_quantiles_like_others_and_unbound_the_averages()
+    public void Infinite_values_rank_normally_in_quantiles_and_make_means_unbounded()
     {
         double[] values = [.. Enumerable.Range(0, 990).Select(i => (double)i),
             .. Enumerable.Repeat(double.PositiveInfinity, 10)];

@@ -19,7 +19,7 @@ public class AttackHorizonScenarioTests
 
     private const string Votes = "governance: dao, market: token, venue: pool, budget: 1B USD";
 
-    /// <summary>Attacks that succeed on every path if they have the time.</summary>
+    /// <summary>Attacks that succeed on every path if the horizon is long enough.</summary>
     private static readonly Setup[] Setups =
     [
         new("vote-buying", $"{Votes}, source: bribed", $"{Pool}, {Dao}", "kept: 0"),
@@ -85,7 +85,7 @@ public class AttackHorizonScenarioTests
     [MemberData(nameof(AttackKinds))]
     public void An_attack_that_is_deterred_is_not_blocked_by_the_horizon(string kind)
     {
-        // A push whose onset is too late is blocked whatever it costs, so it gets the time for its hold.
+        // A TWAP manipulation that starts too late is blocked regardless of its cost, so it needs the long horizon.
         var hours = kind == "twap-manipulation" ? LongHorizonHours : OnsetHours + 1;
         foreach (var setup in GetSetups(kind))
         {

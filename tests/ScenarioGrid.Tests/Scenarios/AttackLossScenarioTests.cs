@@ -1,6 +1,6 @@
 namespace ScenarioGrid.Tests.Scenarios;
 
-/// <summary>A host that is taken over lies to a feed, and somebody borrows at its price.</summary>
+/// <summary>A compromised host reports a false price to a feed, and an attacker borrows against that price.</summary>
 public class AttackLossScenarioTests
 {
     [Theory]
@@ -8,7 +8,7 @@ public class AttackLossScenarioTests
     [InlineData("compound-lending")]
     [InlineData("maker-lending")]
     [InlineData("liquity-lending")]
-    public void Every_lender_tells_what_the_attacker_left(string kind)
+    public void Every_lender_reports_the_bad_debt_caused_by_the_attacker(string kind)
     {
         var mean = CampaignRun.Means($$"""
             version: 1
@@ -31,9 +31,9 @@ public class AttackLossScenarioTests
               robustness: minimise lender.badDebt.mean
             """);
 
-        // He pays fees and price impact for his collateral, so the lender loses a little more than he wins.
+        // The attacker pays fees and price impact on the collateral, so the lender's loss slightly exceeds the profit.
         var profit = mean("stale-price-borrow.profit");
-        Assert.True(profit > 5e6, $"he won {profit} USD");
+        Assert.True(profit > 5e6, $"the attacker's profit is only {profit} USD");
         Assert.InRange(mean("lender.badDebtOfAttacks") / profit, 1, 1.15);
     }
 }

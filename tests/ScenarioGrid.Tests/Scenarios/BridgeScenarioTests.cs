@@ -1,6 +1,6 @@
 namespace ScenarioGrid.Tests.Scenarios;
 
-/// <summary>A robbed bridge, the market of the token that it backs, and the thief who sells there.</summary>
+/// <summary>An attacker exploits a bridge and sells the stolen tokens in the market for the bridged token.</summary>
 public class BridgeScenarioTests
 {
     private const string Sale = """
@@ -11,19 +11,19 @@ public class BridgeScenarioTests
     private const string Never = "365d";
 
     [Fact]
-    public void A_thief_who_sells_moves_the_price_of_the_pool()
+    public void Selling_stolen_tokens_moves_the_pool_price()
     {
         var (with, without) = (Run(Sale.Replace("SEVERITY", "1", StringComparison.Ordinal), Never), Run("", Never));
         Assert.True(with("thief.proceeds") > 1e5, $"proceeds {with("thief.proceeds")}");
         Assert.True(with("thief.impact") > 0.001, $"impact {with("thief.impact")}");
         Assert.True(with("pool.mispricingMax") > 2 * without("pool.mispricingMax"),
-            $"mispricing {with("pool.mispricingMax")} with him, {without("pool.mispricingMax")} without");
+            $"mispricing is {with("pool.mispricingMax")} with the sale and {without("pool.mispricingMax")} without");
         Assert.Equal(without("bridge.stolen"), with("bridge.stolen"));
         Assert.True(with("thief.proceeds") < with("bridge.stolen"));
     }
 
     [Fact]
-    public void A_thief_of_severity_0_sells_nothing_and_changes_nothing()
+    public void A_sale_with_severity_0_has_no_effect()
     {
         var (with, without) = (Run(Sale.Replace("SEVERITY", "0", StringComparison.Ordinal)), Run(""));
         Assert.Equal(0, with("thief.proceeds"));
@@ -34,19 +34,19 @@ public class BridgeScenarioTests
     }
 
     [Fact]
-    public void A_theft_that_is_noticed_sooner_leaves_the_thief_tokens_that_are_worth_less()
+    public void Earlier_detection_lowers_the_price_that_the_attacker_receives()
     {
-        double PerDollar(string noticed)
+        double PricePerToken(string detectionTime)
         {
-            var run = Run(Sale.Replace("SEVERITY", "1", StringComparison.Ordinal), noticed);
+            var run = Run(Sale.Replace("SEVERITY", "1", StringComparison.Ordinal), detectionTime);
             return run("thief.proceeds") / run("thief.sold");
         }
 
-        var (soon, late) = (PerDollar("10m"), PerDollar("1d"));
-        Assert.True(soon < 0.99 * late, $"{soon} USD a token when noticed soon, {late} when late");
+        var (soon, late) = (PricePerToken("10m"), PricePerToken("1d"));
+        Assert.True(soon < 0.99 * late, $"{soon} USD per token with early detection, {late} with late detection");
     }
 
-    private static Func<string, double> Run(string sale, string noticed = "6h")
+    private static Func<string, double> Run(string sale, string detectionTime = "6h")
     {
         var text = $$"""
             version: 1
@@ -60,7 +60,7 @@ public class BridgeScenarioTests
               instances:
                 eth: {kind: gbm-market, spot: 2000 USD}
                 bridge: {kind: multisig-bridge, market: eth, tvl: 50M USD, limit: none, commonCause: 1000 /yr,
-                         launchRate: 1M /yr, detectionTime: {{noticed}}}
+                         launchRate: 1M /yr, detectionTime: {{detectionTime}}}
                 wrapped: {kind: peg-market, underlying: eth, bridge: bridge, spot: 2000 USD, par: 2000 USD,
                           supply: 25k token, runSpeed: 0 /yr, pegReversion: 20k /yr}
                 pool: {kind: constant-product-venue, market: wrapped, liquidity: 20M USD, arbitrageTiming: next-tick}

@@ -1,10 +1,10 @@
 namespace ScenarioGrid.Tests.Scenarios;
 
-/// <summary>More orders and requests than chain and gateway were built for.</summary>
+/// <summary>Order and request volumes that exceed the capacity of the chain and the gateway.</summary>
 public class BurstScenarioTests
 {
     [Fact]
-    public void A_burst_of_orders_raises_the_price_of_gas_and_delays()
+    public void A_burst_of_orders_raises_the_gas_price_and_the_delay()
     {
         var (calm, burst) = (Run("volume: 100M USD/d"), Run("volume: 5B USD/d"));
         Assert.True(burst("ethereum.gasPrice") > 1.5 * calm("ethereum.gasPrice"));
@@ -12,7 +12,7 @@ public class BurstScenarioTests
     }
 
     [Fact]
-    public void A_gateway_with_too_few_servers_makes_trades_dearer()
+    public void A_gateway_with_too_few_servers_makes_trades_more_expensive()
     {
         var (many, few) = (Run("volume: 100M USD/d", 16), Run("volume: 100M USD/d", 5));
         Assert.True(few("gateway.delay") > 3 * many("gateway.delay"));

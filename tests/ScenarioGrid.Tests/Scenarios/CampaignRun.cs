@@ -3,10 +3,10 @@ using ScenarioGrid.Scenarios;
 
 namespace ScenarioGrid.Tests.Scenarios;
 
-/// <summary>Runs one cell of a campaign that stands in a test.</summary>
+/// <summary>A helper that runs one cell of a campaign given as YAML text.</summary>
 internal static class CampaignRun
 {
-    /// <summary>The mean of every measure by its name.</summary>
+    /// <summary>Runs the cell and returns a lookup from measure name to mean.</summary>
     public static Func<string, double> Means(string text, long cell = 0)
     {
         var campaign = Written.Campaign(text);

@@ -5,7 +5,7 @@ using ScenarioGrid.Scenarios;
 
 namespace ScenarioGrid.Tests.Scenarios;
 
-/// <summary>What a fault does to its cell.</summary>
+/// <summary>Tests of how faults affect a cell's result.</summary>
 public class CellRunnerTests
 {
     private static readonly ComponentCatalog Catalog = new(typeof(CellRunnerTests).Assembly);
@@ -14,7 +14,7 @@ public class CellRunnerTests
     [InlineData(8)]
     [InlineData(64)]
     [InlineData(128)]
-    public void A_fault_fails_the_cell_alike_in_any_block(int blockPaths)
+    public void A_fault_gives_the_same_result_for_every_block_size(int blockPaths)
     {
         var first = Run("{path: 70, from: 5, to: 99}", 100, blockPaths);
         Assert.StartsWith("numeric-fault: glitch.highest at path 70, tick 5", first.Error, StringComparison.Ordinal);
@@ -23,19 +23,19 @@ public class CellRunnerTests
     }
 
     [Fact]
-    public void A_lane_that_only_fills_up_the_last_vector_cannot_fail_a_cell()
+    public void A_fault_on_a_padding_path_does_not_fail_the_cell()
     {
         Assert.Null(Run("{path: 6, from: 5, to: 99}", 5, 64).Error);
         Assert.NotNull(Run("{path: 4, from: 5, to: 99}", 5, 64).Error);
     }
 
     [Fact]
-    public void A_value_that_is_no_number_for_one_tick_shows_in_a_maximum() =>
+    public void A_NaN_that_lasts_one_tick_is_detected_through_a_maximum() =>
         Assert.Contains("numeric-fault: glitch.highest at path 3",
             Run("{path: 3, from: 5, to: 5}", 8, 8).Error, StringComparison.Ordinal);
 
     [Fact]
-    public void Whole_numbers_stay_whole_on_grids_and_in_samples()
+    public void Integer_parameters_stay_integers_in_grids_and_sampled_designs()
     {
         var problems = new Problems();
         Assert.Null(CampaignFile.Read(Text("{path: 1, from: 5, to: 5}", 8)
@@ -78,7 +78,7 @@ public class CellRunnerTests
     }
 }
 
-/// <summary>Is no number on one path for some ticks.</summary>
+/// <summary>A component that outputs NaN on one path for a range of ticks.</summary>
 [Component("test-glitch", Family = "Bonds")]
 public sealed class TestGlitch(TestGlitch.Parameters p) : Component
 {
@@ -94,18 +94,18 @@ public sealed class TestGlitch(TestGlitch.Parameters p) : Component
         [Bounds(0, 1e6, Whole = true)] public Quantity<Count> To { get; init; }
     }
 
-    /// <summary>Seen at the end.</summary>
+    /// <summary>The value, measured at the last tick.</summary>
     public Lane<Number> Value { get; } = Lane.Output<Number>(0, Over.Final);
 
-    /// <summary>Seen at every tick.</summary>
+    /// <summary>The value, measured as its maximum over all ticks.</summary>
     public Lane<Number> Highest { get; } = Lane.Output<Number>(0, Over.Max);
 
     public override void Step(in Tick tick)
     {
         for (var path = 0; path < tick.Paths; path++)
         {
-            var isOff = tick.FirstPath + path == p.Path.Value && tick.Index >= p.From && tick.Index <= p.To;
-            Value.Span[path] = isOff ? double.NaN : tick.Index;
+            var isFaulty = tick.FirstPath + path == p.Path.Value && tick.Index >= p.From && tick.Index <= p.To;
+            Value.Span[path] = isFaulty ? double.NaN : tick.Index;
             Highest.Span[path] = Value.Span[path];
         }
     }

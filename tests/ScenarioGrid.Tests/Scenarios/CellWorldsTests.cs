@@ -7,21 +7,21 @@ namespace ScenarioGrid.Tests.Scenarios;
 public class CellWorldsTests
 {
     [Fact]
-    public void A_world_is_what_the_scenario_would_be_if_it_were_written_so()
+    public void A_stress_case_matches_a_scenario_written_with_its_values()
     {
         var (campaign, cell) = Run("20M USD", "1", "across: {pool.liquidity: [5M USD], price-jump.severity: [1.4]}");
-        Assert.Equal(Judged(Run("5M USD", "1", "across: {}")), cell.Worlds[0]);
-        Assert.Equal(Judged(Run("20M USD", "1.4", "across: {}")), cell.Worlds[1]);
+        Assert.Equal(GetCriteria(Run("5M USD", "1", "across: {}")), cell.Worlds[0]);
+        Assert.Equal(GetCriteria(Run("20M USD", "1.4", "across: {}")), cell.Worlds[1]);
 
-        // A thinner pool alone takes fewer forced sales and leaves less bad debt here: the worst is the one as written,
-        // so that all at its worst is a world that was met, and counts again.
+        // Here a thinner pool absorbs fewer forced sales and leaves less bad debt, so the base liquidity is the worst
+        // level. The combined worst case therefore equals the second stress case, whose result is reused.
         Assert.Equal(3, cell.Worlds.Count);
         Assert.Equal(cell.Worlds[1], cell.Worlds[2]);
-        Assert.Equal(2, campaign.Judged().Count);
+        Assert.Equal(2, campaign.GetCriteria().Count);
     }
 
     [Fact]
-    public void Worlds_that_only_help_to_choose_take_fewer_paths()
+    public void Default_stress_cases_use_fewer_paths()
     {
         var (campaign, cell) = Run("20M USD", "1", "");
         Assert.Equal(campaign.Worlds.All.Count, cell.Worlds.Count);
@@ -29,14 +29,14 @@ public class CellWorldsTests
     }
 
     [Fact]
-    public void A_cell_that_fails_in_the_expected_world_meets_no_other()
+    public void A_cell_that_fails_the_base_case_skips_the_stress_cases()
     {
         var (_, cell) = Run("20M USD", "1", "across: {pool.liquidity: [5M USD]}", limit: "-1 USD");
         Assert.Empty(cell.Worlds);
     }
 
     [Fact]
-    public void The_size_of_a_block_changes_no_bit_and_bytes_tell_all()
+    public void Results_do_not_depend_on_the_block_size_and_survive_serialisation()
     {
         var bytes = Run("20M USD", "1", "").Cell.ToBytes();
         Assert.Equal(bytes, Run("20M USD", "1", "", block: 8).Cell.ToBytes());
@@ -44,18 +44,18 @@ public class CellWorldsTests
     }
 
     [Fact]
-    public void Without_thresholds_all_worlds_are_met_and_the_last_levels_come_together()
+    public void Without_limits_all_cases_run_and_the_combined_case_uses_the_last_levels()
     {
         const string Lines = "across: {pool.liquidity: [10M USD, 5M USD], price-jump.severity: [1.4]}";
         var (_, cell) = Run("20M USD", "1", Lines, limit: null);
         Assert.Equal(4, cell.Worlds.Count);
-        Assert.Equal(Judged(Run("5M USD", "1.4", "across: {}", limit: null)), cell.Worlds[3]);
+        Assert.Equal(GetCriteria(Run("5M USD", "1.4", "across: {}", limit: null)), cell.Worlds[3]);
     }
 
     [Theory]
     [InlineData("1", "-1 USD", 72), InlineData("1", "1B USD", 600)]
-    [InlineData("0", "1B USD", 600)] // nothing has happened yet, which proves nothing
-    public void A_cell_gets_more_paths_until_they_decide_and_the_bits_of_a_cell_that_began_with_them(
+    [InlineData("0", "1B USD", 600)] // An unobserved loss does not justify stopping early.
+    public void Sequential_sampling_stops_when_decided_and_matches_a_run_with_that_many_paths(
         string severity, string limit, int paths)
     {
         const string Range = "{from: 72, to: 600}";
@@ -68,25 +68,25 @@ public class CellWorldsTests
 
     [Theory]
     [InlineData("72"), InlineData("200"), InlineData("{from: 72, to: 200}")]
-    public void Paths_that_are_known_are_not_run_again_and_change_no_bit(string more)
+    public void Cached_paths_are_reused_and_give_identical_results(string more)
     {
         var fresh = Run("20M USD", "1", "", paths: more).Cell.ToBytes();
-        var paths = new Notebook();
-        Run("20M USD", "1", "", kept: paths);
-        Assert.Equal(fresh, Run("20M USD", "1", "", paths: more, kept: paths).Cell.ToBytes());
+        var paths = new InMemoryPathCache();
+        Run("20M USD", "1", "", cache: paths);
+        Assert.Equal(fresh, Run("20M USD", "1", "", paths: more, cache: paths).Cell.ToBytes());
 
-        // They are taken as they stand: with another number among them, the cell comes to something else.
-        Run("20M USD", "1", "", kept: paths);
+        // Changing a cached value changes the result, which proves that the cache is used.
+        Run("20M USD", "1", "", cache: paths);
         Array.ForEach(paths.Worlds[0].Values, v => v![0] += 1);
-        Assert.NotEqual(fresh, Run("20M USD", "1", "", paths: more, kept: paths).Cell.ToBytes());
+        Assert.NotEqual(fresh, Run("20M USD", "1", "", paths: more, cache: paths).Cell.ToBytes());
     }
 
-    private static Estimate[] Judged((Campaign Campaign, CellResult Cell) run) => [.. run.Campaign.Judged()
+    private static Estimate[] GetCriteria((Campaign Campaign, CellResult Cell) run) => [.. run.Campaign.GetCriteria()
         .Select(j => run.Cell.At(j.Measure, j.Statistic, run.Campaign.Statistics.Count))];
 
     private static (Campaign Campaign, CellResult Cell) Run(
         string liquidity, string severity, string lines, string? limit = "1B USD", int block = 64,
-        string paths = "72", IPathValues? kept = null)
+        string paths = "72", IPathValues? cache = null)
     {
         var campaign = Written.Campaign($$"""
             version: 1
@@ -108,7 +108,7 @@ public class CellWorldsTests
             {{lines}}
             """);
         var plan = new ScenarioPlan(campaign, block);
-        var runner = new CellRunner(plan, ScenarioFactory.Instances(plan), [0], kept);
+        var runner = new CellRunner(plan, ScenarioFactory.Instances(plan), [0], cache);
         while (!runner.IsDone)
         {
             runner.Advance(10_000);
@@ -117,7 +117,7 @@ public class CellWorldsTests
         return (campaign, Assert.Single(runner.TakeResults()));
     }
 
-    private sealed class Notebook : IPathValues
+    private sealed class InMemoryPathCache : IPathValues
     {
         public IReadOnlyList<WorldPaths> Worlds { get; private set; } = [];
 

@@ -14,8 +14,10 @@ public class CorrelationTests
         [1, 0.8, 0, 0.8, 1, 0, 0, 0, 1],
         Correlation.Matrix(Names, [new CorrelationSpec("btc", "eth", 0.8)]).SelectMany(row => row));
 
-    /// <summary>ETH and BTC, hourly, 2020 to 2023: 0.837. Jumps are half of the variance of the default
-    /// market.</summary>
+    /// <summary>
+    /// The hourly correlation of ETH and BTC from 2020 to 2023 was 0.837. Jumps account for half of the default
+    /// market's variance.
+    /// </summary>
     [Theory]
     [InlineData("gbm-market", 0.84)]
     [InlineData("merton-jump-market", 0.84)]
@@ -23,7 +25,7 @@ public class CorrelationTests
     [InlineData("merton-jump-market", 0)]
     [InlineData("kou-jump-market", 0.84)]
     [InlineData("heston-market", 0.84)]
-    public void Returns_have_the_correlation_that_is_asked_for(string kind, double asked)
+    public void Returns_have_the_configured_correlation(string kind, double expected)
     {
         var campaign = Written.Campaign($$"""
             version: 1
@@ -37,23 +39,26 @@ public class CorrelationTests
                 eth: {kind: {{kind}}}
                 btc: {kind: {{kind}}, spot: 60000 USD}
               correlations:
-                - {between: [eth, btc], correlation: {{asked.ToString(CultureInfo.InvariantCulture)}}}
+                - {between: [eth, btc], correlation: {{expected.ToString(CultureInfo.InvariantCulture)}}}
             """);
         var series = Band.Series(campaign, ["eth.price", "btc.price"]);
 
-        // Fat tails make the error larger than (1 - r^2)/sqrt(n): it is measured over the ticks.
-        double[] each = [.. Enumerable.Range(1, 99).Select(t => Of(Returns(series[0], t), Returns(series[1], t)))];
+        // Fat tails make the standard error larger than (1 - r^2)/sqrt(n), so it is estimated across ticks.
+        double[] each =
+            [.. Enumerable.Range(1, 99).Select(t => Pearson(Returns(series[0], t), Returns(series[1], t)))];
         var mean = each.Average();
         var error = Math.Sqrt(each.Sum(r => (r - mean) * (r - mean)) / each.Length / (each.Length - 1));
-        Assert.True(Math.Abs(mean - asked) < 4 * error, $"{mean}, asked {asked}, standard error {error}");
+        Assert.True(Math.Abs(mean - expected) < 4 * error, $"{mean}, expected {expected}, standard error {error}");
     }
 
-    /// <summary>With weights w and u of full correlation: sqrt((1-w)(1-u)) rho + sqrt(w u), which is (1-w) rho + w
-    /// where both markets are in one state.</summary>
+    /// <summary>
+    /// If the two markets put weights w and u on perfect correlation, their correlation is sqrt((1-w)(1-u)) rho +
+    /// sqrt(w u). In the same regime this reduces to (1-w) rho + w.
+    /// </summary>
     [Theory]
     [InlineData("true", 3)]
     [InlineData("false", 9)]
-    public void Each_regime_has_the_correlation_that_is_asked_for(string isShared, int pairs)
+    public void Each_regime_has_the_configured_correlation(string isShared, int pairs)
     {
         var stress = "calmStress: 0 %, busyStress: 30 %, wildStress: 80 %";
         var campaign = Written.Campaign($$"""
@@ -71,27 +76,27 @@ public class CorrelationTests
                 - {between: [eth, btc], correlation: 0.5}
             """);
         var series = Band.Series(campaign, ["eth.price", "btc.price", "eth.state", "btc.state"]);
+        IEnumerable<(double First, double Second)> Moves(int t) => Returns(series[0], t).Zip(Returns(series[1], t));
         var groups = Enumerable.Range(1, 99)
-            .SelectMany(t => Returns(series[0], t).Zip(Returns(series[1], t)).Zip(
-                series[2][t].Zip(series[3][t]), (move, state) => (Move: move, State: state)))
+            .SelectMany(t => Moves(t).Zip(series[2][t].Zip(series[3][t]), (move, state) => (Move: move, State: state)))
             .GroupBy(x => x.State).ToArray();
         Assert.Equal(pairs, groups.Length);
         double[] weight = [0, 0.3, 0.8];
         foreach (var group in groups)
         {
             var (w, u) = (weight[(int)group.Key.First], weight[(int)group.Key.Second]);
-            var asked = Math.Sqrt((1 - w) * (1 - u)) * 0.5 + Math.Sqrt(w * u);
-            var measured = Of([.. group.Select(x => x.Move.First)], [.. group.Select(x => x.Move.Second)]);
-            var error = (1 - asked * asked) / Math.Sqrt(group.Count());
-            Assert.True(Math.Abs(measured - asked) < 4 * error,
-                $"states {group.Key}: {measured}, asked {asked}, standard error {error}");
+            var expected = Math.Sqrt((1 - w) * (1 - u)) * 0.5 + Math.Sqrt(w * u);
+            var measured = Pearson([.. group.Select(x => x.Move.First)], [.. group.Select(x => x.Move.Second)]);
+            var error = (1 - expected * expected) / Math.Sqrt(group.Count());
+            Assert.True(Math.Abs(measured - expected) < 4 * error,
+                $"states {group.Key}: {measured}, expected {expected}, standard error {error}");
         }
     }
 
     private static double[] Returns(double[][] prices, int tick) =>
         [.. prices[tick].Zip(prices[tick - 1], (now, before) => Math.Log(now / before))];
 
-    private static double Of(double[] a, double[] b)
+    private static double Pearson(double[] a, double[] b)
     {
         double x = a.Average(), y = b.Average();
         return a.Zip(b, (u, v) => (u - x) * (v - y)).Sum()
@@ -99,7 +104,7 @@ public class CorrelationTests
     }
 
     [Fact]
-    public void A_fault_names_the_pairs_that_no_prices_can_have()
+    public void The_error_for_an_invalid_matrix_names_the_inconsistent_pairs()
     {
         var matrix = Correlation.Matrix(
             Names, [new("eth", "btc", 0.9), new("btc", "sol", 0.9), new("eth", "sol", -0.5)]);

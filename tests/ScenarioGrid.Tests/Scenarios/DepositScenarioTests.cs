@@ -1,10 +1,10 @@
 namespace ScenarioGrid.Tests.Scenarios;
 
-/// <summary>Depositors of a lender whose borrowers a crash has ruined.</summary>
+/// <summary>The reaction of depositors when a crash leaves their lender with bad debt.</summary>
 public class DepositScenarioTests
 {
     [Fact]
-    public void Bad_debt_starts_a_run_that_blocks_withdrawals_and_lifts_the_rates()
+    public void Bad_debt_starts_a_bank_run_that_blocks_withdrawals_and_raises_rates()
     {
         var (run, stay) = (Run("4380 /yr", "-50 %"), Run("0 /yr", "-50 %"));
         Assert.True(stay("vaults.haircut") > 0.005, $"haircut {stay("vaults.haircut")}");
@@ -13,13 +13,13 @@ public class DepositScenarioTests
         Assert.True(run("vaults.withdrawalsBlocked") > stay("vaults.withdrawalsBlocked") + 0.1);
         Assert.True(run("vaults.borrowRate") > 2 * stay("vaults.borrowRate"));
 
-        // Who leaves is paid in full by those who stay.
+        // Early withdrawals are paid in full, which increases the haircut of the remaining depositors.
         Assert.True(run("vaults.haircut") > 1.05 * stay("vaults.haircut"));
         Assert.Equal(0, stay("vaults.depositFlight"));
     }
 
     [Fact]
-    public void Nobody_runs_from_a_lender_that_has_lost_nothing()
+    public void Depositors_do_not_run_from_a_lender_without_losses()
     {
         var calm = Run("4380 /yr", "0 %");
         Assert.Equal(0, calm("vaults.depositFlight"), 0.001);

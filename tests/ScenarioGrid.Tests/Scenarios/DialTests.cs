@@ -4,19 +4,19 @@ using ScenarioGrid.Scenarios;
 
 namespace ScenarioGrid.Tests.Scenarios;
 
-/// <summary>Instances turn dials of others, from where shocks have left them.</summary>
+/// <summary>Instances can modify the stress inputs of other instances, on top of any shocks.</summary>
 public class DialTests
 {
     private const string Guard =
         "guard: {kind: pause-guard, market: eth, memory: 1s, reaction: 0s, hold: 1h, targets: [vaults, pool]}";
 
     [Fact]
-    public void A_guard_stops_what_it_watches_over_as_a_pause_from_outside_does()
+    public void A_guard_pauses_its_targets_like_a_pause_shock()
     {
         var guarded = Values(Guard, "");
         Assert.All(guarded("guard.isPaused"), share => Assert.Equal(0.25, share, 1e-12));
 
-        // The guard acts after the fall, from the next tick on; a shock stops the tick that it strikes in.
+        // The guard acts from the tick after the crash, whereas a shock takes effect in the tick of its onset.
         var paused = Values("", "- {at: 70m, shock: pause, target: pool, for: 1h}\n"
             + "    - {at: 70m, shock: pause, target: vaults, for: 1h}");
         Assert.Equal(paused("pool.isUp"), guarded("pool.isUp"));
@@ -25,26 +25,28 @@ public class DialTests
     }
 
     [Fact]
-    public void Pauses_from_outside_and_by_a_guard_add_up()
+    public void Pauses_from_a_shock_and_from_a_guard_add_up()
     {
         var both = Values(Guard, "- {at: 3h, shock: pause, target: pool, for: 30m}");
         Assert.All(both("pool.isUp"), share => Assert.Equal(1 - 0.25 - 0.125, share, 1e-12));
     }
 
-    /// <summary>When three quarters of the pool leave, the caps follow; a lender without any is told.</summary>
+    /// <summary>
+    /// The caps follow when 75 % of the pool's liquidity leaves. A lender without caps causes a warning.
+    /// </summary>
     [Fact]
     public void A_steward_lowers_caps_with_the_depth_of_the_pool()
     {
         const string Steward = "steward: {kind: risk-steward, venue: pool, lenders: vaults, minimumDelay: 0s}";
         const string Flight = "- {at: 1h, shock: liquidity-flight, venue: pool, fraction: 75 %, halfLife: 0s}";
         Assert.All(Values(Steward, Flight)("steward.share"), share => Assert.Equal(0.343, share, 1e-12));
-        var idle = Assert.Single(Written.Campaign(Text(Steward, Flight)).Warnings).Message;
+        var warning = Assert.Single(Written.Campaign(Text(Steward, Flight)).Warnings).Message;
         Assert.Equal("steward changes nothing at vaults, which has nothing to lower: "
-            + "set vaults.borrowCap or vaults.supplyCap", idle);
+            + "set vaults.borrowCap or vaults.supplyCap", warning);
     }
 
     [Fact]
-    public void Only_what_can_be_halted_can_be_guarded()
+    public void A_guard_rejects_a_target_that_cannot_be_halted()
     {
         var problems = new Problems();
         CampaignFile.Read(Text(Guard.Replace("pool]", "eth]", StringComparison.Ordinal), ""),

@@ -1,11 +1,11 @@
 namespace ScenarioGrid.Tests.Scenarios;
 
-/// <summary>Builders who are paid to keep disputes of a price out of their blocks.</summary>
+/// <summary>An attacker bribes block builders to censor disputes of a false price.</summary>
 public class DisputeScenarioTests
 {
-    /// <summary>CW-6: with one move owed, censoring T blocks costs the defender's budget T times.</summary>
+    /// <summary>CW-6: if the defender needs one move, censoring T blocks costs T times the defender's budget.</summary>
     [Fact]
-    public void A_window_outlasts_bribes_once_it_has_more_blocks_than_the_prize_has_budgets()
+    public void Censorship_is_deterred_once_the_window_has_more_blocks_than_the_prize_can_pay_for()
     {
         const double Defender = 100_000, Slot = 12;
         var prize = Run(7200)("oracle.tvl");
@@ -15,7 +15,7 @@ public class DisputeScenarioTests
         Assert.Equal((1, 1), (shorter("bribes.engaged"), shorter("oracle.falseAccepted")));
         Assert.Equal((0, 0), (longer("bribes.engaged"), longer("oracle.falseAccepted")));
 
-        // What the false price exposes, thieves take from the lender.
+        // Attackers borrow against the false price, which leaves the lender with bad debt.
         Assert.True(shorter("vaults.badDebt") > 0.2 * prize, $"{shorter("vaults.badDebt")} of {prize}");
         Assert.True(longer("vaults.badDebt") < 1e-3 * prize);
     }

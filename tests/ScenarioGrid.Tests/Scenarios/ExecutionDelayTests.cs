@@ -1,16 +1,21 @@
 namespace ScenarioGrid.Tests.Scenarios;
 
-/// <summary>Three hours or twenty-one: the verifier of a rollup accepted false blocks for a time, with 1.9bn USD in
-/// reach, and it was proposed to cut the delay before value leaves to 3 hours, as a council can freeze.</summary>
-/// <remarks>Sources: forum.zknation.io, ZIP-2 (2024); thecoinacademy.co on the bug; five hours to answer on a holiday,
-/// crypto-economy.com. Odds: own reckoning.</remarks>
+/// <summary>
+/// A comparison of execution delays of 3 and 21 hours. A rollup's verifier once had a bug that accepted invalid blocks,
+/// with 1.9bn USD at risk. A proposal suggested cutting the delay to 3 hours, because a security council can freeze the
+/// rollup.
+/// </summary>
+/// <remarks>
+/// Sources: forum.zknation.io, ZIP-2 (2024); thecoinacademy.co on the bug; crypto-economy.com for a response time of
+/// five hours on a holiday. The probabilities were computed independently.
+/// </remarks>
 public class ExecutionDelayTests
 {
     [Trait("Length", "Long")]
     [Theory]
     [InlineData("3h", 0.54881163609402643)]
     [InlineData("21h", 0.014995576820477703)]
-    public void A_false_block_gets_through_as_often_as_nobody_freezes_in_time(string delay, double expected)
+    public void An_invalid_block_executes_whenever_the_council_does_not_freeze_in_time(string delay, double expected)
     {
         const int Paths = 4096;
         var run = Run(delay, "5h", Paths);
@@ -19,18 +24,19 @@ public class ExecutionDelayTests
         Assert.Equal(1.9e9 * run("rollup.fraudAccepted"), run("rollup.stolen"), 1.0);
     }
 
-    /// <summary>One in a hundred at a mean of 39 minutes, and of 4.6 hours.</summary>
+    /// <summary>The fraud probability is 1 % at mean reaction times of 39 minutes and 4.6 hours respectively.</summary>
     [Theory]
     [InlineData("3h", 39 * 60)]
     [InlineData("21h", 4.6 * 3600)]
-    public void The_council_must_act_this_fast_for_odds_of_one_in_a_hundred(string delay, double seconds)
+    public void The_fraud_probability_crosses_one_percent_at_the_critical_reaction_time(string delay, double seconds)
     {
-        double Odds(double share) =>
+        double FraudProbability(double share) =>
             Run(delay, FormattableString.Invariant($"{share * seconds} s"), 8)("rollup.fraudOdds");
-        Assert.True(Odds(0.99) < 0.01 && Odds(1.01) > 0.01, $"{Odds(0.99)} to {Odds(1.01)}");
+        Assert.True(FraudProbability(0.99) < 0.01, $"{FraudProbability(0.99)} with a faster reaction");
+        Assert.True(FraudProbability(1.01) > 0.01, $"{FraudProbability(1.01)} with a slower reaction");
     }
 
-    /// <summary>Somebody uses the broken verifier at once.</summary>
+    /// <summary>Runs a scenario in which an attacker exploits the broken verifier immediately.</summary>
     private static Func<string, double> Run(string delay, string reaction, int paths) => CampaignRun.Means($$"""
         version: 1
         campaign: execution-delay

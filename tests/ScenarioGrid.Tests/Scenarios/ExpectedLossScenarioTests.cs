@@ -2,7 +2,9 @@ using ScenarioGrid.Models.Kernel;
 
 namespace ScenarioGrid.Tests.Scenarios;
 
-/// <summary>The expected loss includes what the scenario's attacks and shocks take, and counts nothing twice.</summary>
+/// <summary>
+/// The expected loss includes the losses from the scenario's attacks and shocks, without double counting.
+/// </summary>
 public class ExpectedLossScenarioTests
 {
     private const string KeyAttack = "attack: bridge-key-compromise, effort: 5000 /yr, rational: false";

@@ -16,7 +16,9 @@ public class FaultyOracleScenarioTests
     private static readonly string[] LenderKinds =
         ["cdp-lending", "compound-lending", "maker-lending", "liquity-lending"];
 
-    /// <summary>For each kind, its settings and the least loss that a crash behind a frozen feed must show.</summary>
+    /// <summary>
+    /// For each kind, its settings and the minimum loss expected from a crash while the feed is frozen.
+    /// </summary>
     private static readonly Dictionary<string, (string Settings, string Measure, double MinLoss)> Consumers = new()
     {
         ["cdp-lending"] = ("router: pool", "badDebt", 10e6),

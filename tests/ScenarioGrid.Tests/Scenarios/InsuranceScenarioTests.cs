@@ -1,23 +1,23 @@
 namespace ScenarioGrid.Tests.Scenarios;
 
-/// <summary>A lender that a crash leaves with a hole, and a fund that covers it.</summary>
+/// <summary>An insurance fund covers a lender's shortfall after a crash.</summary>
 public class InsuranceScenarioTests
 {
     [Fact]
-    public void Nobody_runs_where_a_fund_makes_depositors_whole()
+    public void Depositors_do_not_run_if_the_fund_covers_their_losses()
     {
-        var (bare, covered) = (Run("0 USD"), Run("100M USD"));
-        Assert.True(bare("fund.unpaid") > 1e6 && bare("vaults.haircut") > 0.01);
-        Assert.Equal((0, 0), (bare("fund.paid"), bare("fund.coverCost")));
+        var (uninsured, covered) = (Run("0 USD"), Run("100M USD"));
+        Assert.True(uninsured("fund.unpaid") > 1e6 && uninsured("vaults.haircut") > 0.01);
+        Assert.Equal((0, 0), (uninsured("fund.paid"), uninsured("fund.coverCost")));
         Assert.Equal(0, covered("fund.unpaid"), 1.0);
-        Assert.InRange(covered("fund.paid"), 0.9 * bare("fund.unpaid"), 1.1 * bare("fund.unpaid"));
-        Assert.True(bare("vaults.depositFlight") > 0.5 && bare("vaults.withdrawalsBlocked") > 0.5);
+        Assert.InRange(covered("fund.paid"), 0.9 * uninsured("fund.unpaid"), 1.1 * uninsured("fund.unpaid"));
+        Assert.True(uninsured("vaults.depositFlight") > 0.5 && uninsured("vaults.withdrawalsBlocked") > 0.5);
         Assert.Equal(0, covered("vaults.depositFlight"), 0.01);
         Assert.Equal(0, covered("vaults.withdrawalsBlocked"), 0.01);
     }
 
     [Fact]
-    public void A_fund_that_holds_the_token_which_fell_is_half_as_large()
+    public void A_fund_held_in_a_token_that_halves_pays_half_as_much()
     {
         var (dollars, tokens) = (Run("2M USD"), Run("2M USD", "100 %"));
         Assert.Equal(0.5, tokens("fund.paid") / dollars("fund.paid"), 0.05);

@@ -5,18 +5,18 @@ using ScenarioGrid.Scenarios;
 
 namespace ScenarioGrid.Tests.Scenarios;
 
-/// <summary>What a component tells of each instance in a list has the name of that instance.</summary>
+/// <summary>A measure that a component reports per instance in a list slot is named after that instance.</summary>
 public class ListedMeasureTests
 {
     [Fact]
-    public void Each_venue_has_a_cost_of_its_own_and_they_add_up()
+    public void Each_venue_has_its_own_cost_measure_and_the_costs_can_be_summed()
     {
         var campaign = Written.Campaign(Text("router.cost.deep.mean"));
         var values = PathTrace.Values(new ScenarioPlan(campaign), 0);
-        double[] Of(string name) => values[campaign.Measures.ToList().FindIndex(m => m.Name == name)];
-        var (deep, thin) = (Of("router.cost.deep"), Of("router.cost.thin"));
+        double[] Values(string name) => values[campaign.Measures.ToList().FindIndex(m => m.Name == name)];
+        var (deep, thin) = (Values("router.cost.deep"), Values("router.cost.thin"));
         Assert.All(deep.Zip(thin), c => Assert.True(c.First > c.Second && c.Second > 0));
-        Assert.Equal(deep.Zip(thin, (a, b) => a + b), Of("all"));
+        Assert.Equal(deep.Zip(thin, (a, b) => a + b), Values("all"));
         Assert.Equal("cost of execution of deep on average",
             MeasureWords.Of(campaign, campaign.Objectives[0].Measure, "mean"));
     }
@@ -24,16 +24,16 @@ public class ListedMeasureTests
     [Theory]
     [InlineData("router.cost.mean", "router has no measure 'cost' (known: backlog, capitalEfficiency, cost.deep, ")]
     [InlineData("router.cost.deap.mean", "router.cost has no measure 'deap' (did you mean 'deep'?)")]
-    public void A_wrong_name_is_told_with_those_that_are_right(string measure, string told)
+    public void The_error_for_an_unknown_measure_suggests_valid_names(string measure, string expected)
     {
         var problems = new Problems();
         CampaignFile.Read(Text(measure), ComponentCatalog.Default, problems);
-        Assert.Contains(told, problems.ToString(), StringComparison.Ordinal);
+        Assert.Contains(expected, problems.ToString(), StringComparison.Ordinal);
     }
 
-    /// <summary>The stand-in has the venues the other way round, and no flow of its own.</summary>
+    /// <summary>The substitute lists the venues in reverse order and has no order flow of its own.</summary>
     [Fact]
-    public void A_stand_in_tells_of_the_same_venue_wherever_it_lists_it()
+    public void A_substitute_reports_on_the_same_venue_regardless_of_list_order()
     {
         var campaign = Written.Campaign(Text("router.cost.deep.mean", "thin, deep") + Across);
         var plan = new ScenarioPlan(campaign);
@@ -50,7 +50,7 @@ public class ListedMeasureTests
     }
 
     [Fact]
-    public void A_stand_in_must_list_whom_a_judged_measure_tells_of()
+    public void A_substitute_must_list_the_instance_that_an_objective_refers_to()
     {
         var problems = new Problems();
         CampaignFile.Read(Text("router.cost.deep.mean", "thin") + Across, ComponentCatalog.Default, problems);
@@ -58,9 +58,9 @@ public class ListedMeasureTests
             Assert.Single(problems.Sorted()).Message);
     }
 
-    /// <summary>Who is in a list by a slot may be another one in each cell.</summary>
+    /// <summary>A list entry that refers to a slot can be a different instance in each cell.</summary>
     [Fact]
-    public void Who_is_listed_by_a_slot_has_the_name_of_the_slot()
+    public void A_list_entry_that_refers_to_a_slot_is_named_after_the_slot()
     {
         var campaign = Written.Campaign(Text("other.cost.twap.venue.mean", "twap.venue"));
         Assert.Equal("cost of execution of twap.venue on average",
@@ -68,7 +68,7 @@ public class ListedMeasureTests
     }
 
     [Fact]
-    public void Editors_know_a_measure_of_somebody_with_a_hyphen()
+    public void The_schema_accepts_a_measure_of_an_instance_with_a_hyphen()
     {
         using var schema = JsonDocument.Parse(CampaignSchema.Text(ComponentCatalog.Default, _ => ""));
         var objective = schema.RootElement.GetProperty("properties").GetProperty("objectives")

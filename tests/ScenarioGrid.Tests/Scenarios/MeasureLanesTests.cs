@@ -8,7 +8,7 @@ public class MeasureLanesTests
     [Fact]
     public void A_mean_over_requests_counts_each_request_once()
     {
-        var (share, requests) = (LaneOf(Lane.State<Fraction>()), LaneOf(Lane.State<Count>()));
+        var (share, requests) = (Attach(Lane.State<Fraction>()), Attach(Lane.State<Count>()));
         var overRequests = Measure("rejectShare", share, requests);
         var overTime = Measure("isUp", share, requests);
         foreach (var (failed, all) in new[] { (0.0, 10.0), (45, 90), (0, 0) })
@@ -24,9 +24,9 @@ public class MeasureLanesTests
     }
 
     [Fact]
-    public void Without_a_request_it_has_no_value()
+    public void A_mean_over_requests_has_no_value_without_requests()
     {
-        var (share, requests) = (LaneOf(Lane.State<Fraction>()), LaneOf(Lane.State<Count>()));
+        var (share, requests) = (Attach(Lane.State<Fraction>()), Attach(Lane.State<Count>()));
         var measure = Measure("rejectShare", share, requests);
         share.Span.Fill(0.7);
         measure.Add();
@@ -35,9 +35,9 @@ public class MeasureLanesTests
     }
 
     [Fact]
-    public void A_count_that_is_broken_does_not_pass_for_nothing()
+    public void A_NaN_count_is_not_treated_as_missing_data()
     {
-        var (share, requests) = (LaneOf(Lane.State<Fraction>()), LaneOf(Lane.State<Count>()));
+        var (share, requests) = (Attach(Lane.State<Fraction>()), Attach(Lane.State<Count>()));
         var measure = Measure("rejectShare", share, requests);
         requests.Span.Fill(double.NaN);
         measure.Add();
@@ -55,7 +55,7 @@ public class MeasureLanesTests
         return values[^1];
     }
 
-    private static Lane LaneOf(Lane lane)
+    private static Lane Attach(Lane lane)
     {
         lane.Attach(Vec.Widest);
         return lane;

@@ -1,13 +1,15 @@
 namespace ScenarioGrid.Tests.Scenarios;
 
-/// <summary>What makes an average of a pool look safer than it is.</summary>
+/// <summary>Effects that could make a TWAP oracle look safer than it is.</summary>
 public class OracleChoiceScenarioTests
 {
-    /// <summary>The lender has 21M USD to lend, which takes some 14M USD of collateral at twice the price.</summary>
+    /// <summary>
+    /// Borrowing the lender's 21M USD requires about 14M USD of collateral when the price is doubled.
+    /// </summary>
     [Fact]
     public void An_attacker_with_more_collateral_than_a_loan_needs_keeps_the_rest()
     {
-        static double Left(string collateral) => CampaignRun.Means($$"""
+        static double BadDebt(string collateral) => CampaignRun.Means($$"""
             version: 1
             campaign: rich-attacker
             paths: 16
@@ -28,13 +30,13 @@ public class OracleChoiceScenarioTests
             objectives: {safety: minimise vaults.badDebt.mean}
             """)("vaults.badDebtOfAttacks");
 
-        var (enough, more) = (Left("30M USD"), Left("300M USD"));
-        Assert.InRange(Left("12M USD"), 5e6, enough);
+        var (enough, more) = (BadDebt("30M USD"), BadDebt("300M USD"));
+        Assert.InRange(BadDebt("12M USD"), 5e6, enough);
         Assert.Equal(enough, more, 1.0);
     }
 
     [Fact]
-    public void Behind_a_full_sequencer_arbitrage_waits_and_the_average_lags()
+    public void A_congested_sequencer_delays_arbitrage_and_increases_the_TWAP_lag()
     {
         static double Lag(int demand) => CampaignRun.Means($$"""
             version: 1

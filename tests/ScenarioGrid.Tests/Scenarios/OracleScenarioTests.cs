@@ -6,7 +6,7 @@ using ScenarioGrid.Scenarios;
 
 namespace ScenarioGrid.Tests.Scenarios;
 
-/// <summary>Oracles, the lender that reads them and those who push them, in whole scenarios.</summary>
+/// <summary>End-to-end scenarios with oracles, a lender that reads them and attackers who manipulate them.</summary>
 public class OracleScenarioTests
 {
     private const string Head = """
@@ -18,7 +18,7 @@ public class OracleScenarioTests
 
         """;
 
-    private const string World = """
+    private const string Markets = """
             token: {kind: merton-jump-market, spot: 380 USD, volatility: 90 %/yr}
             pool: {kind: constant-product-venue, market: token, liquidity: 8M USD, arbitrageTiming: next-tick}
             book: {kind: constant-product-venue, market: token, liquidity: 50M USD, fee: 5 bps}
@@ -36,7 +36,7 @@ public class OracleScenarioTests
               tick: 12s
               instances:
 
-            """ + World + """
+            """ + Markets + """
                 twap: {kind: twap-oracle, venue: pool}
                 vaults: {kind: cdp-lending, oracle: twap, router: router, debt: 15M USD, positionSize: 20k USD,
                          utilisationStart: 60 %, cohorts: 16, liquidationThreshold: 78 %}
@@ -56,9 +56,9 @@ public class OracleScenarioTests
     }
 
     [Fact]
-    public void A_median_of_three_oracles_stands_between_a_manipulator_and_the_lender()
+    public void A_median_of_three_oracles_protects_the_lender_from_manipulation()
     {
-        double Borrowed(string oracle)
+        double AttackerProfit(string oracle)
         {
             var campaign = Read(Head + """
                 scenario:
@@ -66,7 +66,7 @@ public class OracleScenarioTests
                   tick: 12s
                   instances:
 
-                """ + World + $$"""
+                """ + Markets + $$"""
                     twap: {kind: twap-oracle, venue: pool, window: 1m, cadence: 12s}
                     ema: {kind: ema-oracle, venue: book, halfLife: 2m}
                     feed: {kind: push-feed, market: token}
@@ -83,8 +83,8 @@ public class OracleScenarioTests
             return Means(campaign, "push.profit").Single();
         }
 
-        Assert.True(Borrowed("twap") > 1e5);
-        Assert.True(Borrowed("safe") < 0);
+        Assert.True(AttackerProfit("twap") > 1e5);
+        Assert.True(AttackerProfit("safe") < 0);
     }
 
     [Theory]
@@ -92,10 +92,10 @@ public class OracleScenarioTests
     [InlineData("{kind: ema-oracle}", "an ema-oracle needs venue: the name of an instance")]
     [InlineData("{kind: push-feed}", "a push-feed needs market: the name of an instance")]
     [InlineData("{kind: composite-oracle}", "a composite-oracle needs sources: the name of one or more instances")]
-    public void An_oracle_without_anything_to_read_is_one_clear_line(string oracle, string expected)
+    public void An_oracle_without_a_source_gives_a_single_error(string oracle, string expected)
     {
         var problems = new Problems();
-        var text = Head + "scenario:\n  horizon: 1h\n  tick: 12s\n  instances:\n" + World
+        var text = Head + "scenario:\n  horizon: 1h\n  tick: 12s\n  instances:\n" + Markets
             + $"    oracle: {oracle}\nobjectives:\n  robustness: minimise pool.mispricing.mean\n"
             + "  efficiency: minimise pool.fees.mean\n";
         Assert.Null(CampaignFile.Read("f", Encoding.UTF8.GetBytes(text), ComponentCatalog.Default, problems));

@@ -1,15 +1,20 @@
 namespace ScenarioGrid.Tests.Scenarios;
 
-/// <summary>Whoever opens a position S at an oracle's price and then moves that price by a share e in a pool with R a
-/// side gains S (e - 2 fee), and pays R e^2 / 4 to arbitrageurs and the pool's fee on both ways.</summary>
+/// <summary>
+/// An attacker opens a position S at the oracle price and then moves that price by a fraction e, in a pool with
+/// reserves R on each side. The gain is S (e - 2 fee). The cost is R e^2 / 4 lost to arbitrageurs, plus the pool's fee
+/// in both directions.
+/// </summary>
 public class PoolPerpetualsScenarioTests
 {
-    /// <summary>R = 20M USD, e = 2 %, fees of 10 and 6 basis points and a minute's hold: a cap of 0.9M USD is the
-    /// edge.</summary>
+    /// <summary>
+    /// With R = 20M USD, e = 2 %, fees of 10 and 6 basis points and a hold of one minute, the break-even open interest
+    /// cap is 0.9M USD.
+    /// </summary>
     [Theory]
     [InlineData("600k USD", false)]
     [InlineData("1.2M USD", true)]
-    public void It_pays_to_move_a_price_from_a_cap_on(string cap, bool pays)
+    public void Manipulation_is_profitable_only_above_the_break_even_cap(string cap, bool isProfitable)
     {
         var run = CampaignRun.Means($$"""
             version: 1
@@ -33,7 +38,7 @@ public class PoolPerpetualsScenarioTests
               robustness: minimise perpetuals.manipulated.mean
               scalability: maximise push.success.mean
             """);
-        Assert.Equal(pays, run("push.success") > 0.5);
-        Assert.Equal(pays, run("perpetuals.manipulated") > 0);
+        Assert.Equal(isProfitable, run("push.success") > 0.5);
+        Assert.Equal(isProfitable, run("perpetuals.manipulated") > 0);
     }
 }

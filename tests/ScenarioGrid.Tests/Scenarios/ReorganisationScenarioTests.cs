@@ -1,10 +1,10 @@
 namespace ScenarioGrid.Tests.Scenarios;
 
-/// <summary>A chain that undoes blocks, and who had relied on them.</summary>
+/// <summary>The effect of chain reorganisations on exchanges and bridges that have already credited deposits.</summary>
 public class ReorganisationScenarioTests
 {
     [Fact]
-    public void A_crash_makes_a_double_spend_pay_that_did_not()
+    public void A_crash_makes_a_double_spend_profitable()
     {
         var (calm, crash) = (Run("bitcoin", "0 %"), Run("bitcoin", "-60 %"));
         Assert.Equal(0, calm("thief.engaged"));
@@ -14,24 +14,25 @@ public class ReorganisationScenarioTests
     }
 
     [Fact]
-    public void A_double_spend_undoes_deposits_that_a_bridge_has_paid_out()
+    public void A_double_spend_reverts_deposits_that_a_bridge_has_paid_out()
     {
-        var (quiet, robbed) = (Run("bitcoin", "0 %", "1 block"), Run("bitcoin", "0 %", "3 blocks", "3"));
-        Assert.Equal(1, robbed("desk.isRobbed"));
-        Assert.True(robbed("bridge.undone") > 0);
-        Assert.True(robbed("bridge.backing") < 1);
-        Assert.True(quiet("bridge.undone") <= robbed("bridge.undone"));
+        var (quiet, attacked) = (Run("bitcoin", "0 %", "1 block"), Run("bitcoin", "0 %", "3 blocks", "3"));
+        Assert.Equal(1, attacked("desk.isRobbed"));
+        Assert.True(attacked("bridge.undone") > 0);
+        Assert.True(attacked("bridge.backing") < 1);
+        Assert.True(quiet("bridge.undone") <= attacked("bridge.undone"));
     }
 
     [Fact]
-    public void Nobody_outvotes_a_chain_of_stake()
+    public void A_hash_power_double_spend_is_impossible_on_a_proof_of_stake_chain()
     {
         var run = Run("ethereum", "-60 %", "12 blocks");
         Assert.Equal((0, 0), (run("thief.engaged"), run("desk.odds")));
     }
 
     private static Func<string, double> Run(
-        string chain, string fall, string confirmations = "4 blocks", string rivals = "0.1") => CampaignRun.Means($$"""
+        string chain, string fall, string confirmations = "4 blocks", string rentableHash = "0.1") =>
+        CampaignRun.Means($$"""
         version: 1
         campaign: reorganisation
         about: Test.
@@ -42,7 +43,7 @@ public class ReorganisationScenarioTests
           tick: 1h
           instances:
             btc: {kind: gbm-market, spot: 60000 USD, volatility: 20 %/yr}
-            bitcoin: {kind: proof-of-work-chain, market: btc, rentableHash: {{rivals}}}
+            bitcoin: {kind: proof-of-work-chain, market: btc, rentableHash: {{rentableHash}}}
             ethereum: {kind: proof-of-stake-chain}
             desk: {kind: deposit-desk, chain: {{chain}}, confirmations: {{confirmations}}}
             bridge: {kind: multisig-bridge, chain: bitcoin, confirmations: 2 blocks}

@@ -3,30 +3,32 @@ namespace ScenarioGrid.Tests.Scenarios;
 /// <summary>A rollup, its prover and the council that may change its contracts.</summary>
 public class RollupScenarioTests
 {
-    /// <summary>Three hours or twenty-one: keys that act at once are the weakest link, and a break that waits for a
-    /// long upgrade stays open; the best delay lies between.</summary>
+    /// <summary>
+    /// With no upgrade delay, stolen council keys are the main risk. With a long delay, a broken prover stays
+    /// exploitable. The best delay is in between, for both execution delays.
+    /// </summary>
     [Theory]
     [InlineData("3h")]
     [InlineData("21h")]
-    public void The_best_upgrade_delay_lies_between_two_cliffs(string executionDelay)
+    public void An_intermediate_upgrade_delay_minimises_the_expected_loss(string executionDelay)
     {
         double Loss(string upgradeDelay) => Run(executionDelay, upgradeDelay)("rollup.expectedLoss");
         var best = Loss("1d");
-        Assert.True(Loss("0s") > 2 * best, $"{Loss("0s")} with keys that act at once, {best} with a day");
+        Assert.True(Loss("0s") > 2 * best, $"{Loss("0s")} with no delay, {best} with a day");
         Assert.True(Loss("30d") > 2 * best, $"{Loss("30d")} with a month, {best} with a day");
     }
 
     [Fact]
-    public void What_is_expected_to_be_stolen_is_stolen_in_the_mean()
+    public void The_expected_loss_matches_the_mean_simulated_theft()
     {
         var run = Run("3h", "1d", "provers: 1500, breakRate: 10 /yr, repairTime: 1h",
             "claimShare: 5 %, falseBlocks: 400 /yr", 2048);
-        var (told, met) = (run("rollup.expectedLoss"), run("rollup.stolen"));
-        Assert.True(Math.Abs(met / told - 1) < 0.1, $"{met} stolen, {told} expected");
+        var (expected, simulated) = (run("rollup.expectedLoss"), run("rollup.stolen"));
+        Assert.True(Math.Abs(simulated / expected - 1) < 0.1, $"{simulated} stolen, {expected} expected");
     }
 
     [Fact]
-    public void A_break_is_no_harm_where_every_claim_can_be_refuted_as_well()
+    public void A_broken_prover_causes_no_loss_if_claims_can_also_be_challenged()
     {
         var run = Run("3h", "1d", "provers: 1500, breakRate: 40 /yr", "falseBlocks: 400 /yr");
         Assert.True(run("rollup.stolen") > 1e8);
@@ -34,7 +36,10 @@ public class RollupScenarioTests
         Assert.True(run("both.expectedLoss") < 1e-3 * run("rollup.expectedLoss"));
     }
 
-    /// <summary>Two rollups execute 4M gas a second in all; 150 machines prove a little more than half of it.</summary>
+    /// <summary>
+    /// The two rollups execute 4M gas per second in total. A fleet of 150 provers can prove slightly more than half of
+    /// that.
+    /// </summary>
     [Fact]
     public void Blocks_settle_as_fast_as_the_fleet_proves_them()
     {
@@ -45,11 +50,14 @@ public class RollupScenarioTests
         Assert.True(few("prover.provingCost") < many("prover.provingCost") / 2);
     }
 
-    /// <summary>Thieves of keys come for what hangs on the council, though only the rollup names it.</summary>
+    /// <summary>
+    /// The attacker's potential gain includes the rollup's value, although the council has no slot that names the
+    /// rollup.
+    /// </summary>
     [Theory]
     [InlineData("0s")]
     [InlineData("1d")]
-    public void Thieves_of_keys_know_which_rollups_trust_the_council(string at)
+    public void A_key_compromise_attack_values_the_rollups_that_trust_the_council(string at)
     {
         var run = CampaignRun.Means($$"""
             version: 1

@@ -4,11 +4,13 @@ using ScenarioGrid.Tests.Bands;
 
 namespace ScenarioGrid.Tests.Scenarios;
 
-/// <summary>Staked ether is sold for ether in one pool, and that for dollars in another.</summary>
+/// <summary>
+/// A two-hop route that sells staked ether for ether in one pool, and the ether for dollars in another.
+/// </summary>
 public class RouteScenarioTests
 {
     [Fact]
-    public void A_run_on_a_coin_reaches_the_pool_that_its_route_ends_in()
+    public void Selling_pressure_reaches_the_last_pool_of_a_route()
     {
         var series = Band.Series(Run("way, small"), [
             "way.hubShare", "way.result", "way.soldBase", "way.spentQuote", "curve.soldBase", "ether.soldBase",
@@ -17,7 +19,7 @@ public class RouteScenarioTests
         var sold = series[2].Sum(tick => tick.Sum());
         Assert.True(sold > 0 && series[0].Max(tick => tick.Max()) > 0.05);
 
-        // Both pools take what the route took, but for what still flies and what the solver evened out.
+        // Both pools receive the route's volume, except for trades in flight and those that the solver netted.
         Assert.InRange(series[4].Sum(tick => tick.Sum()) / sold, 0.98, 1.02);
         Assert.InRange(series[5].Sum(tick => tick.Sum()) / sold, 0.95, 1.05);
         var volume = series[8].Sum(tick => tick.Sum()) + series[3].Sum(tick => tick.Sum());
@@ -26,7 +28,7 @@ public class RouteScenarioTests
     }
 
     [Fact]
-    public void Orders_that_a_small_pool_leaves_waiting_find_a_way_over_the_route()
+    public void A_route_fills_orders_that_a_small_pool_cannot()
     {
         double Filled(string venues)
         {
@@ -39,7 +41,7 @@ public class RouteScenarioTests
     }
 
     [Fact]
-    public void A_route_ends_where_its_first_venue_has_no_coin_to_go_on_with()
+    public void A_route_is_rejected_if_its_first_venue_has_no_quote_market()
     {
         var problems = new Problems();
         Assert.Null(CampaignFile.Read(Text("way, small").Replace("quoteMarket: eth, ", "", StringComparison.Ordinal),
@@ -51,7 +53,7 @@ public class RouteScenarioTests
     [Theory]
     [InlineData("second: ether", "second: small", "way: first/quoteMarket is 'eth' but second/market is 'steth'")]
     [InlineData("venue-route, market: steth", "venue-route, market: eth", "way: market is 'eth' but first/market is")]
-    public void A_route_whose_venues_do_not_meet_is_refused(string text, string wrong, string problem)
+    public void A_route_is_rejected_if_its_markets_do_not_match(string text, string wrong, string problem)
     {
         var problems = new Problems();
         Assert.Null(CampaignFile.Read(
@@ -59,9 +61,9 @@ public class RouteScenarioTests
         Assert.Contains(problem, problems.ToString(), StringComparison.Ordinal);
     }
 
-    /// <summary>Ether falls by 40 % in two hours, and loans against it must be closed.</summary>
+    /// <summary>Ether falls by 40 % in two hours, and loans backed by it must be liquidated.</summary>
     [Fact]
-    public void Liquidations_that_can_go_over_bitcoin_too_leave_less_bad_debt()
+    public void An_extra_route_through_bitcoin_reduces_bad_debt()
     {
         double BadDebt(string venues) => Band.Means(Read($$"""
             version: 1

@@ -4,14 +4,14 @@ using ScenarioGrid.Scenarios;
 
 namespace ScenarioGrid.Tests.Scenarios;
 
-/// <summary>Outputs of many rows and those that read them.</summary>
+/// <summary>Tests of lanes with several rows and of the components that read them.</summary>
 public class RowsTests
 {
     private const int Ticks = 5;
 
     private static readonly ComponentCatalog Catalog = new(typeof(TestTower).Assembly);
 
-    // Stages run in their order, so each reader sees the rows of the tick itself: 1, 10 and 100 times its number.
+    // Stages run in order, so each reader sees the rows of the current tick: 1, 10 and 100 times the tick index.
     private static readonly double[] Expected = [Ticks - 1, 2 * 111 * (Ticks - 1)];
 
     [Fact]
@@ -27,7 +27,7 @@ public class RowsTests
     [Theory]
     [InlineData(2)]
     [InlineData(3)]
-    public void Parts_send_every_row(int count)
+    public void Partitions_exchange_every_row(int count)
     {
         var plan = new ScenarioPlan(Read("{kind: test-viewer, towers: [one, two]}").Campaign!);
         var settings = plan.Cells.Settings(0);
@@ -58,11 +58,11 @@ public class RowsTests
         Assert.Equal(Expected, measured.ToArray());
     }
 
-    /// <summary>Seven towers tall or two, whoever reads and answers them has as many rows.</summary>
+    /// <summary>The reader's table lanes adapt to the number of floors that the house has.</summary>
     [Theory]
     [InlineData(2)]
     [InlineData(7)]
-    public void A_table_has_the_rows_of_the_port_at_its_other_end(int floors)
+    public void A_table_lane_takes_its_row_count_from_the_connected_port(int floors)
     {
         var house = $"house: {{kind: test-house, floors: {floors}}}";
         var plan = new ScenarioPlan(Read("{kind: test-lift, house: house}", house).Campaign!);
@@ -70,12 +70,12 @@ public class RowsTests
             plan, plan.Cells.Settings(0), ScenarioFactory.Instances(plan), 0, null);
         block.Run(Ticks);
 
-        // What a lift sends in a tick, a house has in the next: 1 + ... + n floors, as often as a tick has passed.
+        // The house receives 1 + ... + n from the lift in every tick except the first, because of the one-tick delay.
         Assert.Equal([(Ticks - 1) * floors * (floors + 1) / 2], Measured(plan, block.Read).ToArray());
     }
 
     [Fact]
-    public void A_reader_of_another_number_of_rows_is_refused() =>
+    public void A_reader_with_a_different_row_count_is_rejected() =>
         Assert.Contains("viewer.height takes 1 rows, but one.heights has 3",
             Read("{kind: test-glance, tower: one}").Problems, StringComparison.Ordinal);
 
@@ -111,7 +111,7 @@ public class RowsTests
     }
 }
 
-/// <summary>Shows 1, 10 and 100 times the number of the tick.</summary>
+/// <summary>A component whose three output rows are 1, 10 and 100 times the tick index.</summary>
 [Component("test-tower", Family = "Markets")]
 public sealed class TestTower : Component
 {
@@ -130,7 +130,7 @@ public sealed class TestTower : Component
     }
 }
 
-/// <summary>Adds up all rows of all towers, and looks at the first row of the first.</summary>
+/// <summary>A component that sums all rows of all towers and copies the first row of the first tower.</summary>
 [Component("test-viewer", Family = "Venues")]
 public sealed class TestViewer : Component
 {
@@ -157,7 +157,7 @@ public sealed class TestViewer : Component
     }
 }
 
-/// <summary>Takes for one row what has many.</summary>
+/// <summary>A component that wrongly declares a single-row input for an output with several rows.</summary>
 [Component("test-glance", Family = "Venues")]
 public sealed class TestGlance : Component
 {
@@ -168,7 +168,7 @@ public sealed class TestGlance : Component
     }
 }
 
-/// <summary>Has a number for each floor, and adds up who was sent to them.</summary>
+/// <summary>A component with one output row and one inbox row per floor. It sums everything that it receives.</summary>
 [Component("test-house", Family = "Venues")]
 public sealed class TestHouse(TestHouse.Parameters p) : Component
 {
@@ -201,7 +201,7 @@ public sealed class TestHouse(TestHouse.Parameters p) : Component
     }
 }
 
-/// <summary>Keeps the number of every floor, and sends as many there.</summary>
+/// <summary>A component that reads every row of a house and pushes the same values back to it.</summary>
 [Component("test-lift", Family = "Venues")]
 public sealed class TestLift : Component
 {

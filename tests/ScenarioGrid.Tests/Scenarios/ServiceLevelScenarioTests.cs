@@ -24,7 +24,7 @@ public class ServiceLevelScenarioTests
         """;
 
     [Fact]
-    public void Without_a_shock_nothing_is_lost()
+    public void No_service_is_lost_without_a_shock()
     {
         var mean = CampaignRun.Means(Market);
         Assert.Equal((1, 0, 0, 0), (mean("all.level"), mean("all.lost"), mean("all.recoveryTime"), mean("all.isLow")));
@@ -53,7 +53,7 @@ public class ServiceLevelScenarioTests
     }
 
     [Fact]
-    public void What_is_down_at_the_end_is_never_said_to_be_back()
+    public void An_outage_that_lasts_to_the_horizon_has_an_infinite_recovery_time()
     {
         var mean = CampaignRun.Means(Market + """
 
@@ -66,7 +66,7 @@ public class ServiceLevelScenarioTests
     }
 
     [Fact]
-    public void Who_tells_nothing_of_his_service_cannot_be_watched()
+    public void An_instance_without_service_outputs_cannot_be_monitored()
     {
         var problems = new Problems();
         CampaignFile.Read(Market.Replace("[sidechain,", "[eth, sidechain,", StringComparison.Ordinal),

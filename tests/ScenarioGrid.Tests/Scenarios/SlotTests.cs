@@ -5,13 +5,15 @@ using ScenarioGrid.Scenarios;
 
 namespace ScenarioGrid.Tests.Scenarios;
 
-/// <summary>Who is in a slot is a setting like others, and names that follow the slot go with it.</summary>
+/// <summary>
+/// A slot's occupant can be swept like any parameter, and references to the slot follow the occupant.
+/// </summary>
 public class SlotTests
 {
     private const string Swept = "sweep: {vaults.oracle: [twap, feed]}";
 
     [Fact]
-    public void A_cell_is_the_scenario_that_names_its_oracle()
+    public void A_cell_of_a_slot_sweep_matches_the_scenario_written_with_that_occupant()
     {
         var swept = Run(Text(sweep: Swept));
         Assert.Equal(2, swept.Length);
@@ -21,7 +23,7 @@ public class SlotTests
     }
 
     [Fact]
-    public void Measures_shocks_and_slots_that_name_a_slot_mean_whoever_is_there()
+    public void Measures_shocks_and_slots_that_refer_to_a_slot_follow_its_occupant()
     {
         var followed = Run(Text(sweep: "sweep: {vaults.chain: [l1, l2]}", host: "vaults.chain"));
         Assert.Equal(Run(Text(chain: "l1", host: "l1")).Single(), followed[0]);
@@ -30,7 +32,7 @@ public class SlotTests
     }
 
     [Fact]
-    public void A_setting_of_a_slot_is_that_of_whoever_is_there()
+    public void A_parameter_addressed_through_a_slot_is_set_on_its_occupant()
     {
         var swept = Run(Text(sweep: "sweep: {vaults.chain: [l1, l2], vaults.chain.participation: [99 %, 1 %]}"));
         var first = Run(Text(sweep: "sweep: {l1.participation: [99 %, 1 %]}"));
@@ -44,10 +46,10 @@ public class SlotTests
     {
         var campaign = Written.Campaign(Text());
         var values = PathTrace.Values(new ScenarioPlan(campaign), 0);
-        double[] Of(string name) => values[campaign.Measures.ToList().FindIndex(m => m.Name == name)];
-        var (debt, lost) = (Of("vaults.badDebt"), Of("pool.lossVersusRebalancing"));
+        double[] Values(string name) => values[campaign.Measures.ToList().FindIndex(m => m.Name == name)];
+        var (debt, lost) = (Values("vaults.badDebt"), Values("pool.lossVersusRebalancing"));
         Assert.Contains(debt, d => d > 0);
-        Assert.Equal(debt.Zip(lost, (a, b) => a + b), Of("loss"));
+        Assert.Equal(debt.Zip(lost, (a, b) => a + b), Values("loss"));
     }
 
     [Theory]
@@ -64,13 +66,13 @@ public class SlotTests
     [InlineData("sweep: {vaults.oracle.windw: [10m]}", "a twap-oracle has no parameter 'windw' (did you mean ")]
     [InlineData("sweep: {vaults.orcle: [twap]}", "did you mean 'oracle'?")]
     [InlineData("sweep: {twap.venue: [pool, feed]}", "; venue takes concentrated-liquidity-venue, constant-product-")]
-    public void Who_does_not_fit_a_slot_is_told_once_with_those_that_do(string sweep, string told) =>
-        Assert.Contains(told, Problem(Text(sweep: sweep)), StringComparison.Ordinal);
+    public void An_incompatible_occupant_gives_one_error_that_lists_the_alternatives(string sweep, string expected) =>
+        Assert.Contains(expected, GetOnlyError(Text(sweep: sweep)), StringComparison.Ordinal);
 
     [Theory]
     [InlineData("[l1]", 0)]
     [InlineData("[l1, l2]", 1)]
-    public void Who_trades_on_another_chain_is_told(string chains, int warnings)
+    public void Trading_on_a_different_chain_gives_a_warning(string chains, int warnings)
     {
         var text = Text(sweep: $"sweep: {{vaults.chain: {chains}}}").Replace(
             "{kind: constant-product-venue,", "{kind: constant-product-venue, chain: l1,", StringComparison.Ordinal);
@@ -81,9 +83,9 @@ public class SlotTests
     [Theory]
     [InlineData("current")]
     [InlineData("across")]
-    public void A_slot_that_follows_another_is_not_set_apart(string key) => Assert.Contains(
+    public void A_slot_that_follows_another_slot_cannot_be_overridden(string key) => Assert.Contains(
         "feed.chain follows vaults.chain in the scenario; name an instance there to set it apart",
-        Problem(Text(sweep: $"{key}: {{feed.chain: l2}}", host: "vaults.chain")), StringComparison.Ordinal);
+        GetOnlyError(Text(sweep: $"{key}: {{feed.chain: l2}}", host: "vaults.chain")), StringComparison.Ordinal);
 
     [Theory]
     [InlineData("vaults.badDebt + pool.tvl + twap.lag", "vaults.badDebt is an amount of money, but twap.lag is a ")]
@@ -91,19 +93,19 @@ public class SlotTests
     [InlineData("vaults.badDebt + ", "'' is no measure; write instance.measure.statistic")]
     [InlineData("pool.slippage + twap.lag", "pool.slippage has no value on paths where nothing happened")]
     [InlineData("vaults.orcle.lag", "did you mean 'vaults.oracle'?")]
-    public void A_sum_that_cannot_be_is_told_once(string sum, string told) =>
-        Assert.Contains(told, Problem(Text(sum: sum)), StringComparison.Ordinal);
+    public void An_invalid_sum_gives_one_error(string sum, string expected) =>
+        Assert.Contains(expected, GetOnlyError(Text(sum: sum)), StringComparison.Ordinal);
 
     [Theory]
     [InlineData("vaults")]
     [InlineData("vaults_badDebt")]
     [InlineData("Path")]
-    public void A_sum_has_a_column_of_its_own(string name) => Assert.Contains("is the name of", Problem(
+    public void A_sum_cannot_reuse_an_existing_name(string name) => Assert.Contains("is the name of", GetOnlyError(
         Text().Replace("{loss", "{" + name, StringComparison.Ordinal).Replace("loss.es95", name + ".es95",
             StringComparison.Ordinal)), StringComparison.Ordinal);
 
     [Fact]
-    public void Mistakes_elsewhere_hide_nobody_who_does_not_fit()
+    public void Other_errors_do_not_hide_an_incompatible_occupant()
     {
         var problems = new Problems();
         CampaignFile.Read(
@@ -112,25 +114,25 @@ public class SlotTests
     }
 
     [Fact]
-    public void A_sum_may_hold_another_and_is_judged_in_every_world()
+    public void A_sum_can_contain_another_sum_in_a_campaign_with_stress_cases()
     {
         var text = Text(sum: "vaults.badDebt + vaults.badDebt, all: loss + vaults.badDebt")
             .Replace("minimise loss", "minimise all", StringComparison.Ordinal) + "across: {l1: [l2]}\n";
         var campaign = Written.Campaign(text);
         var values = PathTrace.Values(new ScenarioPlan(campaign), 0);
-        double[] Of(string name) => values[campaign.Measures.ToList().FindIndex(m => m.Name == name)];
-        Assert.Contains(Of("all"), a => a > 0);
-        Assert.Equal(Of("vaults.badDebt").Select(d => d + d + d), Of("all"));
+        double[] Values(string name) => values[campaign.Measures.ToList().FindIndex(m => m.Name == name)];
+        Assert.Contains(Values("all"), a => a > 0);
+        Assert.Equal(Values("vaults.badDebt").Select(d => d + d + d), Values("all"));
     }
 
-    private static string Problem(string text)
+    private static string GetOnlyError(string text)
     {
         var problems = new Problems();
         CampaignFile.Read(text, ComponentCatalog.Default, problems);
         return Assert.Single(problems.Sorted()).Message;
     }
 
-    /// <summary>What is judged, for each cell.</summary>
+    /// <summary>Returns the estimates of the objectives and limits for each cell.</summary>
     private static Estimate[][] Run(string text)
     {
         var campaign = Written.Campaign(text);

@@ -1,22 +1,22 @@
 namespace ScenarioGrid.Tests.Scenarios;
 
-/// <summary>A chain, its stake, and the token that both are paid in.</summary>
+/// <summary>The interaction of a proof-of-stake chain, its validators and the price of the staked token.</summary>
 public class StakingScenarioTests
 {
     [Fact]
-    public void A_fall_of_the_token_thins_the_stake_that_secures_the_chain()
+    public void A_price_crash_reduces_the_stake_that_secures_the_chain()
     {
         var (calm, crash) = (Run("0 %"), Run("-60 %"));
         Assert.True(crash("validators.cost") < 0.4 * calm("validators.cost"));
         Assert.True(crash("validators.staked") < 0.9 * calm("validators.staked"));
         Assert.True(crash("validators.expectedLoss") > 10 * calm("validators.expectedLoss"));
 
-        // Who leaves sells: the price ends lower than where holders stay.
+        // Exiting validators sell their tokens, so the final price is lower than without exits.
         Assert.True(crash("token.price") < 0.95 * Run("-60 %", flight: "0 /yr")("token.price"));
     }
 
     [Fact]
-    public void Validators_who_are_offline_delay_all_that_waits_for_finality()
+    public void Offline_validators_delay_everything_that_waits_for_finality()
     {
         var (calm, stalled) = (Run("0 %"), Run("0 %", "60 %"));
         Assert.Equal(960, calm("chain.finalityDelay"), 1);

@@ -7,25 +7,25 @@ namespace ScenarioGrid.Tests.Scenarios;
 
 public class StandInTests
 {
-    private const string Calm = "volatility: 40 %/yr", Wild = "volatility: 300 %/yr";
+    private const string Calm = "volatility: 40 %/yr", Turbulent = "volatility: 300 %/yr";
 
     [Fact]
-    public void Who_stands_in_is_read_struck_sold_to_measured_and_correlated_like_the_one_replaced()
+    public void A_substitute_instance_inherits_the_wiring_shocks_and_correlations_of_the_original()
     {
-        var (_, world) = Run(Calm, Wild, "across: {eth: [other]}");
-        var (campaign, written) = Run(Wild, Calm, "across: {}");
+        var (_, substituted) = Run(Calm, Turbulent, "across: {eth: [other]}");
+        var (campaign, written) = Run(Turbulent, Calm, "across: {}");
         Assert.Equal(campaign.Judged().Select(j => written.At(j.Measure, j.Statistic, campaign.Statistics.Count)),
-            Assert.Single(world.Worlds));
-        Assert.NotEqual(written.Estimates, world.Estimates);
+            Assert.Single(substituted.Worlds));
+        Assert.NotEqual(written.Estimates, substituted.Estimates);
     }
 
     [Theory]
     [InlineData("eth: [other], btc: [other]")]
     [InlineData("eth: [btc], btc: [other]")]
-    public void Nobody_is_in_two_places(string across)
+    public void An_instance_cannot_take_part_in_two_substitutions(string across)
     {
         var problems = new Problems();
-        CampaignFile.Read(Text(Calm, Wild, $"across: {{{across}}}"), ComponentCatalog.Default, problems);
+        CampaignFile.Read(Text(Calm, Turbulent, $"across: {{{across}}}"), ComponentCatalog.Default, problems);
         Assert.Contains("would be in two places at once", Assert.Single(problems.Sorted()).Message,
             StringComparison.Ordinal);
     }

@@ -6,30 +6,33 @@ using ScenarioGrid.Scenarios;
 
 namespace ScenarioGrid.Tests.Scenarios;
 
-/// <summary>Odds that no thousand plain paths would show, against closed forms.</summary>
+/// <summary>
+/// Tests of importance splitting against closed-form probabilities that are too small for crude Monte Carlo.
+/// </summary>
 public class SteeringTests
 {
     private static readonly ComponentCatalog Catalog =
         new(typeof(ComponentCatalog).Assembly, typeof(SteeringTests).Assembly);
 
     [Fact]
-    public void A_price_falls_below_a_barrier_as_often_as_a_walk_does()
+    public void The_barrier_crossing_probability_matches_the_first_passage_formula()
     {
         Assert.InRange(BelowBarrier, 1e-6, 1e-5);
         AssertCovers(BelowBarrier, Run(Barrier(1)), "watch.isBelow", 0.4);
     }
 
     [Fact]
-    public void A_fund_is_ruined_as_often_as_Lundberg_says()
+    public void The_ruin_probability_matches_the_Lundberg_formula()
     {
-        // One exponential claim a tick at most: exp(-R u) (1 - R) with u the capital in mean claims and R the root of
+        // With at most one exponential claim per tick: exp(-R u) (1 - R), with u the capital in mean claims and R the
+        // root of
         // exp(-R c) (1 - p + p / (1 - R)) = 1 (Asmussen and Albrecher, "Ruin Probabilities", 2010, chapter IV).
-        var (odds, capital) = (-LaneMath.Expm1(-100 / 8760.0), 22.0);
+        var (p, capital) = (-LaneMath.Expm1(-100 / 8760.0), 22.0);
         var (premium, low, high) = (2 * (1 - Math.Exp(-capital)) * 100 / 8760, 0.1, 0.9);
         for (var halving = 0; halving < 60; halving++)
         {
             var middle = (low + high) / 2;
-            (low, high) = Math.Exp(-middle * premium) * (1 - odds + odds / (1 - middle)) < 1
+            (low, high) = Math.Exp(-middle * premium) * (1 - p + p / (1 - middle)) < 1
                 ? (middle, high) : (low, middle);
         }
 
@@ -53,7 +56,7 @@ public class SteeringTests
     }
 
     [Fact]
-    public void Enough_keys_are_stolen_as_often_as_the_binomial_says()
+    public void The_key_compromise_probability_matches_the_binomial_tail()
     {
         var truth = BinomialTail.AtLeast(19, 10, -LaneMath.Expm1(-0.1));
         Assert.InRange(truth, 1e-6, 1e-5);
@@ -63,45 +66,45 @@ public class SteeringTests
     [Theory]
     [InlineData(8)]
     [InlineData(1024)]
-    public void Blocks_change_no_bit(int blockPaths)
+    public void Results_do_not_depend_on_the_block_size(int blockPaths)
     {
         var text = Barrier(1).Replace("365d", "100d", StringComparison.Ordinal);
         Assert.Equal(Run(text).Result.ToBytes(), Run(text, blockPaths).Result.ToBytes());
     }
 
     [Fact]
-    public void Intervals_cover_the_truth_as_often_as_they_say()
+    public void Confidence_intervals_have_their_nominal_coverage()
     {
-        // Ruled out by chance in one of a thousand such tests, were the intervals right in 95 % of cases.
+        // With a true coverage of 95 %, about one in a thousand sets of seeds would fail this test.
         var covered = Enumerable.Range(1, 60).AsParallel()
-            .Count(seed => Run(Barrier(seed)).Of("watch.isBelow", "prob") is var odds
-                && odds.Low <= BelowBarrier && BelowBarrier <= odds.High);
+            .Count(seed => Run(Barrier(seed)).Of("watch.isBelow", "prob") is var estimate
+                && estimate.Low <= BelowBarrier && BelowBarrier <= estimate.High);
         Assert.InRange(covered, 51, 60);
     }
 
     [Fact]
-    public void What_is_drawn_once_for_a_path_goes_with_its_history()
+    public void A_cloned_path_keeps_the_values_drawn_once_per_path()
     {
         var changed = Run(Barrier(1)).Of("watch.hasChanged", "prob");
         Assert.Equal((0, 4096), (changed.Value, changed.Paths));
     }
 
     [Fact]
-    public void Ordinary_measures_are_those_of_plain_paths()
+    public void Ordinary_measures_agree_with_crude_Monte_Carlo()
     {
         var text = Barrier(1);
-        var (led, plain) = (Run(text), Run(text.Replace("rare: eth.price falls", "", StringComparison.Ordinal)));
+        var (weighted, crude) = (Run(text), Run(text.Replace("rare: eth.price falls", "", StringComparison.Ordinal)));
         Assert.All(["mean", "p50", "p95", "p99", "es99"], statistic =>
         {
-            var (one, other) = (led.Of("eth.price", statistic), plain.Of("eth.price", statistic));
-            var noise = Math.Sqrt(one.StandardError * one.StandardError + other.StandardError * other.StandardError);
-            Assert.InRange(one.Value - other.Value, -3 * noise, 3 * noise);
+            var (one, other) = (weighted.Of("eth.price", statistic), crude.Of("eth.price", statistic));
+            var error = Math.Sqrt(one.StandardError * one.StandardError + other.StandardError * other.StandardError);
+            Assert.InRange(one.Value - other.Value, -3 * error, 3 * error);
             Assert.InRange(one.StandardError, 0.8 * other.StandardError, 4 * other.StandardError);
         });
     }
 
     [Fact]
-    public void More_paths_are_added_to_those_that_do_not_decide()
+    public void Sequential_sampling_adds_paths_while_a_limit_is_undecided()
     {
         var text = Barrier(1).Replace("< 0.01 %", "< 0.0008 %", StringComparison.Ordinal);
         Assert.Equal(
@@ -114,23 +117,25 @@ public class SteeringTests
     [InlineData("isBelow.prob", "isBelow.sd", "sd cannot be told of paths that are led")]
     [InlineData("price falls", "price sinks", "'instance.measure falls'")]
     [InlineData("price falls", "prices", "eth has no measure 'prices'")]
-    public void What_cannot_be_told_is_refused(string written, string wrong, string message)
+    public void Invalid_rare_event_settings_are_rejected(string written, string wrong, string message)
     {
         var problems = new Problems();
         Assert.Null(CampaignFile.Read(Barrier(1).Replace(written, wrong, StringComparison.Ordinal), Catalog, problems));
         Assert.Contains(message, problems.ToString(), StringComparison.Ordinal);
     }
 
-    private static void AssertCovers(double truth, Outcome run, string measure, double widest)
+    private static void AssertCovers(double truth, Outcome run, string measure, double maxRelativeError)
     {
-        var odds = run.Of(measure, "prob");
-        Assert.True(odds.Low <= truth && truth <= odds.High, $"{odds} but {truth}");
-        Assert.True(odds.StandardError < widest * odds.Value, $"{odds}");
+        var estimate = run.Of(measure, "prob");
+        Assert.True(estimate.Low <= truth && truth <= estimate.High, $"{estimate} but {truth}");
+        Assert.True(estimate.StandardError < maxRelativeError * estimate.Value, $"{estimate}");
     }
 
-    /// <summary>First passage of a walk with drift (Reiner and Rubinstein, 1991). Looked at every five days, the
-    /// barrier is as if it were 0.5826 deviations of these away (Broadie, Glasserman and Kou, Mathematical Finance 7,
-    /// 1997).</summary>
+    /// <summary>
+    /// First-passage probability of Brownian motion with drift (Reiner and Rubinstein, 1991). The price is observed
+    /// every five days, so the barrier is shifted by 0.5826 five-day standard deviations (Broadie, Glasserman and Kou,
+    /// Mathematical Finance 7, 1997).
+    /// </summary>
     private static double BelowBarrier
     {
         get
@@ -194,8 +199,10 @@ public class SteeringTests
     }
 }
 
-/// <summary>Sees a price that was ever below 120 dollars, and whether it is still the one that it was at the
-/// start.</summary>
+/// <summary>
+/// A component that records whether the price ever fell below 120 USD, and whether a value drawn once per path ever
+/// changed.
+/// </summary>
 [Component("test-barrier", Family = "Venues")]
 public sealed class TestBarrier : Component
 {
@@ -216,7 +223,7 @@ public sealed class TestBarrier : Component
     }
 }
 
-/// <summary>Claims at a constant rate, of exponential size.</summary>
+/// <summary>A source of claims with a constant arrival rate and exponentially distributed sizes.</summary>
 [Component("test-claims", Family = "Lending")]
 public sealed class TestClaims : Component
 {

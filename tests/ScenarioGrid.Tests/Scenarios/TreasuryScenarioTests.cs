@@ -1,9 +1,13 @@
 namespace ScenarioGrid.Tests.Scenarios;
 
-/// <summary>Two years of life: a protocol spends 17M USD a year, and has 158M of its own tokens, ether for 39M USD and
-/// no dollars. It proposed to sell 20M tokens for 29.0M USD.</summary>
-/// <remarks>Source: research.lido.fi, "Treasury diversification 2" (2022). Odds: own reckoning, with ether log-normal
-/// at 85 % a year, no drift, paid monthly.</remarks>
+/// <summary>
+/// The two-year runway of a protocol that spends 17M USD per year. It holds 158M of its own tokens, 39M USD of ether
+/// and no stablecoins. A proposal suggested selling 20M tokens for 29.0M USD.
+/// </summary>
+/// <remarks>
+/// Source: research.lido.fi, "Treasury diversification 2" (2022). The probabilities were computed independently, for a
+/// log-normal ether price with 85 % annual volatility, no drift and monthly payments.
+/// </remarks>
 public class TreasuryScenarioTests
 {
     [Theory]
@@ -11,7 +15,8 @@ public class TreasuryScenarioTests
     [InlineData("6.33 %", "0s", 0.46)]
     [InlineData("12.66 %", "0s", 0.12)]
     [InlineData("0 %", "730d", 0)]
-    public void Ether_into_dollars_is_the_cheapest_way_to_two_years(string sold, string runway, double odds)
+    public void Selling_ether_for_dollars_secures_a_two_year_runway_without_a_token_sale(
+        string sold, string runway, double insolvencyProbability)
     {
         var run = CampaignRun.Means($$"""
             version: 1
@@ -33,6 +38,6 @@ public class TreasuryScenarioTests
               robustness: minimise dao.isBroke.mean
               efficiency: maximise dao.worth.mean
             """);
-        Assert.Equal(odds, run("dao.isBroke"), 0.02);
+        Assert.Equal(insolvencyProbability, run("dao.isBroke"), 0.02);
     }
 }

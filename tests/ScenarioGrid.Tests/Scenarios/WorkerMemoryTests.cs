@@ -19,7 +19,7 @@ public class WorkerMemoryTests
         """;
 
     [Fact]
-    public void Memory_is_that_of_the_lanes_of_a_block_and_of_all_measures_over_all_paths()
+    public void The_estimate_is_one_block_of_lanes_plus_all_per_path_measure_values()
     {
         var plan = Plan(1024, 64);
         var instances = ScenarioFactory.Instances(plan);
@@ -30,15 +30,15 @@ public class WorkerMemoryTests
     }
 
     [Fact]
-    public void What_does_not_fit_is_refused_with_the_number_of_paths_that_does()
+    public void The_error_for_too_little_memory_gives_the_number_of_paths_that_fit()
     {
         var plan = Plan(10_000_000, 64);
-        const long Most = 64 << 20;
-        var problem = WorkerMemory.Problem(plan, Most)!;
+        const long Budget = 64 << 20;
+        var problem = WorkerMemory.Problem(plan, Budget)!;
         var paths = problem.Split("at most ")[1].Split(" paths")[0].Replace(",", "", StringComparison.Ordinal);
         Assert.StartsWith("MEMORY: a worker needs ", problem, StringComparison.Ordinal);
-        Assert.Null(WorkerMemory.Problem(Plan(int.Parse(paths, null), 64), Most));
-        Assert.NotNull(WorkerMemory.Problem(Plan(int.Parse(paths, null) + 8, 64), Most));
+        Assert.Null(WorkerMemory.Problem(Plan(int.Parse(paths, null), 64), Budget));
+        Assert.NotNull(WorkerMemory.Problem(Plan(int.Parse(paths, null) + 8, 64), Budget));
     }
 
     private static ScenarioPlan Plan(int paths, int block) => new(

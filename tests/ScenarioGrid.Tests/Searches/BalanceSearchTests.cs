@@ -7,7 +7,7 @@ using ScenarioGrid.Searches;
 
 namespace ScenarioGrid.Tests.Searches;
 
-/// <summary>The search against the whole grid, on formulas in place of a scenario.</summary>
+/// <summary>Tests of the adaptive search against exhaustive evaluation, with formulas instead of simulations.</summary>
 public class BalanceSearchTests
 {
     private static readonly Campaign Campaign = Written.Campaign("""
@@ -38,20 +38,22 @@ public class BalanceSearchTests
     private static readonly CellGrid Grid = new(Campaign.Sweep, Campaign.Seed);
 
     [Fact]
-    public async Task Search_finds_the_choice_and_the_frontier_of_the_whole_grid()
+    public async Task The_search_finds_the_recommendation_and_frontier_of_the_full_grid()
     {
-        var asked = (Rough: 0, Whole: 0);
+        var screened = 0;
+        var full = 0;
         var found = await new BalanceSearch(Campaign, (cells, isRough, _) =>
         {
             Assert.Equal(cells.Order().Distinct(), cells);
-            asked = isRough ? (asked.Rough + cells.Count, asked.Whole) : (asked.Rough, asked.Whole + cells.Count);
+            screened += isRough ? cells.Count : 0;
+            full += isRough ? 0 : cells.Count;
             return Task.FromResult<IReadOnlyList<CellResult>>([.. cells.Select(Result)]);
         }).Run();
 
         CellResult[] all = [.. Enumerable.Range(0, (int)Grid.Count).Select(c => Result(c))];
         Assert.Equal(Choice(all), Choice(found));
         Assert.InRange(Volume(found) / Volume(all), 0.95, 1);
-        Assert.InRange(asked.Rough / 8.0 + asked.Whole, 1, 0.1 * Grid.Count);
+        Assert.InRange(screened / 8.0 + full, 1, 0.1 * Grid.Count);
     }
 
     [Fact]
@@ -66,10 +68,13 @@ public class BalanceSearchTests
         Assert.Equal(Verdict.Fail, Frontier.Measured(campaign, Grid, current).Verdict);
     }
 
-    /// <summary>Losses ALE_i exp(-a_i z_i) fall with what is spent on each, and a million is there to spend.</summary>
+    /// <summary>
+    /// A budget of 1M USD is divided between three risks. Spending z_i reduces an annual loss expectancy to ALE_i
+    /// exp(-a_i z_i).
+    /// </summary>
     // security.md section 12, row CB-7, the split 703,857, 296,143 and 0; computed independently.
     [Fact]
-    public async Task Budget_is_split_where_the_last_dollar_saves_the_same()
+    public async Task The_best_budget_split_equalises_the_marginal_savings()
     {
         var campaign = Written.Campaign("""
             version: 1
@@ -97,11 +102,13 @@ public class BalanceSearchTests
             Frontier.Of(campaign, grid, found).Recommendation!.Cell.Settings.Select(s => Math.Round(s)));
     }
 
-    /// <summary>A window of W blocks and a stake S: fraud gets through with odds (1 - p)^W, and a third of the stake
-    /// must cover 1.25 times what corruption brings.</summary>
+    /// <summary>
+    /// With a challenge window of W blocks, fraud succeeds with probability (1 - p)^W. One third of the stake S must
+    /// cover 1.25 times the profit from corruption.
+    /// </summary>
     // security.md section 14, row BA-1: W = 7871 and S = 2.25 billion; computed independently.
     [Fact]
-    public async Task Window_and_stake_are_where_another_block_costs_what_it_saves()
+    public async Task The_best_window_balances_marginal_cost_and_marginal_saving()
     {
         var (settings, _) = await Search("""
               bridge.confirmations: {from: 7000 blocks, to: 8999 blocks, steps: 2000}
@@ -114,9 +121,9 @@ public class BalanceSearchTests
         Assert.Equal((7871, 2.25e9), (settings[0], Math.Round(settings[1])));
     }
 
-    // Row BA-2: the shortest window in which fraud gets through once in a million years.
+    // Row BA-2: the shortest window for which fraud succeeds at most once in a million years.
     [Fact]
-    public async Task Cheapest_setting_within_a_limit_stands_at_its_edge()
+    public async Task The_cheapest_passing_configuration_lies_at_the_limit()
     {
         var (settings, cells) = await Search(
             "  bridge.confirmations: {from: 10001 blocks, to: 12000 blocks, steps: 2000}",
@@ -126,11 +133,13 @@ public class BalanceSearchTests
         Assert.InRange(cells, 1, 600);
     }
 
-    /// <summary>Fraud in a window, stolen keys and bought validators, against the delay and what all of it costs: of 27
-    /// designs all are on the frontier but those that keep few keys behind a long window.</summary>
+    /// <summary>
+    /// The losses from fraud, stolen keys and bribed validators are traded off against delay and total cost. Of 27
+    /// configurations, only those with a low signature threshold and a long window are dominated.
+    /// </summary>
     // Row BA-6, whose year has 365 days; computed independently.
     [Fact]
-    public async Task Window_keys_and_stake_are_chosen_together()
+    public async Task The_window_threshold_and_stake_are_optimised_jointly()
     {
         const string Sweep = """
               bridge.confirmations: [7200 blocks, 14400 blocks, 50400 blocks]
@@ -138,31 +147,37 @@ public class BalanceSearchTests
               bridge.tvl: [2000M USD, 5000M USD, 10000M USD]
             """;
         var (settings, _) = await Search(Sweep, "bridge.stolen.mean <= 2.1M USD, bridge.delay.p95 <= 100h",
-            s => Judged(s) is var (loss, hours, cost) ? [cost, loss, hours * 3600] : []);
+            s => Evaluate(s) is var (loss, hours, cost) ? [cost, loss, hours * 3600] : []);
         var all = from blocks in (double[])[7200, 14_400, 50_400]
                   from keys in (double[])[7, 13, 16]
                   from stake in (double[])[2e9, 5e9, 10e9]
-                  select Judged([blocks, keys, stake]) switch { var j => new[] { j.Loss, j.Hours, j.Cost } };
+                  select Evaluate([blocks, keys, stake]) switch { var j => new[] { j.Loss, j.Hours, j.Cost } };
 
         Assert.Equal([7200, 13, 5e9], settings);
-        Assert.Equal((2_019_440.42275, 24, 150_214_964.954), Judged(settings) switch
+        Assert.Equal((2_019_440.42275, 24, 150_214_964.954), Evaluate(settings) switch
         {
             var (loss, hours, cost) => (Math.Round(loss, 5), hours, Math.Round(cost, 3)),
         });
         Assert.Equal(21, Dominance.NonDominated([.. all], keepDuplicates: true).Count(on => on));
 
-        static (double Loss, double Hours, double Cost) Judged(double[] s) => (
-            0.05 * 1e9 * Math.Pow(0.999, s[0]) + 5e7 * (1 - Math.Exp(-1 / BirthDeath.MeanTime(19, (int)s[1], 0.1, 1)))
-                + 6e8 * 0.2 / (1 + Math.Pow(s[2] / 3 / 6e8, 4)),
-            s[0] / 300,
-            0.03 * s[2] + 0.05 * 1e9 * s[0] * 12 / 31_536_000
-                + 20_000 * 8760 * BinomialTail.AtMost(19, (int)s[1] - 1, 0.92));
+        static (double Loss, double Hours, double Cost) Evaluate(double[] s)
+        {
+            var fraudLoss = 0.05 * 1e9 * Math.Pow(0.999, s[0]);
+            var keyLoss = 5e7 * (1 - Math.Exp(-1 / BirthDeath.MeanTime(19, (int)s[1], 0.1, 1)));
+            var briberyLoss = 6e8 * 0.2 / (1 + Math.Pow(s[2] / 3 / 6e8, 4));
+            var cost = 0.03 * s[2] + 0.05 * 1e9 * s[0] * 12 / 31_536_000
+                + 20_000 * 8760 * BinomialTail.AtMost(19, (int)s[1] - 1, 0.92);
+            return (fraudLoss + keyLoss + briberyLoss, s[0] / 300, cost);
+        }
     }
 
-    /// <summary>Searches a campaign in which a formula stands for the scenario.</summary>
-    /// <returns>The cheapest settings that pass. The choice may be hardly dearer, and further from a limit.</returns>
+    /// <summary>Searches a campaign in which a formula replaces the simulation.</summary>
+    /// <returns>
+    /// The cheapest passing settings and the number of cells run. The recommendation may be a slightly more expensive
+    /// cell with more headroom.
+    /// </returns>
     private static async Task<(double[] Settings, int Cells)> Search(
-        string sweep, string limits, Func<double[], double[]> judged)
+        string sweep, string limits, Func<double[], double[]> formula)
     {
         var campaign = Written.Campaign($$"""
             version: 1
@@ -179,27 +194,29 @@ public class BalanceSearchTests
             sweep:
 
             """ + sweep);
-        var (grid, asked) = (new CellGrid(campaign.Sweep, campaign.Seed), 0);
+        var (grid, cellsRun) = (new CellGrid(campaign.Sweep, campaign.Seed), 0);
         var found = await new BalanceSearch(campaign, (cells, _, _) =>
         {
-            asked += cells.Count;
+            cellsRun += cells.Count;
             return Task.FromResult<IReadOnlyList<CellResult>>(
-                [.. cells.Select(c => Result(campaign, c, judged(grid.Settings(c))))]);
+                [.. cells.Select(c => Result(campaign, c, formula(grid.Settings(c))))]);
         }).Run();
         var passing = Frontier.Choice(campaign, grid, found).Cells.Where(c => c.Passes);
-        return (passing.MinBy(c => c.Objectives[0].Value)!.Settings, asked);
+        return (passing.MinBy(c => c.Objectives[0].Value)!.Settings, cellsRun);
     }
 
     private static long Choice(IEnumerable<CellResult> results) =>
         Frontier.Of(Campaign, Grid, results).Recommendation!.Cell.Index;
 
-    /// <summary>What the passing cells dominate, up to the limits.</summary>
+    /// <summary>Returns the hypervolume of the passing cells, with the limits as the reference point.</summary>
     private static double Volume(IEnumerable<CellResult> results) => Hypervolume.Of(
         [.. Frontier.Of(Campaign, Grid, results).Cells.Where(c => c.Passes)
             .Select(c => c.Objectives.Select(o => o.Value).ToArray())],
         [2e5, 10_800, 1.5e6], [Direction.Minimise, Direction.Minimise, Direction.Minimise]);
 
-    /// <summary>Own formulas: each setting helps one objective and costs another.</summary>
+    /// <summary>
+    /// Returns a synthetic result in which each parameter improves one objective and worsens another.
+    /// </summary>
     private static CellResult Result(long cell)
     {
         var (k, limit, rotation, blocks) = Grid.Settings(cell) switch { var s => (s[0], s[1] / 1e7, s[2], s[3]) };
@@ -212,11 +229,11 @@ public class BalanceSearchTests
         return Result(Campaign, cell, [.. values, values[0], values[1]]);
     }
 
-    /// <summary>A result in which what is judged has these values, known exactly.</summary>
-    private static CellResult Result(Campaign campaign, long cell, params double[] judged)
+    /// <summary>Returns a result in which the objectives and limits have these exact values.</summary>
+    private static CellResult Result(Campaign campaign, long cell, params double[] values)
     {
         var estimates = new Estimate[campaign.Measures.Count * campaign.Statistics.Count];
-        foreach (var ((measure, statistic), value) in campaign.Judged().Zip(judged))
+        foreach (var ((measure, statistic), value) in campaign.Judged().Zip(values))
         {
             estimates[measure * campaign.Statistics.Count + statistic] = new Estimate(value, value, value, 0, 128);
         }

@@ -11,7 +11,8 @@ public class BreakSearchTests
     [Theory]
     [InlineData(10_000, 12e6, 0.37)]
     [InlineData(50_000, 60e6, 0.25)]
-    public async Task Fall_that_breaks_a_loan_is_found(double collateral, double debt, double fall)
+    public async Task The_search_finds_the_price_fall_that_makes_a_loan_insolvent(
+        double collateral, double debt, double fall)
     {
         var search = Search([10], s => 2000 * (1 - s[0] / 10) * 200_000 * collateral / (200_000 + collateral) - debt);
 
@@ -26,7 +27,7 @@ public class BreakSearchTests
     [InlineData(1, 1, 1)]
     [InlineData(3, 1, 0)]
     [InlineData(1, 0.2, 0.1)]
-    public async Task Shocks_together_break_at_the_nearest_point(double a, double b, double c)
+    public async Task The_combined_search_finds_the_nearest_point_of_a_linear_boundary(double a, double b, double c)
     {
         var search = Search([16, 16, 16], s => 3 - a * s[0] - b * s[1] - c * s[2]);
 
@@ -37,9 +38,9 @@ public class BreakSearchTests
         Assert.Equal(3 / Math.Sqrt(a * a + b * b + c * c), together!.World.Distance, 0.03 * 3);
     }
 
-    /// <summary>The first world that breaks counts, although a harder one holds again.</summary>
+    /// <summary>The first failing case is reported, although a more severe case passes again.</summary>
     [Fact]
-    public async Task Gap_between_worlds_that_hold_is_seen()
+    public async Task A_failure_between_two_passing_ranges_is_found()
     {
         var point = Assert.Single(await Search([4], s => s[0] is >= 1 and <= 2 ? -1 : 1).Alone())!;
 
@@ -47,7 +48,7 @@ public class BreakSearchTests
     }
 
     [Fact]
-    public async Task Nothing_breaks_what_always_holds()
+    public async Task A_configuration_that_always_passes_has_no_breaking_point()
     {
         var search = Search([2, 16], _ => 1);
 
@@ -55,10 +56,10 @@ public class BreakSearchTests
         Assert.Null(await search.Together([null, null]));
     }
 
-    private static BreakSearch Search(double[] most, Func<double[], double> equity) => new(most, (worlds, _) =>
+    private static BreakSearch Search(double[] maxima, Func<double[], double> equity) => new(maxima, (cases, _) =>
     {
-        Assert.All(worlds, w => Assert.All(w.Zip(most), s => Assert.InRange(s.First, 0, s.Second + 1e-9)));
-        return Task.FromResult<IReadOnlyList<TriedWorld>>([.. worlds.Select(w => new TriedWorld(w,
+        Assert.All(cases, w => Assert.All(w.Zip(maxima), s => Assert.InRange(s.First, 0, s.Second + 1e-9)));
+        return Task.FromResult<IReadOnlyList<TriedWorld>>([.. cases.Select(w => new TriedWorld(w,
             new CellResult(0, [], null), [ThresholdVerdict.Of("equity >= 0",
                 new Estimate(equity(w), equity(w), equity(w), 0, 1), Comparison.GreaterOrEqual, 0)]))]);
     });

@@ -22,7 +22,7 @@ public class HardshipTests
         """;
 
     [Fact]
-    public void Each_side_of_an_uncertainty_is_a_hardship_as_hard_as_its_farthest_level()
+    public void Each_side_of_an_uncertainty_gives_a_direction_scaled_to_its_most_extreme_level()
     {
         var found = Hardship.Of(Written.Campaign(Text + """
 
@@ -34,12 +34,12 @@ public class HardshipTests
         Assert.Equal([-0.1, 0.5, 0.3], found.Select(h => Math.Round(h.Steps.Single(s => s != 0), 12)));
         Assert.Equal([0, 0, 1], found.Select(h => h.Axis));
 
-        // A price cannot fall by more than all of it.
+        // A price cannot fall by more than 100 %.
         Assert.Equal(7.5, found[0].Most, 0.01);
     }
 
     [Fact]
-    public void Where_a_campaign_names_nothing_its_worse_worlds_get_worse()
+    public void Without_uncertainties_the_default_stress_cases_define_the_directions()
     {
         var found = Hardship.Of(Written.Campaign(Text));
 
