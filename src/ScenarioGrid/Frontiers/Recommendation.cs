@@ -73,7 +73,7 @@ public sealed record Recommendation(
     /// Formats a parameter value with its unit, given the parameter's index. Null gives plain numbers.
     /// </param>
     /// <param name="outcome">Formats an objective value in the same way.</param>
-    /// <param name="today">The settings of the current configuration, or null if there is none.</param>
+    /// <param name="current">The settings of the current configuration, or null if there is none.</param>
     /// <param name="hasOrder">For each parameter, true if its levels are ordered. Null means that all are.</param>
     /// <exception cref="ArgumentException">There is no cell.</exception>
     public static Recommendation Of(
@@ -82,7 +82,7 @@ public sealed record Recommendation(
         IReadOnlyList<Objective> objectives,
         Func<int, double, string>? setting = null,
         Func<int, double, string>? outcome = null,
-        double[]? today = null,
+        double[]? current = null,
         bool[]? hasOrder = null)
     {
         if (cells.Count == 0)
@@ -105,7 +105,7 @@ public sealed record Recommendation(
         var near = new Neighbourhood(ordered, parameters.Count);
         int[] steps = [.. Enumerable.Range(0, parameters.Count).Where(p => hasOrder is null || hasOrder[p])];
         var (chosen, reason) = safest.Length > 0
-            ? Refinement.Of(ranked[0], safest, objectives, today, c => near.PassingAround(c, steps))
+            ? Refinement.Of(ranked[0], safest, objectives, current, c => near.PassingAround(c, steps))
             : (ranked[0], null);
         var words = new Wording(parameters, objectives, setting, outcome);
         long[] candidates = [.. ranked.Append(chosen).Select(c => c.Index).Distinct().Order()];

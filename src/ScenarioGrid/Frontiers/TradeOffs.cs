@@ -55,7 +55,7 @@ public sealed record TradeOffs(
     /// smallest loss in the same column.
     /// </summary>
     /// <param name="losses">The losses, with one row per option and one column per case.</param>
-    public static (double Regret, int World)[] Regrets(double[][] losses)
+    public static (double Regret, int Case)[] Regrets(double[][] losses)
     {
         ArgumentNullException.ThrowIfNull(losses);
         return [.. losses.Select(

@@ -36,11 +36,12 @@ public sealed record CellResult(long Cell, Estimate[] Estimates, string? Error)
 
     /// <summary>Returns the serialised size in bytes of a result without an error.</summary>
     /// <param name="estimates">The number of estimates in the base case.</param>
-    /// <param name="worlds">The number of stress cases.</param>
-    /// <param name="judged">The number of estimates per stress case.</param>
-    /// <param name="noise">The number of estimates that have batch residuals.</param>
-    public static int BytesOf(int estimates, int worlds = 0, int judged = 0, int noise = 0) =>
-        1 + 8 + 4 + 4 + noise * SharedNoise.Groups * 4 + BytesOfList(estimates) + worlds * BytesOfList(judged);
+    /// <param name="stressCases">The number of stress cases.</param>
+    /// <param name="estimatesPerCase">The number of estimates per stress case.</param>
+    /// <param name="residuals">The number of estimates that have batch residuals.</param>
+    public static int BytesOf(int estimates, int stressCases = 0, int estimatesPerCase = 0, int residuals = 0) =>
+        1 + 8 + 4 + 4 + residuals * SharedNoise.Groups * 4 + BytesOfList(estimates)
+        + stressCases * BytesOfList(estimatesPerCase);
 
     /// <summary>
     /// Serialises the result in little-endian order: version, cell, error, batch residuals, base case estimates and
@@ -49,7 +50,7 @@ public sealed record CellResult(long Cell, Estimate[] Estimates, string? Error)
     public byte[] ToBytes()
     {
         var error = Encoding.UTF8.GetBytes(Error ?? "");
-        var bytes = new byte[BytesOf(Estimates.Length, noise: Noise.Count) + error.Length
+        var bytes = new byte[BytesOf(Estimates.Length, residuals: Noise.Count) + error.Length
             + Worlds.Sum(w => BytesOfList(w.Length))];
         var rest = bytes.AsSpan();
         rest[0] = FormatVersion;
@@ -103,7 +104,7 @@ public sealed record CellResult(long Cell, Estimate[] Estimates, string? Error)
             rest = rest[errorLength..];
         }
 
-        var noise = ReadNoise(cell, ref rest);
+        var residuals = ReadNoise(cell, ref rest);
         var estimates = ReadList(cell, ref rest);
         var stressCases = new List<Estimate[]>();
         while (rest.Length > 0)
@@ -111,7 +112,7 @@ public sealed record CellResult(long Cell, Estimate[] Estimates, string? Error)
             stressCases.Add(ReadList(cell, ref rest));
         }
 
-        return new CellResult(cell, estimates, error) { Noise = noise, Worlds = stressCases };
+        return new CellResult(cell, estimates, error) { Noise = residuals, Worlds = stressCases };
     }
 
     /// <summary>Computes the hash of a campaign's results: SHA-256 over their canonical bytes, in cell order.</summary>
@@ -152,17 +153,17 @@ public sealed record CellResult(long Cell, Estimate[] Estimates, string? Error)
         }
 
         from = from[4..];
-        var noise = new float[count][];
+        var residuals = new float[count][];
         for (var i = 0; i < count; i++)
         {
-            noise[i] = new float[SharedNoise.Groups];
+            residuals[i] = new float[SharedNoise.Groups];
             for (var g = 0; g < SharedNoise.Groups; g++, from = from[4..])
             {
-                noise[i][g] = BinaryPrimitives.ReadSingleLittleEndian(from);
+                residuals[i][g] = BinaryPrimitives.ReadSingleLittleEndian(from);
             }
         }
 
-        return noise;
+        return residuals;
     }
 
     private static Estimate[] ReadList(long cell, ref ReadOnlySpan<byte> from)

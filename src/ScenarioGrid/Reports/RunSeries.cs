@@ -39,7 +39,7 @@ public static class RunSeries
         var service = ServiceCurve.MeasureOf(watched.Campaign);
         var (charted, measures) = (Charted(plan.Campaign, frontier), MeasuresOf(plan.Campaign));
         int[] recorded = service < 0 ? measures : [.. measures, service];
-        var cut = new ScenarioPlan(plan.Campaign, plan.BlockPaths, isCut: true);
+        var cut = new ScenarioPlan(plan.Campaign, plan.BlockPaths, withoutFeedback: true);
         var changes = CellLedger.Changes(plan.Campaign, frontier);
         var runs = charted.Union(looped).Union(changes.SelectMany(c => new[] { c.From, c.To }))
             .Select(c => (Cell: c, IsCut: false))

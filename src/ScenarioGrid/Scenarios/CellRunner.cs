@@ -37,11 +37,11 @@ public sealed class CellRunner
     /// <param name="plan">The campaign's plan.</param>
     /// <param name="instances">The instances of the campaign, in tick order.</param>
     /// <param name="cells">The numbers of the cells to run.</param>
-    /// <param name="kept">The cache of per-path values, or null for no caching.</param>
-    public CellRunner(ScenarioPlan plan, Instance[] instances, IEnumerable<long> cells, IPathValues? kept = null)
+    /// <param name="pathCache">The cache of per-path values, or null for no caching.</param>
+    public CellRunner(ScenarioPlan plan, Instance[] instances, IEnumerable<long> cells, IPathValues? pathCache = null)
     {
         // The cache does not store weights, so it cannot be used with importance splitting.
-        (_plan, _pathCache) = (plan, plan.Campaign.Rare is null ? kept : null);
+        (_plan, _pathCache) = (plan, plan.Campaign.Rare is null ? pathCache : null);
         _instances = instances;
         _cells = new Queue<long>(cells);
         _values = [.. Enumerable.Range(0, plan.Campaign.Measures.Count + (plan.Campaign.Rare is null ? 0 : 1))

@@ -39,13 +39,13 @@ public sealed class CellWorlds
     /// The buffer that the caller fills when it runs a case. It has one array per measure, with room for the campaign's
     /// maximum number of paths.
     /// </param>
-    /// <param name="kept">
+    /// <param name="pathCache">
     /// The cache that supplies per-path values from an earlier run and receives the new ones.
     /// </param>
-    public CellWorlds(ScenarioPlan plan, long cell, double[][] values, IPathValues? kept = null)
+    public CellWorlds(ScenarioPlan plan, long cell, double[][] values, IPathValues? pathCache = null)
     {
         (_plan, _cell, _cellSettings) = (plan, cell, plan.Cells.Settings(cell));
-        (_values, _pathCache, _cachedCases) = (values, kept, kept?.Read(cell) ?? []);
+        (_values, _pathCache, _cachedCases) = (values, pathCache, pathCache?.Read(cell) ?? []);
         _statistics = CellStatistics.Named(plan.Campaign.Statistics);
         _criteria = plan.Campaign.Judged();
         _residualSums = [.. Enumerable.Range(0, Worlds.IsAsked ? plan.Campaign.Objectives.Count : 0)
@@ -78,7 +78,7 @@ public sealed class CellWorlds
     /// <returns>True if another case, or more paths of this case, must be run.</returns>
     public bool Take()
     {
-        var (estimates, noise) = Judge();
+        var (estimates, residuals) = Judge();
         if (NeedsMore(estimates))
         {
             (_pathsDone, Paths) = (Math.Max(_pathsDone, Paths), (int)Math.Min(2L * Paths, _plan.Campaign.Paths));
@@ -86,10 +86,10 @@ public sealed class CellWorlds
         }
 
         Keep();
-        Count(noise);
+        Count(residuals);
         if (_baseResult is null)
         {
-            _baseResiduals = noise;
+            _baseResiduals = residuals;
             _baseResult = CellStatistics.Of(
                 _cell, _plan.Campaign.Measures.Select((_, m) => _plan.SampleOf(m, _values, Paths)), _statistics);
 
@@ -103,14 +103,14 @@ public sealed class CellWorlds
     }
 
     /// <summary>Adds the batch residuals of one case to the running sum for the mean over all cases.</summary>
-    private void Count(float[][] noise)
+    private void Count(float[][] residuals)
     {
         for (var j = 0; j < _residualSums.Length; j++)
         {
-            _residualSums[j] = [.. _residualSums[j].Zip(noise[j], (sum, n) => sum + n)];
+            _residualSums[j] = [.. _residualSums[j].Zip(residuals[j], (sum, n) => sum + n)];
         }
 
-        _residualsByCase.Add(noise);
+        _residualsByCase.Add(residuals);
     }
 
     /// <summary>
@@ -169,7 +169,7 @@ public sealed class CellWorlds
     /// </summary>
     private (Estimate[] Estimates, float[][] Noise) Judge()
     {
-        var (estimates, noise) = (new Estimate[_criteria.Count], new float[_criteria.Count][]);
+        var (estimates, residuals) = (new Estimate[_criteria.Count], new float[_criteria.Count][]);
         foreach (var ofMeasure in _criteria.Index().GroupBy(j => j.Item.Measure))
         {
             var paths = _values[ofMeasure.Key].AsSpan(0, Paths);
@@ -177,11 +177,11 @@ public sealed class CellWorlds
             foreach (var (j, (_, number)) in ofMeasure)
             {
                 estimates[j] = _statistics[number].Of(sample);
-                noise[j] = SharedNoise.Of(_statistics[number], sample, paths, estimates[j].StandardError);
+                residuals[j] = SharedNoise.Of(_statistics[number], sample, paths, estimates[j].StandardError);
             }
         }
 
-        return (estimates, noise);
+        return (estimates, residuals);
     }
 
     /// <summary>

@@ -18,12 +18,12 @@ public sealed class Couplings
     /// <summary>Creates the wiring variants of a campaign.</summary>
     /// <param name="instances">The instances, in tick order.</param>
     /// <param name="axes">The axes, in the order of the values in a settings array.</param>
-    /// <param name="isCut">
+    /// <param name="withoutFeedback">
     /// True to disable liquidation feedback loops by removing the price impact of forced sales.
     /// </param>
-    public Couplings(IReadOnlyList<InstanceSpec> instances, IReadOnlyList<Axis> axes, bool isCut)
+    public Couplings(IReadOnlyList<InstanceSpec> instances, IReadOnlyList<Axis> axes, bool withoutFeedback)
     {
-        (_instances, _withoutFeedback, Written) = (instances, isCut, new Wiring(instances, isCut));
+        (_instances, _withoutFeedback, Written) = (instances, withoutFeedback, new Wiring(instances, withoutFeedback));
         _substitutionAxes = [.. axes.Index().Where(a => a.Item.Target == AxisTarget.StandIn)];
         _slotAxes = [.. axes.Index().Where(a => a.Item.Target == AxisTarget.Slot)];
     }

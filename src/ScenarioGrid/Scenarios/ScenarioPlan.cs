@@ -27,13 +27,13 @@ public sealed class ScenarioPlan
 
     /// <param name="campaign">The campaign.</param>
     /// <param name="blockPaths">The number of paths stepped together.</param>
-    /// <param name="isCut">True to fill forced sales without price impact.</param>
-    public ScenarioPlan(Campaign campaign, int blockPaths = DefaultBlockPaths, bool isCut = false)
+    /// <param name="withoutFeedback">True to fill forced sales without price impact.</param>
+    public ScenarioPlan(Campaign campaign, int blockPaths = DefaultBlockPaths, bool withoutFeedback = false)
     {
         ArgumentOutOfRangeException.ThrowIfLessThan(blockPaths, Vec.Widest);
         ArgumentOutOfRangeException.ThrowIfNotEqual(blockPaths % Vec.Widest, 0);
         Campaign = campaign;
-        (BlockPaths, _withoutFeedback) = (campaign.Rare is null ? blockPaths : RareSpec.Group, isCut);
+        (BlockPaths, _withoutFeedback) = (campaign.Rare is null ? blockPaths : RareSpec.Group, withoutFeedback);
         Cells = new CellGrid(campaign.Sweep, campaign.Seed);
         Keys = campaign.Instances.Select(i => PhiloxKey.Of(campaign.Seed, i.Name)).ToArray();
         SharedKey = PhiloxKey.Of(campaign.Seed, "");
@@ -44,7 +44,7 @@ public sealed class ScenarioPlan
         _times = StressTimes.Of(campaign);
         Axes = [.. Cells.Axes, .. campaign.Worlds.Axes];
         _sweepsSchedule = Axes.Any(a => a.Target == AxisTarget.Calendar);
-        Couplings = new Couplings(campaign.Instances, Axes, isCut);
+        Couplings = new Couplings(campaign.Instances, Axes, withoutFeedback);
         _cholesky = Root(campaign.Correlations, []);
     }
 

@@ -7,11 +7,12 @@ namespace ScenarioGrid.Searches;
 
 /// <summary>Runs cells of a campaign.</summary>
 /// <param name="cells">The cell numbers, in ascending order.</param>
-/// <param name="isRough">
+/// <param name="isScreening">
 /// True for a screening run with few paths, which guides the search but does not affect verdicts.
 /// </param>
 /// <param name="description">A description of this step of the search, for progress output.</param>
-public delegate Task<IReadOnlyList<CellResult>> CellRun(IReadOnlyList<long> cells, bool isRough, string description);
+public delegate Task<IReadOnlyList<CellResult>> CellRun(
+    IReadOnlyList<long> cells, bool isScreening, string description);
 
 /// <summary>
 /// An adaptive search that finds the recommended configuration and the Pareto frontier of a grid by running only a
@@ -76,7 +77,8 @@ public sealed class BalanceSearch(Campaign campaign, CellRun run)
     {
         if (_grid.Count <= SmallMost)
         {
-            await Take(Enumerable.Range(0, (int)_grid.Count).Select(c => (long)c), isRough: false, "the whole grid");
+            await Take(
+                Enumerable.Range(0, (int)_grid.Count).Select(c => (long)c), isScreening: false, "the whole grid");
             return _full.Values;
         }
 
@@ -88,22 +90,22 @@ public sealed class BalanceSearch(Campaign campaign, CellRun run)
         }
 
         var levels = CoarseLevels();
-        await Take(Coarse(levels).Concat(named), isRough: true, "a coarse design");
+        await Take(Coarse(levels).Concat(named), isScreening: true, "a coarse design");
         int[] strides =
             [.. _grid.Axes.Select((axis, a) => (axis.Levels + levels[a] - 2) / Math.Max(1, levels[a] - 1))];
         do
         {
             strides = [.. strides.Select(s => Math.Max(1, (s + 1) / 2))];
-            while (await Take(Promising(_screened).SelectMany(c => Around(c, strides)), isRough: true,
-                "round what looks promising"))
+            while (await Take(Promising(_screened).SelectMany(c => Around(c, strides)), isScreening: true,
+                "neighbours of promising cells"))
             {
             }
         }
         while (strides.Any(s => s > 1));
 
         await Take(
-            Promising(_screened).Concat(Ends()).Concat(named), isRough: false, "the frontier, and near the choice");
-        while (await Take(Neighbours(), isRough: false, "round the choice"))
+            Promising(_screened).Concat(Ends()).Concat(named), isScreening: false, "the frontier and the best cells");
+        while (await Take(Neighbours(), isScreening: false, "neighbours of the recommendation"))
         {
         }
 
@@ -112,11 +114,11 @@ public sealed class BalanceSearch(Campaign campaign, CellRun run)
 
     /// <summary>Runs those of the cells that have no result yet.</summary>
     /// <returns>True if any cell was run.</returns>
-    private async Task<bool> Take(IEnumerable<long> cells, bool isRough, string description)
+    private async Task<bool> Take(IEnumerable<long> cells, bool isScreening, string description)
     {
-        var known = isRough ? _screened : _full;
+        var known = isScreening ? _screened : _full;
         long[] missing = [.. cells.Distinct().Where(c => !known.ContainsKey(c)).Order()];
-        foreach (var result in missing.Length == 0 ? [] : await run(missing, isRough, description))
+        foreach (var result in missing.Length == 0 ? [] : await run(missing, isScreening, description))
         {
             known[result.Cell] = result;
         }

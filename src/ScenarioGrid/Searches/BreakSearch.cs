@@ -61,21 +61,22 @@ public sealed class BreakSearch(IReadOnlyList<double> maxSeverities, WorldRun ru
 
     /// <summary>Evaluates the configuration in the base case.</summary>
     public async Task<TriedWorld> Expected() =>
-        (await run([new double[maxSeverities.Count]], "the scenario as written"))[0];
+        (await run([new double[maxSeverities.Count]], "the base case"))[0];
 
     /// <summary>
     /// Finds the breaking point of each single stress direction. An entry is null if no limit is violated.
     /// </summary>
     public Task<BreakingPoint?[]> Alone() => Along(
-        [.. maxSeverities.Select((_, d) => maxSeverities.Select((_, i) => i == d ? 1.0 : 0).ToArray())], "each alone");
+        [.. maxSeverities.Select((_, d) => maxSeverities.Select((_, i) => i == d ? 1.0 : 0).ToArray())],
+        "single stresses");
 
     /// <summary>Finds the mildest combined stress that violates a limit, or null if there is none.</summary>
-    /// <param name="alone">The result of <see cref="Alone"/>.</param>
-    public async Task<BreakingPoint?> Together(IReadOnlyList<BreakingPoint?> alone)
+    /// <param name="single">The result of <see cref="Alone"/>.</param>
+    public async Task<BreakingPoint?> Together(IReadOnlyList<BreakingPoint?> single)
     {
-        double[] line = [.. alone.Select(p => p is null ? 0 : 1 / p.World.Distance)];
+        double[] line = [.. single.Select(p => p is null ? 0 : 1 / p.World.Distance)];
         line = line.Any(s => s > 0) ? line : [.. maxSeverities.Select(_ => 1.0)];
-        var best = (await Along([Normal(line)], "all together"))[0];
+        var best = (await Along([Normal(line)], "combined stress"))[0];
         for (var turn = TurnFirst; best is not null && turn >= TurnLast; turn /= 2)
         {
             var current = Normal(best.World.Shares);
@@ -84,7 +85,7 @@ public sealed class BreakSearch(IReadOnlyList<double> maxSeverities, WorldRun ru
             double[][] rotated = [.. Enumerable.Range(0, current.Length)
                 .SelectMany(axis => new[] { Rotate(axis, turn), Rotate(axis, -turn) })
                 .Where(l => l.All(double.IsFinite))];
-            var nearer = (await Along(rotated, "other mixtures")).OfType<BreakingPoint>()
+            var nearer = (await Along(rotated, "other stress combinations")).OfType<BreakingPoint>()
                 .Where(p => p.World.Distance < best.World.Distance).MinBy(p => p.World.Distance);
             best = nearer ?? best;
         }

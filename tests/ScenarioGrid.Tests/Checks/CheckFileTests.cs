@@ -72,7 +72,7 @@ public class CheckFileTests
     [InlineData("invariants:", "symmetry: [on]\ngoals: {g: 'on[1] and on[2]'}\ninvariants:", "cannot be verified")]
     [InlineData("invariants:", "symmetry: [on]\ngoals: {g: 'on[x]'}\ninvariants:", "depends on the state")]
     [InlineData("invariants:", "  b(i in 1..N): on[i] -> x = i\nsymmetry: [on]\ninvariants:", "cannot be verified")]
-    public void An_invalid_model_is_reported_with_the_location_of_the_error(string original, string replacement, string problem)
+    public void A_model_error_is_reported_with_its_location(string original, string replacement, string problem)
     {
         var problems = new Problems();
 

@@ -43,7 +43,7 @@ public class CellLoopTests
     public void Sales_on_a_cut_wire_are_filled_at_the_price_of_the_market()
     {
         var campaign = Written.Campaign(Written.Case("loop-thin"));
-        var values = PathTrace.Values(new ScenarioPlan(campaign, isCut: true), Indebted);
+        var values = PathTrace.Values(new ScenarioPlan(campaign, withoutFeedback: true), Indebted);
         double Mean(string measure) => values[campaign.IndexOfMeasure(measure)].Average();
         Assert.True(Mean("vaults.liquidated") > 1e6);
         Assert.Equal(0, Mean("router.backlog"), 1e-6);
@@ -64,6 +64,6 @@ public class CellLoopTests
     {
         var campaign = Written.Campaign(Written.Case(name));
         return Assert.Single(CellLoop.Of(campaign, Indebted, PathTrace.Values(new ScenarioPlan(campaign), Indebted),
-            PathTrace.Values(new ScenarioPlan(campaign, isCut: true), Indebted)));
+            PathTrace.Values(new ScenarioPlan(campaign, withoutFeedback: true), Indebted)));
     }
 }

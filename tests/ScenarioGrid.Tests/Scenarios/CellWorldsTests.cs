@@ -17,7 +17,7 @@ public class CellWorldsTests
         // level. The combined worst case therefore equals the second stress case, whose result is reused.
         Assert.Equal(3, cell.Worlds.Count);
         Assert.Equal(cell.Worlds[1], cell.Worlds[2]);
-        Assert.Equal(2, campaign.GetCriteria().Count);
+        Assert.Equal(2, campaign.Judged().Count);
     }
 
     [Fact]
@@ -81,7 +81,7 @@ public class CellWorldsTests
         Assert.NotEqual(fresh, Run("20M USD", "1", "", paths: more, cache: paths).Cell.ToBytes());
     }
 
-    private static Estimate[] GetCriteria((Campaign Campaign, CellResult Cell) run) => [.. run.Campaign.GetCriteria()
+    private static Estimate[] GetCriteria((Campaign Campaign, CellResult Cell) run) => [.. run.Campaign.Judged()
         .Select(j => run.Cell.At(j.Measure, j.Statistic, run.Campaign.Statistics.Count))];
 
     private static (Campaign Campaign, CellResult Cell) Run(

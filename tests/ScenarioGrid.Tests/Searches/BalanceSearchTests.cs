@@ -42,11 +42,11 @@ public class BalanceSearchTests
     {
         var screened = 0;
         var full = 0;
-        var found = await new BalanceSearch(Campaign, (cells, isRough, _) =>
+        var found = await new BalanceSearch(Campaign, (cells, isScreening, _) =>
         {
             Assert.Equal(cells.Order().Distinct(), cells);
-            screened += isRough ? cells.Count : 0;
-            full += isRough ? 0 : cells.Count;
+            screened += isScreening ? cells.Count : 0;
+            full += isScreening ? 0 : cells.Count;
             return Task.FromResult<IReadOnlyList<CellResult>>([.. cells.Select(Result)]);
         }).Run();
 
