@@ -3,58 +3,67 @@ using ScenarioGrid.Models.Parts.Trading;
 
 namespace ScenarioGrid.Models.Venues;
 
-/// <summary>A pool whose providers chose ranges of prices: deep within them, nothing beyond.</summary>
+/// <summary>
+/// A concentrated-liquidity pool, which is deep within the providers' price ranges and has little or no liquidity
+/// outside them.
+/// </summary>
 /// <remarks>
-/// <para>Depth L over bins in the log-price k around an anchor, s = sqrt(price / anchor), scale M, g = 1 - fee(t).
-/// Users, providers, arbitrageurs, fee and breaker are those of <c>constant-product-venue</c>:</para>
+/// <para>
+/// Liquidity L is distributed over bins of the log price k around an anchor price. Let s = sqrt(price / anchor), M be
+/// the scale and g = 1 - fee(t). Noise traders, providers, arbitrageurs, the fee and the circuit breaker work as in
+/// <c>constant-product-venue</c>:
+/// </para>
 /// <code>
 /// L(k)      = M (a shape(k) + b)    shape 1 for |k| &lt; range (uniform), exp(-k^2/(2 range^2)) for |k| &lt; 3 range
-///             (bell); b for |k| &lt; 14; a and b such that M is the value at the anchor, tailShare of it in b
-/// base     = L/anchor (1/s - 1/s')      quote = L (s' - s)      over the bins, by sums over those beyond
+///             (bell); b applies for |k| &lt; 14; a and b make M the value at the anchor, with tailShare of it in b
+/// base     = L/anchor (1/s - 1/s')      quote = L (s' - s)      per bin, accumulated across bins
 /// loss rate = volatility^2/4 L s / value
-/// recentre  where |ln(market/anchor)| > recentreAt the providers move all to the market price: they pay recentreCost
-///           of what they must exchange, and the gas of recentreGas
+/// recentre  when |ln(market/anchor)| > recentreAt, providers move all liquidity to the market price; they pay
+///           recentreCost on the amount swapped, plus the cost of recentreGas
 /// </code>
-/// <para>Providers take their fees out at once. At an end of the liquidity the venue is exhausted: it takes what it can
-/// use of an order and leaves the rest (<c>soldBase</c> and <c>spentQuote</c> tell what was taken), its price stays at
-/// that end, and users stay away. Impermanent loss is against holding the first coins, at the market price, and holds
-/// the cost of moving ranges.</para>
-/// <para>Source: Uniswap v3-core @d8b1c635; moving ranges: own model.</para>
+/// <para>
+/// Fees are paid out to the providers immediately. At either end of the liquidity, the venue is exhausted. It fills as
+/// much of an order as it can (reported in <c>soldBase</c> and <c>spentQuote</c>), its price stays at that end, and
+/// noise traders stop trading. Impermanent loss is measured at the market price against holding the initial assets, and
+/// includes the cost of recentring.
+/// </para>
+/// <para>Source: Uniswap v3-core @d8b1c635. The recentring model is specific to ScenarioGrid.</para>
 /// </remarks>
 [Component("concentrated-liquidity-venue")]
 public sealed class ConcentratedLiquidityVenue : Venue
 {
-    /// <summary>Log-price at which the liquidity over all prices ends: a millionth and a million times the anchor.
+    /// <summary>
+    /// Log price at which the full-range liquidity ends, about a million times above and below the anchor.
     /// </summary>
     private const double TailEnd = 14;
 
-    /// <summary>Standard deviations at which the bell is cut.</summary>
+    /// <summary>Number of standard deviations at which the bell shape is truncated.</summary>
     private const double BellEnd = 3;
 
     private readonly Parameters _p;
     private readonly LiquidityGrid _grid;
-    private readonly double _baseAtAnchor, _quoteAtAnchor, _depthAtAnchor, _quoteStart, _far;
+    private readonly double _baseAtAnchor, _quoteAtAnchor, _depthAtAnchor, _initialQuote, _recentreRatio;
 
     public ConcentratedLiquidityVenue(Parameters p)
         : base(new Exchange(isLadder: true, p.ArbitrageLag))
     {
         LiquidityPool = new LiquidityPool(p, Exchange, PoolReport);
         _p = p;
-        _grid = Grid(p);
-        _far = LaneMath.Exp(p.RecentreAt);
+        _grid = CreateGrid(p);
+        _recentreRatio = LaneMath.Exp(p.RecentreAt);
         (_baseAtAnchor, _quoteAtAnchor) = (_grid.BaseAt(1)[0], _grid.QuoteAt(1)[0]);
         _depthAtAnchor = _grid.DepthAt(1)[0];
         var depth = _grid.QuoteAt(Math.Min(Math.Sqrt(1 + ConstantProduct.DepthMove), _grid.High))[0] - _quoteAtAnchor;
-        _quoteStart = p.Liquidity * depth / ConstantProduct.BuyDepth(1);
+        _initialQuote = p.Liquidity * depth / ConstantProduct.BuyDepth(1);
     }
 
-    /// <summary>How the main part of the liquidity lies around the anchor.</summary>
+    /// <summary>The distribution of the concentrated liquidity around the anchor price.</summary>
     public enum Form
     {
         /// <summary>The same depth at all prices of the range.</summary>
         Uniform,
 
-        /// <summary>Most at the anchor, less away from it, as a normal density.</summary>
+        /// <summary>A normal density that peaks at the anchor price.</summary>
         Bell,
     }
 
@@ -62,73 +71,82 @@ public sealed class ConcentratedLiquidityVenue : Venue
     {
         public Parameters() => Turnover = new(365);
 
-        /// <summary>How the main part of the liquidity lies around the anchor.</summary>
+        /// <summary>Distribution of the concentrated liquidity around the anchor price.</summary>
         public Form Shape { get; init; } = Form.Uniform;
 
-        /// <summary>Log-distance from the anchor to an end of the uniform range; standard deviation of the bell (own
-        /// choice).</summary>
+        /// <summary>
+        /// Half-width of the uniform range, or standard deviation of the bell shape, in log price (assumed, not
+        /// calibrated).
+        /// </summary>
         [Bounds(0.0005, 3)] public Quantity<Number> Range { get; init; } = new(0.2);
 
-        /// <summary>Share of the value that lies over all prices (own choice).</summary>
+        /// <summary>Share of the pool's value that is full-range liquidity (assumed, not calibrated).</summary>
         [Bounds(0, 1)] public Quantity<Fraction> TailShare { get; init; } = new(0.1);
 
-        /// <summary>Bins that the range is cut into.</summary>
+        /// <summary>Number of bins into which the range is divided.</summary>
         [Bounds(2, 128, Whole = true)] public Quantity<Count> Bins { get; init; } = new(32);
 
-        /// <summary>Log-distance of the market from the anchor at which providers move their ranges; with none they
-        /// never do.</summary>
+        /// <summary>
+        /// Log distance between the market price and the anchor at which providers recentre their ranges. Use none to
+        /// disable recentring.
+        /// </summary>
         [Bounds(0.0001, 10, AllowsNone = true)]
         public Quantity<Number> RecentreAt { get; init; } = new(Quantity.None);
 
-        /// <summary>Share lost of what providers exchange to move their ranges: fee and slippage (own
-        /// choice).</summary>
+        /// <summary>
+        /// Fee and slippage on the amount that providers swap to recentre their ranges (assumed, not calibrated).
+        /// </summary>
         [Bounds(0, 0.1)] public Quantity<Fraction> RecentreCost { get; init; } = new(0.001);
 
-        /// <summary>Gas that all providers together use to move their ranges, 50 positions of 400k (own choice).
+        /// <summary>
+        /// Total gas that providers use to recentre their ranges. The default assumes 50 positions of 400k gas each.
         /// </summary>
         [Bounds(0, 1e9)] public Quantity<Gas> RecentreGas { get; init; } = new(20_000_000);
     }
 
-    /// <summary>What trades with the curve.</summary>
+    /// <summary>Trading logic of the pool.</summary>
     public LiquidityPool LiquidityPool { get; }
 
-    /// <summary>What its providers earn, and what it leaves unfilled.</summary>
+    /// <summary>Measures of depth, the providers' return and unfilled orders.</summary>
     public PoolReport PoolReport { get; } = new();
 
-    /// <summary>1 while the price is at an end of the liquidity and one side is used up; mean over time.</summary>
+    /// <summary>Share of time in which the price is at an end of the liquidity and one reserve is exhausted.</summary>
     [Bounds(0, 1)] public Lane<Fraction> Exhausted { get; } = Lane.Output<Fraction>(0, Over.Mean);
 
-    /// <summary>Depth at the price over that at the anchor, 0 at an end of the liquidity; mean over time.</summary>
+    /// <summary>
+    /// Liquidity at the current price divided by liquidity at the anchor, averaged over time. It is 0 at an end of the
+    /// liquidity.
+    /// </summary>
     [Bounds(0, 1)] public Lane<Fraction> InRange { get; } = Lane.Output<Fraction>(1, Over.Mean);
 
-    /// <summary>What moving ranges cost the providers.</summary>
+    /// <summary>Cost to the providers of recentring their ranges.</summary>
     [Bounds(0)] public Lane<Usd> RecentreSpent { get; } = Lane.Output<Usd>(0, Over.Total);
 
-    /// <summary>Times that providers moved their ranges.</summary>
+    /// <summary>Number of times that providers recentred their ranges.</summary>
     [Bounds(0, 1)] public Lane<Count> Recentred { get; } = Lane.Output<Count>(0, Over.Total);
 
-    /// <summary>Base that providers bought, net of what they sold, to move their ranges.</summary>
+    /// <summary>Net base that providers bought to recentre their ranges.</summary>
     [Enters("base")] public Lane<Token> RecentredBase { get; } = Lane.State<Token>();
 
-    /// <summary>Quote that they were paid, net of what they paid.</summary>
+    /// <summary>Net quote that providers received when recentring their ranges.</summary>
     [Enters("usd")] public Lane<Usd> RecentredQuote { get; } = Lane.State<Usd>();
 
-    /// <summary>Root of the price over the anchor.</summary>
+    /// <summary>Square root of the ratio of the price to the anchor.</summary>
     public Lane<Number> Root { get; } = Lane.State<Number>(1);
 
-    /// <summary>Value that the same liquidity has at the anchor.</summary>
+    /// <summary>Value of the current liquidity if the price were at the anchor.</summary>
     public Lane<Usd> Scale { get; } = Lane.State<Usd>(1);
 
-    /// <summary>Price that the ranges lie around.</summary>
+    /// <summary>Price on which the ranges are centred.</summary>
     public Lane<UsdPerToken> Anchor { get; } = Lane.State<UsdPerToken>(1);
 
-    /// <summary>Market price of the last tick, to which arbitrageurs have brought the pool.</summary>
+    /// <summary>Market price in the previous tick, towards which arbitrageurs have moved the pool.</summary>
     public Lane<UsdPerToken> MarketBefore { get; } = Lane.State<UsdPerToken>(1);
 
-    /// <summary>Value at the start of the coins that the providers would hold without the pool.</summary>
+    /// <summary>Initial value of the buy-and-hold portfolio that is the benchmark for impermanent loss.</summary>
     public Lane<Usd> HoldScale { get; } = Lane.State<Usd>(1);
 
-    /// <summary>Market price at the start.</summary>
+    /// <summary>Initial market price.</summary>
     public Lane<UsdPerToken> PriceStart { get; } = Lane.State<UsdPerToken>(1);
 
     protected override void Start(in Tick tick, int i)
@@ -138,46 +156,48 @@ public sealed class ConcentratedLiquidityVenue : Venue
         Anchor[i] = PriceStart[i] = MarketBefore[i] = price;
         Exchange.ReserveBase[i] = _baseAtAnchor * _p.Liquidity / price;
         Exchange.ReserveQuote[i] = _quoteAtAnchor * _p.Liquidity;
-        LiquidityPool.Start(i, new Concentrated(this, i));
+        LiquidityPool.Start(i, new ConcentratedCurve(this, i));
     }
 
-    protected override void Begin(in Tick tick) => LiquidityPool.Begin(tick, _quoteStart);
+    protected override void Begin(in Tick tick) => LiquidityPool.Begin(tick, _initialQuote);
 
     protected override void Step(in Tick tick, int i)
     {
         if (!_p.RecentreAt.IsNone)
         {
-            MoveRanges(i);
+            Recentre(i);
             MarketBefore[i] = Exchange.MarketPrice[i];
         }
 
-        LiquidityPool.Step(tick, i, new Concentrated(this, i));
+        LiquidityPool.Step(tick, i, new ConcentratedCurve(this, i));
     }
 
-    /// <summary>Providers who were too far from the market at the end of the last tick, after the arbitrage, moved all
-    /// their liquidity to it.</summary>
-    private void MoveRanges(int i)
+    /// <summary>
+    /// Recentres all liquidity on the market price if the anchor was too far from it at the end of the previous tick,
+    /// after arbitrage.
+    /// </summary>
+    private void Recentre(int i)
     {
-        ref Vec coins = ref Exchange.ReserveBase[i], quote = ref Exchange.ReserveQuote[i];
-        Vec price = MarketBefore[i], value = coins * price + quote;
-        var exchanged = Vec.Abs(_baseAtAnchor * value - coins * price);
+        ref Vec baseAmount = ref Exchange.ReserveBase[i], quote = ref Exchange.ReserveQuote[i];
+        Vec price = MarketBefore[i], value = baseAmount * price + quote;
+        var exchanged = Vec.Abs(_baseAtAnchor * value - baseAmount * price);
         var cost = _p.RecentreCost * exchanged + LiquidityPool.GasBill.Of(i, _p.RecentreGas);
-        var acts = ((price > _far * Anchor[i]) | (price * _far < Anchor[i])) & (cost < 0.5 * value)
-            & Exchange.IsOpen(i) & LiquidityPool.Breaker.IsOpen(i);
-        var left = value - cost;
-        Vec baseNew = Vec.Select(acts, _baseAtAnchor * left / price, coins);
-        Vec quoteNew = Vec.Select(acts, _quoteAtAnchor * left, quote);
-        (RecentredBase[i], RecentredQuote[i]) = (baseNew - coins, quoteNew - quote);
-        (coins, quote) = (baseNew, quoteNew);
+        var isTooFar = (price > _recentreRatio * Anchor[i]) | (price * _recentreRatio < Anchor[i]);
+        var acts = isTooFar & (cost < 0.5 * value) & Exchange.IsOpen(i) & LiquidityPool.Breaker.IsOpen(i);
+        var remaining = value - cost;
+        Vec baseNew = Vec.Select(acts, _baseAtAnchor * remaining / price, baseAmount);
+        Vec quoteNew = Vec.Select(acts, _quoteAtAnchor * remaining, quote);
+        (RecentredBase[i], RecentredQuote[i]) = (baseNew - baseAmount, quoteNew - quote);
+        (baseAmount, quote) = (baseNew, quoteNew);
         Root[i] = Vec.Select(acts, 1, Root[i]);
-        Scale[i] = Vec.Select(acts, left, Scale[i]);
+        Scale[i] = Vec.Select(acts, remaining, Scale[i]);
         Anchor[i] = Vec.Select(acts, price, Anchor[i]);
         Recentred[i] = acts.AsOne();
         RecentreSpent[i] = Vec.Where(acts, cost);
     }
 
-    /// <summary>The bins, of value 1 at the anchor 1.</summary>
-    private static LiquidityGrid Grid(Parameters p)
+    /// <summary>Creates the liquidity bins, normalised to a value of 1 at an anchor price of 1.</summary>
+    private static LiquidityGrid CreateGrid(Parameters p)
     {
         var bins = (int)p.Bins;
         var end = p.Shape == Form.Bell ? BellEnd * p.Range : p.Range;
@@ -205,11 +225,11 @@ public sealed class ConcentratedLiquidityVenue : Venue
         return grid.BaseAt(1)[0] + grid.QuoteAt(1)[0];
     }
 
-    private struct Concentrated(ConcentratedLiquidityVenue own, int i) : IPoolCurve
+    private struct ConcentratedCurve(ConcentratedLiquidityVenue venue, int i) : IPoolCurve
     {
-        private readonly LiquidityGrid _grid = own._grid;
-        private readonly Vec _anchor = own.Anchor[i];
-        private Vec _root = own.Root[i], _scale = own.Scale[i], _hold = own.HoldScale[i], _rootAfter;
+        private readonly LiquidityGrid _grid = venue._grid;
+        private readonly Vec _anchor = venue.Anchor[i];
+        private Vec _root = venue.Root[i], _scale = venue.Scale[i], _hold = venue.HoldScale[i], _rootAfter;
 
         public static bool KeepsFees => false;
 
@@ -217,20 +237,20 @@ public sealed class ConcentratedLiquidityVenue : Venue
 
         public Vec Gamma { get; set; }
 
-        public Vec Base { get; private set; } = own.Exchange.ReserveBase[i];
+        public Vec Base { get; private set; } = venue.Exchange.ReserveBase[i];
 
-        public Vec Quote { get; private set; } = own.Exchange.ReserveQuote[i];
+        public Vec Quote { get; private set; } = venue.Exchange.ReserveQuote[i];
 
         public readonly Vec Spot => _root * _root * _anchor;
 
-        /// <summary>Base per unit of the grid's.</summary>
+        /// <summary>Amount of base per unit of the normalised grid.</summary>
         private readonly Vec Unit => _scale / _anchor;
 
         private readonly Mask IsInside => (_root > _grid.Low) & (_root < _grid.High);
 
         public readonly Vec Coins(Vec value) => value / Spot;
 
-        public readonly Vec Depth() => InRange() * _scale / own._p.Liquidity;
+        public readonly Vec Depth() => InRange() * _scale / venue._p.Liquidity;
 
         public readonly Vec LossRate(Vec sigma)
         {
@@ -256,11 +276,11 @@ public sealed class ConcentratedLiquidityVenue : Venue
         {
             var fee = (1 - Gamma) * sold * Spot;
             var swap = _grid.SellBase(_root, Gamma * sold / Unit);
-            var taken = Vec.Min(swap.Out * _scale, Quote);
+            var quoteOut = Vec.Min(swap.Out * _scale, Quote);
             _root = swap.Root;
             Base += Gamma * sold;
-            Quote -= taken;
-            return (taken, fee);
+            Quote -= quoteOut;
+            return (quoteOut, fee);
         }
 
         public (Vec Out, Vec Fee) Buy(Vec spent)
@@ -301,34 +321,34 @@ public sealed class ConcentratedLiquidityVenue : Venue
 
         public readonly void Publish(int i, Vec market)
         {
-            own.Root[i] = _root;
-            own.Scale[i] = _scale;
-            own.HoldScale[i] = _hold;
-            own.LiquidityPool.Tvl[i] = Base * Spot + Quote;
-            own.Exhausted[i] = (!IsInside).AsOne();
-            own.InRange[i] = InRange();
-            var held = _hold * (own._baseAtAnchor * market / own.PriceStart[i] + own._quoteAtAnchor);
-            own.LiquidityPool.ImpermanentLoss[i] = Vec.Clamp((Base * market + Quote) / held - 1, -1.0, 0);
+            venue.Root[i] = _root;
+            venue.Scale[i] = _scale;
+            venue.HoldScale[i] = _hold;
+            venue.LiquidityPool.Tvl[i] = Base * Spot + Quote;
+            venue.Exhausted[i] = (!IsInside).AsOne();
+            venue.InRange[i] = InRange();
+            var held = _hold * (venue._baseAtAnchor * market / venue.PriceStart[i] + venue._quoteAtAnchor);
+            venue.LiquidityPool.ImpermanentLoss[i] = Vec.Clamp((Base * market + Quote) / held - 1, -1.0, 0);
             PublishLadder(i);
         }
 
         private readonly void PublishLadder(int i)
         {
-            Vec coins = _grid.BaseAt(_root), quote = _grid.QuoteAt(_root);
-            for (var move = 0; move < LiquidityLadder.Points; move++)
+            Vec baseAmount = _grid.BaseAt(_root), quote = _grid.QuoteAt(_root);
+            for (var point = 0; point < LiquidityLadder.Points; point++)
             {
-                var down = Vec.Max(_root * Math.Sqrt(LiquidityLadder.SellPrices[move]), _grid.Low);
-                var up = Vec.Min(_root * Math.Sqrt(LiquidityLadder.BuyPrices[move]), _grid.High);
-                own.Exchange.SellDepths[move, i] = Vec.Max(_grid.BaseAt(down) - coins, 0) * Unit;
-                own.Exchange.BuyDepths[move, i] = Vec.Max(_grid.QuoteAt(up) - quote, 0) * _scale;
-                if (move == LiquidityLadder.Percent)
+                var down = Vec.Max(_root * Math.Sqrt(LiquidityLadder.SellPrices[point]), _grid.Low);
+                var up = Vec.Min(_root * Math.Sqrt(LiquidityLadder.BuyPrices[point]), _grid.High);
+                venue.Exchange.SellDepths[point, i] = Vec.Max(_grid.BaseAt(down) - baseAmount, 0) * Unit;
+                venue.Exchange.BuyDepths[point, i] = Vec.Max(_grid.QuoteAt(up) - quote, 0) * _scale;
+                if (point == LiquidityLadder.Percent)
                 {
-                    own.PoolReport.Depth100[i] = Vec.Max(quote - _grid.QuoteAt(down), 0) * _scale;
+                    venue.PoolReport.Depth100[i] = Vec.Max(quote - _grid.QuoteAt(down), 0) * _scale;
                 }
             }
         }
 
         private readonly Vec InRange() =>
-            Vec.Where(IsInside, Vec.Min(_grid.DepthAt(_root) / own._depthAtAnchor, 1));
+            Vec.Where(IsInside, Vec.Min(_grid.DepthAt(_root) / venue._depthAtAnchor, 1));
     }
 }

@@ -3,9 +3,9 @@ using ScenarioGrid.Models.Parts.Trading;
 
 namespace ScenarioGrid.Models.Venues;
 
-/// <summary>A constant-product pool with users, liquidity providers and arbitrageurs who pay for gas.</summary>
+/// <summary>A constant-product pool with noise traders, liquidity providers and arbitrageurs who pay for gas.</summary>
 /// <remarks>
-/// <para>The curve, reserves x (base) and y (quote), g = 1 - fee(t); the fee stays in the reserves:</para>
+/// <para>The reserves are x (base) and y (quote), and g = 1 - fee(t). Fees stay in the reserves:</para>
 /// <code>
 /// x y = k       spot = y/x       loss rate = volatility^2/8       value = 2 y
 /// </code>
@@ -14,58 +14,58 @@ namespace ScenarioGrid.Models.Venues;
 [Component("constant-product-venue")]
 public sealed class ConstantProductVenue : Venue
 {
-    private readonly double _quoteStart;
+    private readonly double _initialQuote;
 
     public ConstantProductVenue(Parameters p)
         : base(new Exchange(isLadder: false, p.ArbitrageLag))
     {
-        _quoteStart = 0.5 * p.Liquidity;
+        _initialQuote = 0.5 * p.Liquidity;
         LiquidityPool = new LiquidityPool(p, Exchange);
     }
 
     /// <inheritdoc cref="PoolParameters"/>
     public sealed record Parameters : PoolParameters;
 
-    /// <summary>What trades with the curve.</summary>
+    /// <summary>Trading logic of the pool.</summary>
     public LiquidityPool LiquidityPool { get; }
 
-    /// <summary>Quote that sellers can take before the spot is down by 100 bps, smallest of any tick.</summary>
+    /// <summary>Quote that sellers can receive before the spot price falls by 100 bps, minimum over time.</summary>
     [Reserve] public Lane<Usd> Depth { get; } = Lane.Output<Usd>(0, Over.Min);
 
-    /// <summary>Spot at the start.</summary>
+    /// <summary>Initial spot price.</summary>
     public Lane<UsdPerToken> SpotStart { get; } = Lane.State<UsdPerToken>(1);
 
     protected override void Start(in Tick tick, int i)
     {
         SpotStart[i] = Exchange.MarketPrice[i];
-        Exchange.ReserveBase[i] = _quoteStart / SpotStart[i];
-        Exchange.ReserveQuote[i] = _quoteStart;
-        LiquidityPool.Start(i, new Product(this, i));
+        Exchange.ReserveBase[i] = _initialQuote / SpotStart[i];
+        Exchange.ReserveQuote[i] = _initialQuote;
+        LiquidityPool.Start(i, new ConstantProductCurve(this, i));
     }
 
-    protected override void Begin(in Tick tick) => LiquidityPool.Begin(tick, _quoteStart);
+    protected override void Begin(in Tick tick) => LiquidityPool.Begin(tick, _initialQuote);
 
-    protected override void Step(in Tick tick, int i) => LiquidityPool.Step(tick, i, new Product(this, i));
+    protected override void Step(in Tick tick, int i) => LiquidityPool.Step(tick, i, new ConstantProductCurve(this, i));
 
-    private struct Product(ConstantProductVenue own, int i) : IPoolCurve
+    private struct ConstantProductCurve(ConstantProductVenue venue, int i) : IPoolCurve
     {
-        private Reserves _held = new(own.Exchange.ReserveBase[i], own.Exchange.ReserveQuote[i]);
+        private Reserves _reserves = new(venue.Exchange.ReserveBase[i], venue.Exchange.ReserveQuote[i]);
 
         public Vec Gamma { get; set; }
 
-        public readonly Vec Base => _held.Base;
+        public readonly Vec Base => _reserves.Base;
 
-        public readonly Vec Quote => _held.Quote;
+        public readonly Vec Quote => _reserves.Quote;
 
         public readonly Vec Spot => Quote / Base;
 
         public readonly Vec Coins(Vec value) => value * Base / Quote;
 
-        public readonly Vec Depth() => Quote / own._quoteStart;
+        public readonly Vec Depth() => Quote / venue._initialQuote;
 
         public readonly Vec LossRate(Vec sigma) => 0.125 * sigma * sigma;
 
-        public void Scale(Vec factor) => _held.Scale(factor);
+        public void Scale(Vec factor) => _reserves.Scale(factor);
 
         // An input of x c / (g (1 - c)) takes the share c of the other reserve.
         public readonly Vec SellLimit(double share) => share / (1 - share) / Gamma * Base;
@@ -75,41 +75,43 @@ public sealed class ConstantProductVenue : Venue
         public (Vec Out, Vec Fee) Sell(Vec sold)
         {
             var fee = (1 - Gamma) * sold * Spot;
-            var taken = ConstantProduct.Out(sold, Base, Quote, Gamma);
-            (_held.Base, _held.Quote) = (Base + sold, Left(Quote, taken, Base, sold));
-            return (taken, fee);
+            var amountOut = ConstantProduct.Out(sold, Base, Quote, Gamma);
+            (_reserves.Base, _reserves.Quote) = (Base + sold, RemainingReserve(Quote, amountOut, Base, sold));
+            return (amountOut, fee);
         }
 
         public (Vec Out, Vec Fee) Buy(Vec spent)
         {
             var bought = ConstantProduct.Out(spent, Quote, Base, Gamma);
-            (_held.Base, _held.Quote) = (Left(Base, bought, Quote, spent), Quote + spent);
+            (_reserves.Base, _reserves.Quote) = (RemainingReserve(Base, bought, Quote, spent), Quote + spent);
             return (bought, (1 - Gamma) * spent);
         }
 
-        public void Add(Vec baseFee, Vec quoteFee) => _held.Add(baseFee, quoteFee);
+        public void Add(Vec baseFee, Vec quoteFee) => _reserves.Add(baseFee, quoteFee);
 
         public readonly Mask IsOutside(Vec fair)
         {
-            Vec wanted = fair * Base, asked = Quote;
-            return (Gamma * wanted > asked) | (wanted < Gamma * asked);
+            Vec baseValue = fair * Base, quoteValue = Quote;
+            return (Gamma * baseValue > quoteValue) | (baseValue < Gamma * quoteValue);
         }
 
         public readonly Arbitrage ArbitrageTo(Vec fair) => ConstantProduct.ArbitrageTo(Base, Quote, Gamma, fair);
 
-        public Vec Apply(in Arbitrage trade, Mask acts, Vec fair) => _held.Apply(trade, Gamma, fair);
+        public Vec Apply(in Arbitrage trade, Mask acts, Vec fair) => _reserves.Apply(trade, Gamma, fair);
 
         public readonly void Publish(int i, Vec market)
         {
-            own.LiquidityPool.Tvl[i] = 2 * Quote;
-            own.Depth[i] = Quote * ConstantProduct.SellDepth(1);
-            own.LiquidityPool.ImpermanentLoss[i] = Vec.Min(
-                ConstantProduct.ImpermanentLoss(Quote / Base / own.SpotStart[i]), 0);
+            venue.LiquidityPool.Tvl[i] = 2 * Quote;
+            venue.Depth[i] = Quote * ConstantProduct.SellDepth(1);
+            venue.LiquidityPool.ImpermanentLoss[i] = Vec.Min(
+                ConstantProduct.ImpermanentLoss(Quote / Base / venue.SpotStart[i]), 0);
         }
 
-        /// <summary>What a trade leaves of a reserve: where rounding would take the last of it, half of what the curve
-        /// leaves.</summary>
-        private static Vec Left(Vec reserve, Vec taken, Vec other, Vec input) =>
-            Vec.Max(reserve - taken, 0.5 * reserve * (other / (other + input)));
+        /// <summary>
+        /// Returns the reserve that remains after a trade. It is floored at half of the amount implied by the curve, so
+        /// that rounding cannot empty it.
+        /// </summary>
+        private static Vec RemainingReserve(Vec reserve, Vec amountOut, Vec other, Vec input) =>
+            Vec.Max(reserve - amountOut, 0.5 * reserve * (other / (other + input)));
     }
 }

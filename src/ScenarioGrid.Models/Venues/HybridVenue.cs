@@ -3,27 +3,36 @@ using ScenarioGrid.Models.Parts.Trading;
 
 namespace ScenarioGrid.Models.Venues;
 
-/// <summary>An order book and an on-chain pool that fill one order together, each at the best marginal price.</summary>
+/// <summary>
+/// An order book combined with an on-chain pool. Each order is split between them so that every unit trades at the best
+/// marginal price.
+/// </summary>
 /// <remarks>
-/// <para>Per path and tick, the book as in the order-book venue, beside it a pool with reserves x and y, g = 1 - fee,
-/// on the curve (x + a)(y + b) = k:</para>
+/// <para>
+/// The book works as in <c>order-book-venue</c>. The pool has reserves x and y on the curve (x + a)(y + b) = k, and g =
+/// 1 - fee. Per path and tick:
+/// </para>
 /// <code>
-/// capital    ammCapital of the liquidity is in the pool, the rest behind the makers' quotes
-/// curve      concentration c &gt;= 1: a = (c - 1) x, b = (c - 1) y at the start, so depth near the start is c-fold and
-///            the pool is spent at prices (1 - 1/c)^2 and (1 - 1/c)^-2 times the start; 1 is constant product
-/// match      all orders across both, see HybridWalk; nothing is ever filled past a better price
-/// outage     sequencer down: the makers' quotes are gone, the pool goes on (while the chain is up)
-/// uncross    book against pool, to the protocol (the providers) or to searchers
-/// arbitrage  to the band [g p', p'/g] around the market price where it pays for its gas
-/// loss       ammLvr = what arbitrage and uncrossing took, at the market price, before fees
+/// capital    the share ammCapital of the liquidity is in the pool, and the rest backs the market makers' quotes
+/// curve      concentration c &gt;= 1: initially a = (c - 1) x, b = (c - 1) y, which multiplies the local depth by c;
+///            the pool is exhausted at (1 - 1/c)^2 and (1 - 1/c)^-2 times the initial price; c = 1 is constant product
+/// match      orders execute across the book and the pool (see HybridWalk) and never trade through a better price
+/// outage     while the sequencer is down, the book has no quotes, but the pool keeps trading if the chain is up
+/// uncross    the book trades against the pool; the profit goes to the protocol (for the providers) or to searchers
+/// arbitrage  moves the pool into the band [g p', p'/g] around the market price p' if the profit covers the gas cost
+/// loss       ammLvr = loss to arbitrage and uncrossing, at the market price, before fees
 /// flight     x, y, a, b *= (multiple(t)/multiple(t-1))^ammFlight
 /// </code>
-/// <para>A pool that quotes orders (ammQuoting: orders) trades at those alone, ammOrders a side from where it stood
-/// when it placed them, see <c>PostedOrders</c>. Until ammRefresh has passed, fills on one side do not
-/// move the orders on the other, and nothing stands beyond the last; arbitrageurs take those that the market has
-/// passed.</para>
-/// <para>Fees go to the providers and do not stay in the pool, so k only moves by their flight (and rises in a
-/// batch).</para>
+/// <para>
+/// With ammQuoting: orders, the pool trades only through posted orders (see <c>PostedOrders</c>). It posts ammOrders
+/// orders on each side, starting from its price at that time. Until ammRefresh has elapsed, fills on one side do not
+/// move the orders on the other side, and there is no liquidity beyond the last order. Arbitrageurs take the orders
+/// that the market price has moved through.
+/// </para>
+/// <para>
+/// Fees are paid to the providers and do not stay in the pool. So k changes only when providers add or remove
+/// liquidity, or when a batch auction leaves a surplus in the pool.
+/// </para>
 /// <para>Source: see <see cref="Parts.Trading.OrderBook"/>; loss versus rebalancing: Milionis et al. (2022).</para>
 /// </remarks>
 [Component("hybrid-venue")]
@@ -39,81 +48,89 @@ public sealed class HybridVenue : Venue
         OrderBook = new OrderBook(p, Exchange, 1 - p.AmmCapital, depth);
     }
 
-    /// <summary>Who gains from a trade between book and pool.</summary>
+    /// <summary>The recipient of the profit from trades between the book and the pool.</summary>
     public enum Gain
     {
         /// <summary>The protocol, which passes it on to the pool's providers.</summary>
         Protocol,
 
-        /// <summary>Searchers.</summary>
+        /// <summary>MEV searchers.</summary>
         Searchers,
     }
 
-    /// <summary>How the pool's liquidity meets orders.</summary>
+    /// <summary>The way in which the pool offers its liquidity.</summary>
     public enum Quoting
     {
-        /// <summary>Along its curve.</summary>
+        /// <summary>Continuously along its curve.</summary>
         Curve,
 
-        /// <summary>As single orders on the curve, which stand until the pool places them anew.</summary>
+        /// <summary>As discrete orders on the curve, which rest until the pool refreshes them.</summary>
         Orders,
     }
 
-    /// <summary>Parameters of book and pool.</summary>
+    /// <summary>Parameters of the order book and the pool.</summary>
     public sealed record Parameters : BookParameters
     {
-        /// <summary>Share of the liquidity that is in the pool; the rest is behind the makers' quotes, 20 %.</summary>
+        /// <summary>Share of the liquidity that is in the pool. The rest backs the market makers' quotes.</summary>
         [Bounds(0, 1)] public Quantity<Fraction> AmmCapital { get; init; } = new(0.2);
 
-        /// <summary>Fee of the pool on its input, 5 bps.</summary>
+        /// <summary>Fee that the pool charges on its input. The default is 5 bps.</summary>
         [Bounds(0, 0.1)] public Quantity<Fraction> AmmFee { get; init; } = new(0.0005);
 
-        /// <summary>Depth of the pool near the starting price over that of a constant-product pool with the same
-        /// capital.</summary>
+        /// <summary>
+        /// Depth of the pool near the initial price, as a multiple of the depth of a constant-product pool with the
+        /// same capital.
+        /// </summary>
         [Bounds(1, 1000)] public Quantity<Number> Concentration { get; init; } = new(1);
 
-        /// <summary>How the pool's liquidity meets orders.</summary>
+        /// <summary>Way in which the pool offers its liquidity: along its curve or as posted orders.</summary>
         public Quoting AmmQuoting { get; init; } = Quoting.Curve;
 
-        /// <summary>Orders on each side of a pool that quotes orders (own choice).</summary>
+        /// <summary>Number of orders that the pool posts on each side (assumed, not calibrated).</summary>
         [Bounds(1, 1000, Whole = true)] public Quantity<Count> AmmOrders { get; init; } = new(32);
 
-        /// <summary>Distance of their prices from one to the next, 10 bps (own choice).</summary>
+        /// <summary>
+        /// Relative price spacing of the pool's posted orders. The default is 10 bps (assumed, not calibrated).
+        /// </summary>
         [Bounds(0.00001, 0.1)] public Quantity<Fraction> AmmSpacing { get; init; } = new(0.001);
 
-        /// <summary>Time until the pool places its orders anew around where it stands; 0 is after every trade (own
-        /// choice).</summary>
+        /// <summary>
+        /// Time between refreshes of the pool's posted orders around its current price. Use 0 to refresh after every
+        /// trade (assumed, not calibrated).
+        /// </summary>
         [Bounds(0, 86_400)] public Quantity<Second> AmmRefresh { get; init; } = new(12);
 
-        /// <summary>Power of the dial with which the pool's providers leave too; 0 is a pool that stays (own
-        /// choice).</summary>
+        /// <summary>
+        /// Exponent with which the pool's liquidity follows the liquidity multiplier of shocks and regimes. At 0, the
+        /// pool's providers never withdraw (assumed, not calibrated).
+        /// </summary>
         [Bounds(0, 1)] public Quantity<Number> AmmFlight { get; init; } = new(0);
 
-        /// <summary>Gas of one arbitrage trade, 120k (two-leg swap).</summary>
+        /// <summary>Gas used by one arbitrage trade. The default is 120k, for a two-leg swap.</summary>
         [Bounds(0, 1e7)] public Quantity<Gas> ArbitrageGas { get; init; } = new(120_000);
 
-        /// <summary>Who gains from trades between book and pool.</summary>
+        /// <summary>Recipient of the profit from trades between the book and the pool.</summary>
         public Gain UncrossGain { get; init; } = Gain.Protocol;
 
         /// <inheritdoc/>
         public override IEnumerable<(string Parameter, string Message)> Check()
         {
-            foreach (var fault in base.Check())
+            foreach (var error in base.Check())
             {
-                yield return fault;
+                yield return error;
             }
 
             if (AmmQuoting == Quoting.Orders && Mode == BookMode.Shape)
             {
-                yield return ("ammQuoting", "ammQuoting is orders, which need levels beside them; set mode to levels");
+                yield return ("ammQuoting", "ammQuoting is orders, which requires price levels; set mode to levels");
             }
         }
     }
 
-    /// <summary>The book.</summary>
+    /// <summary>The order book.</summary>
     public OrderBook OrderBook { get; }
 
-    /// <summary>What arbitrageurs pay.</summary>
+    /// <summary>Gas cost of arbitrage trades.</summary>
     public GasBill GasBill { get; } = new();
 
     /// <summary>Base reserve of the pool.</summary>
@@ -122,7 +139,7 @@ public sealed class HybridVenue : Venue
     /// <summary>Quote reserve of the pool.</summary>
     [Bounds(0)] public Lane<Usd> PoolQuote { get; } = Lane.Output<Usd>();
 
-    /// <summary>Share of takers' matched volume so far that the pool filled.</summary>
+    /// <summary>Share of the takers' cumulative matched volume that the pool filled.</summary>
     [Called("share filled by the pool")]
     [Bounds(0, 1)] [OnlyWith(nameof(Filled))] [OnlyWith(nameof(Filled), Row = 1)]
     public Lane<Fraction> AmmShare { get; } = Lane.Output<Fraction>(0, Over.Final);
@@ -139,19 +156,19 @@ public sealed class HybridVenue : Venue
     [Called("profit of the pool")]
     public Lane<Usd> AmmProfit { get; } = Lane.Output<Usd>(0, Over.Total);
 
-    /// <summary>Gain from trades between book and pool, whoever has it.</summary>
+    /// <summary>Profit from trades between the book and the pool, regardless of its recipient.</summary>
     public Lane<Usd> UncrossProfit { get; } = Lane.Output<Usd>(0, Over.Total);
 
-    /// <summary>Volume that the pool, and that the book, filled so far.</summary>
+    /// <summary>Cumulative volume filled by the pool (row 0) and by the book (row 1).</summary>
     public Lane<Usd> Filled { get; } = Lane.State<Usd>(0, 2);
 
-    /// <summary>What concentration adds to the base reserve.</summary>
+    /// <summary>Virtual base reserve that concentration adds.</summary>
     public Lane<Token> BaseAdded { get; } = Lane.State<Token>();
 
-    /// <summary>What concentration adds to the quote reserve.</summary>
+    /// <summary>Virtual quote reserve that concentration adds.</summary>
     public Lane<Usd> QuoteAdded { get; } = Lane.State<Usd>();
 
-    /// <summary>Multiple of the dial that the pool stands at.</summary>
+    /// <summary>Liquidity multiplier that has been applied to the pool so far.</summary>
     public Lane<Number> Multiple { get; } = Lane.State<Number>(1);
 
     /// <summary>Base reserve of the curve at which the pool's orders were placed.</summary>
@@ -160,10 +177,10 @@ public sealed class HybridVenue : Venue
     /// <summary>Quote reserve of the curve at which the pool's orders were placed.</summary>
     public Lane<Usd> PlacedQuote { get; } = Lane.State<Usd>();
 
-    /// <summary>Base reserve that fills of the pool's bids alone would have come to.</summary>
+    /// <summary>Base reserve implied by the fills of the pool's bids alone.</summary>
     public Lane<Token> BidReserve { get; } = Lane.State<Token>();
 
-    /// <summary>Quote reserve that fills of the pool's asks alone would have come to.</summary>
+    /// <summary>Quote reserve implied by the fills of the pool's asks alone.</summary>
     public Lane<Usd> AskReserve { get; } = Lane.State<Usd>();
 
     protected override void Start(in Tick tick, int i)
@@ -194,7 +211,7 @@ public sealed class HybridVenue : Venue
             OrderBook.Uncross(i);
             OrderBook.Trade(tick, i);
             OrderBook.Uncross(i);
-            Leave(i);
+            ScaleLiquidity(i);
             Arbitrage(i);
         }
 
@@ -202,7 +219,7 @@ public sealed class HybridVenue : Venue
         ClosePool(i);
     }
 
-    /// <summary>Reads the pool, which places its orders anew where they are due.</summary>
+    /// <summary>Loads the pool's state and refreshes its posted orders if they are due.</summary>
     private void OpenPool(in Tick tick, int i)
     {
         ref var pool = ref OrderBook.Pool;
@@ -225,35 +242,37 @@ public sealed class HybridVenue : Venue
         pool.Place(isDue ? OrderBook.IsUp | isFirst : isFirst);
     }
 
-    /// <summary>Providers leave or come with the dial.</summary>
-    private void Leave(int i)
+    /// <summary>Scales the pool's reserves when the liquidity multiplier changes.</summary>
+    private void ScaleLiquidity(int i)
     {
         if (_p.AmmFlight == 0)
         {
             return;
         }
 
-        var wanted = Vec.Select(OrderBook.IsUp, Exchange.LiquidityWanted(i), Multiple[i]);
-        var isSame = Vec.Equal(wanted, Multiple[i]);
+        var targetMultiple = Vec.Select(OrderBook.IsUp, Exchange.LiquidityWanted(i), Multiple[i]);
+        var isSame = Vec.Equal(targetMultiple, Multiple[i]);
         if (isSame.All)
         {
             return;
         }
 
         ref var pool = ref OrderBook.Pool;
-        var factor = Vec.Select(isSame, 1, LaneMath.Pow(wanted / Multiple[i], _p.AmmFlight));
+        var factor = Vec.Select(isSame, 1, LaneMath.Pow(targetMultiple / Multiple[i], _p.AmmFlight));
         OrderBook.Flows.AddBase(pool.Base * factor - pool.Base);
         OrderBook.Flows.AddQuote(pool.Quote * factor - pool.Quote);
         pool.Base *= factor;
         pool.Quote *= factor;
         pool.BaseAdded *= factor;
         pool.QuoteAdded *= factor;
-        (BaseAdded[i], QuoteAdded[i], Multiple[i]) = (pool.BaseAdded, pool.QuoteAdded, wanted);
+        (BaseAdded[i], QuoteAdded[i], Multiple[i]) = (pool.BaseAdded, pool.QuoteAdded, targetMultiple);
         pool.Place(!isSame);
     }
 
-    /// <summary>Arbitrageurs bring the pool to the market price, or take those of its orders that the market has
-    /// passed, where it pays for their gas.</summary>
+    /// <summary>
+    /// Moves the pool to the market price, or takes the posted orders that the market price has moved through, if the
+    /// profit covers the gas cost.
+    /// </summary>
     private void Arbitrage(int i)
     {
         ref var pool = ref OrderBook.Pool;
@@ -273,10 +292,10 @@ public sealed class HybridVenue : Venue
         var loss = (baseOut - baseNet) * fair + (quoteOut - quoteNet);
         var fee = (baseNet * fair + quoteNet) * (pool.PerGamma - 1);
         var acts = outside & (loss - fee > GasBill.Of(i, _p.ArbitrageGas));
-        var coins = pool.After(isBase: true, ref baseOut, pool.Y + quoteNet) + baseNet;
-        var money = pool.After(isBase: false, ref quoteOut, pool.X + baseNet) + quoteNet;
-        pool.Base = Vec.Select(acts, coins, pool.Base);
-        pool.Quote = Vec.Select(acts, money, pool.Quote);
+        var newBase = pool.After(isBase: true, ref baseOut, pool.Y + quoteNet) + baseNet;
+        var newQuote = pool.After(isBase: false, ref quoteOut, pool.X + baseNet) + quoteNet;
+        pool.Base = Vec.Select(acts, newBase, pool.Base);
+        pool.Quote = Vec.Select(acts, newQuote, pool.Quote);
         pool.Fees += Vec.Where(acts, fee);
         pool.Loss += Vec.Where(acts, loss);
         pool.Fill(isBaseIn: true, bidAt + Vec.Where(acts, baseNet));

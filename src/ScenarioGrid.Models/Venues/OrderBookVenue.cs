@@ -2,15 +2,20 @@ using ScenarioGrid.Models.Parts.Trading;
 
 namespace ScenarioGrid.Models.Venues;
 
-/// <summary>A limit order book whose makers follow the market late, widen, and withdraw when it falls.</summary>
+/// <summary>
+/// A limit order book whose market makers follow the market price with a delay, widen their spread when volatility
+/// rises, and withdraw when the price falls.
+/// </summary>
 /// <remarks>
-/// <para>Per path and tick, d(j) the distance of a level from the best one:</para>
+/// <para>Per path and tick, where d(j) is the distance of level j from the best level:</para>
 /// <code>
 /// quotes    anchor (1 +- half-spread) (1 +- d(j)); the anchor is the market price makerLatency ago
-/// snipe     quotes that the market has passed meanwhile are taken: the makers' loss
+/// snipe     arbitrageurs take the stale quotes that the market price has moved through, at the market makers' loss
 /// </code>
-/// <para>Shapes: every lane is [paths], Asks and Bids [levels x paths]. This is the hybrid venue without its pool; the
-/// reserves are what stands behind the quotes.</para>
+/// <para>
+/// Every lane has one value per path, except the asks and bids, which have one per level and path. This is the hybrid
+/// venue without its pool. The reserves are the assets that back the quotes.
+/// </para>
 /// <para>Source: see <see cref="Parts.Trading.OrderBook"/>.</para>
 /// </remarks>
 [Component("order-book-venue")]
@@ -22,7 +27,7 @@ public sealed class OrderBookVenue : Venue
     /// <summary>Parameters of the book.</summary>
     public sealed record Parameters : BookParameters;
 
-    /// <summary>The book.</summary>
+    /// <summary>The order book.</summary>
     public OrderBook OrderBook { get; }
 
     protected override void Start(in Tick tick, int i)

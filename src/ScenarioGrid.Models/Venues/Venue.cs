@@ -2,9 +2,9 @@ using ScenarioGrid.Models.Parts.Trading;
 
 namespace ScenarioGrid.Models.Venues;
 
-/// <summary>Where others trade: all that they read and write is at its exchange.</summary>
+/// <summary>The base class of trading venues. Other components interact with a venue only through its ports.</summary>
 public abstract class Venue(Exchange exchange) : Component
 {
-    /// <summary>Where orders go, what became of them, and how deep it is.</summary>
+    /// <summary>Ports for orders, execution results and depth.</summary>
     public Exchange Exchange { get; } = exchange;
 }

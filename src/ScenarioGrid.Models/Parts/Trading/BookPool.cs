@@ -2,48 +2,56 @@ using ScenarioGrid.Models.Formulas.Pricing;
 
 namespace ScenarioGrid.Models.Parts.Trading;
 
-/// <summary>A pool beside an order book while a tick is made: what it holds, and what concentrated liquidity adds to
-/// that on the curve. It trades along its curve, or by single orders that stand until it places them anew.</summary>
+/// <summary>
+/// The working state of a hybrid venue's pool during a tick: its real reserves, and the virtual reserves that
+/// concentrated liquidity adds. The pool either trades along its curve or posts discrete orders, which rest until it
+/// refreshes them.
+/// </summary>
 public struct BookPool
 {
-    private const double Bare = 1e-6, Spent = 1e-12;
+    private const double CancellationTolerance = 1e-6, EmptyTolerance = 1e-12;
 
     public Vec Base;
     public Vec Quote;
+
+    /// <summary>Virtual reserves, which concentrated liquidity adds to the real ones.</summary>
     public Vec BaseAdded;
     public Vec QuoteAdded;
     public Vec Gamma;
     public Vec PerGamma;
 
-    /// <summary>Reserves of the curve when the orders were placed.</summary>
+    /// <summary>Total reserves (real and virtual) when the orders were last placed.</summary>
     public Vec PlacedBase;
     public Vec PlacedQuote;
 
-    /// <summary>Base reserve that the fills of the bids alone would leave, and quote reserve that those of the asks
-    /// would.</summary>
+    /// <summary>Base reserve implied by the fills of the posted bids alone.</summary>
     public Vec BidAt;
+
+    /// <summary>Quote reserve implied by the fills of the posted asks alone.</summary>
     public Vec AskAt;
 
-    /// <summary>Distance of the orders' prices; 0 for a pool that trades along its curve.</summary>
+    /// <summary>Relative price spacing of the posted orders, or 0 if the pool trades along its curve.</summary>
     public double Spacing;
 
-    /// <summary>Orders of a side.</summary>
+    /// <summary>Number of posted orders on each side.</summary>
     public double Count;
 
-    /// <summary>True for a pool that places its orders anew after every trade.</summary>
+    /// <summary>True if the pool refreshes its orders after every trade.</summary>
     public bool IsPrompt;
 
-    /// <summary>What takers traded with it in the tick, what it earned, what it lost to arbitrage at the market price,
-    /// and what trades with the book brought.</summary>
+    /// <summary>
+    /// Totals for the tick: taker volume, fees earned, loss to arbitrage at the market price, and profit from
+    /// uncrossing against the book.
+    /// </summary>
     public Vec Volume;
     public Vec Fees;
     public Vec Loss;
     public Vec UncrossProfit;
 
-    /// <summary>False for a book without a pool.</summary>
+    /// <summary>False if the venue has no pool.</summary>
     public bool IsThere;
 
-    /// <summary>No pool.</summary>
+    /// <summary>The state of a venue that has no pool.</summary>
     public static BookPool None => new() { Gamma = 1.0, PerGamma = 1.0 };
 
     public readonly Vec X => Base + BaseAdded;
@@ -54,84 +62,121 @@ public struct BookPool
 
     public readonly bool IsPosted => Spacing > 0;
 
-    /// <summary>Price before the fee: it buys at gamma of that, and sells at it over gamma.</summary>
+    /// <summary>
+    /// Marginal price before the fee. The pool buys at gamma times this price and sells at this price divided by gamma.
+    /// </summary>
     public readonly Vec Price => Y / X;
 
-    /// <summary>Input reserve at which the output is spent; without end for a pool over all prices.</summary>
+    /// <summary>
+    /// Returns the input reserve at which the output reserve is exhausted. It is infinite for a full-range pool.
+    /// </summary>
     public readonly Vec Most(bool isBaseIn) => Product / (isBaseIn ? QuoteAdded : BaseAdded);
 
-    /// <summary>Input reserve at which the best price, fee included, is this one.</summary>
+    /// <summary>
+    /// Returns the input reserve at which the pool's best price, including the fee, equals the given price.
+    /// </summary>
     public readonly Vec Target(bool isBaseIn, Vec price) => IsPosted
         ? Orders(isBaseIn).TargetOf(isBaseIn ? price : 1 / price)
         : Vec.Min(Vec.Sqrt(isBaseIn ? Gamma * Product / price : Gamma * Product * price), Most(isBaseIn));
 
-    /// <summary>Input reserve that trades have come to.</summary>
-    public readonly Vec At(bool isBaseIn) =>
-        isBaseIn ? IsPosted ? BidAt : X : IsPosted ? AskAt : Y;
+    /// <summary>Returns the input reserve after the trades so far.</summary>
+    public readonly Vec At(bool isBaseIn)
+    {
+        if (IsPosted)
+        {
+            return isBaseIn ? BidAt : AskAt;
+        }
 
-    /// <summary>Orders that take base, or quote.</summary>
+        return isBaseIn ? X : Y;
+    }
+
+    /// <summary>Returns the posted bids if the input is base, otherwise the posted asks.</summary>
     public readonly PostedOrders Orders(bool isBaseIn)
     {
         var product = PlacedBase * PlacedQuote;
-        var most = product / (isBaseIn ? QuoteAdded : BaseAdded);
-        return new PostedOrders(isBaseIn ? PlacedBase : PlacedQuote, product, Gamma, most, Spacing, Count);
+        var maxReserve = product / (isBaseIn ? QuoteAdded : BaseAdded);
+        return new PostedOrders(isBaseIn ? PlacedBase : PlacedQuote, product, Gamma, maxReserve, Spacing, Count);
     }
 
-    /// <summary>Best bid and ask, fee included, whether anything is left or not.</summary>
+    /// <summary>Returns the best bid and ask including the fee, even if a side has no liquidity left.</summary>
     public readonly (Vec Bid, Vec Ask) Prices() => IsPosted
         ? (Orders(isBaseIn: true).NextRate(BidAt), 1 / Orders(isBaseIn: false).NextRate(AskAt))
         : (Price * Gamma, Price * PerGamma);
 
-    /// <summary>The same; 0 and infinity where nothing is left.</summary>
+    /// <summary>
+    /// Returns the best bid and ask including the fee. An empty side has a bid of 0 or an infinite ask.
+    /// </summary>
     public readonly (Vec Bid, Vec Ask) Best(Mask up)
     {
         var (bid, ask) = Prices();
-        return (Vec.Where(up & (Quote > Spent * Y), bid),
-            Vec.Select(up & (Base > Spent * X), ask, double.PositiveInfinity));
+        return (Vec.Where(up & (Quote > EmptyTolerance * Y), bid),
+            Vec.Select(up & (Base > EmptyTolerance * X), ask, double.PositiveInfinity));
     }
 
-    /// <summary>An order that walks down the book and this pool.</summary>
-    public readonly HybridWalk Walk(Vec amount, bool isBaseIn) => IsPosted
-        ? new HybridWalk(amount, Orders(isBaseIn), At(isBaseIn), Gamma)
-        : new HybridWalk(amount, isBaseIn ? X : Y, isBaseIn ? Y : X, Gamma, IsThere ? Most(isBaseIn) : 0);
-
-    /// <summary>Input reserve now, at which the best price is the spot, and at which the output is spent.</summary>
-    public readonly (Vec Input, Vec Root, Vec Most) Curve(Vec spot, bool isBaseIn)
+    /// <summary>Starts the execution of an order against the book and this pool.</summary>
+    public readonly HybridWalk Walk(Vec amount, bool isBaseIn)
     {
+        if (IsPosted)
+        {
+            return new HybridWalk(amount, Orders(isBaseIn), At(isBaseIn), Gamma);
+        }
+
+        return new HybridWalk(amount, isBaseIn ? X : Y, isBaseIn ? Y : X, Gamma, IsThere ? Most(isBaseIn) : 0);
+    }
+
+    /// <summary>Returns the points of the curve that <see cref="DepthTo"/> needs.</summary>
+    public readonly CurvePoints Curve(Vec spot, bool isBaseIn)
+    {
+        if (!IsThere)
+        {
+            return new CurvePoints(Vec.Zero, Vec.Zero, Vec.Zero);
+        }
+
         var net = Gamma * Product;
-        return !IsThere ? (Vec.Zero, Vec.Zero, Vec.Zero)
-            : (isBaseIn ? X : Y, Vec.Sqrt(isBaseIn ? net / spot : net * spot), Most(isBaseIn));
+        return new CurvePoints(isBaseIn ? X : Y, Vec.Sqrt(isBaseIn ? net / spot : net * spot), Most(isBaseIn));
     }
 
-    /// <summary>Input, fee included, until the best price is one that stands at a root over that of the spot.</summary>
-    public readonly Vec DepthTo((Vec Input, Vec Root, Vec Most) curve, bool isBaseIn, Vec price, double root)
+    /// <summary>
+    /// Returns the input, including the fee, that moves the pool's best price to <paramref name="price"/>.
+    /// <paramref name="root"/> is the square root of the ratio (at least 1) between that price and the spot price.
+    /// </summary>
+    public readonly Vec DepthTo(CurvePoints curve, bool isBaseIn, Vec price, double root)
     {
-        var reach = IsPosted
+        var netInput = IsPosted
             ? Target(isBaseIn, price) - At(isBaseIn)
-            : Vec.Min(curve.Root * root, curve.Most) - curve.Input;
-        return Vec.Max(reach, 0) * PerGamma;
+            : Vec.Min(curve.AtSpot * root, curve.AtExhaustion) - curve.Current;
+        return Vec.Max(netInput, 0) * PerGamma;
     }
 
-    /// <summary>Output for net input.</summary>
-    public readonly Vec Output(bool isBaseIn, Vec net) => IsPosted
-        ? Orders(isBaseIn).Output(At(isBaseIn), net)
-        : net * (isBaseIn ? Y : X) / (At(isBaseIn) + net);
+    /// <summary>Returns the output for an input that is net of the fee.</summary>
+    public readonly Vec Output(bool isBaseIn, Vec net)
+    {
+        if (IsPosted)
+        {
+            return Orders(isBaseIn).Output(At(isBaseIn), net);
+        }
 
-    /// <summary>Net quote that buys so much base; without end where there is less.</summary>
+        return net * (isBaseIn ? Y : X) / (At(isBaseIn) + net);
+    }
+
+    /// <summary>
+    /// Returns the quote, net of the fee, that buys the given amount of base. It is infinite if the pool holds less
+    /// than that.
+    /// </summary>
     public readonly Vec Input(Vec size) => IsPosted
         ? Orders(isBaseIn: false).Input(AskAt, size)
         : Vec.Select(size < X, Y * size / (X - size), double.PositiveInfinity);
 
-    /// <summary>Places all orders anew where told.</summary>
-    public void Place(Mask here)
+    /// <summary>Replaces all posted orders on the given paths.</summary>
+    public void Place(Mask paths)
     {
-        PlacedBase = Vec.Select(here, X, PlacedBase);
-        PlacedQuote = Vec.Select(here, Y, PlacedQuote);
-        BidAt = Vec.Select(here, X, BidAt);
-        AskAt = Vec.Select(here, Y, AskAt);
+        PlacedBase = Vec.Select(paths, X, PlacedBase);
+        PlacedQuote = Vec.Select(paths, Y, PlacedQuote);
+        BidAt = Vec.Select(paths, X, BidAt);
+        AskAt = Vec.Select(paths, Y, AskAt);
     }
 
-    /// <summary>Places the orders anew where nothing keeps the pool waiting.</summary>
+    /// <summary>Replaces the posted orders if the pool refreshes them after every trade.</summary>
     public void Renew(Mask up)
     {
         if (IsPrompt)
@@ -140,59 +185,69 @@ public struct BookPool
         }
     }
 
-    /// <summary>Notes how far the orders of a side are filled.</summary>
+    /// <summary>Records how far the posted orders of one side have been filled.</summary>
     public void Fill(bool isBaseIn, Vec reserve)
     {
         BidAt = isBaseIn ? reserve : BidAt;
         AskAt = isBaseIn ? AskAt : reserve;
     }
 
-    /// <summary>Trades with up to a size of the book at a price: takes so much net input for so much output; returns
-    /// the base moved.</summary>
-    public Vec Uncross(bool isBaseIn, Vec net, Vec wanted, Vec price, Vec size, Vec fair, ref Flows flows)
+    /// <summary>
+    /// Swaps a net input for an output against up to <paramref name="size"/> base of the book at the given price.
+    /// Returns the amount of base taken from the book's side.
+    /// </summary>
+    public Vec Uncross(bool isBaseIn, Vec net, Vec requestedOut, Vec price, Vec size, Vec fair, ref Flows flows)
     {
-        var given = Swap(isBaseIn, net, wanted);
+        var amountOut = Swap(isBaseIn, net, requestedOut);
         var gross = net * PerGamma;
-        var moved = Vec.Min(isBaseIn ? gross : given, size);
-        UncrossProfit += isBaseIn ? given - moved * price : moved * price - gross;
+        var moved = Vec.Min(isBaseIn ? gross : amountOut, size);
+        UncrossProfit += isBaseIn ? amountOut - moved * price : moved * price - gross;
         Fees += (gross - net) * (isBaseIn ? fair : 1.0);
-        Loss += isBaseIn ? given - net * fair : given * fair - net;
-        flows.AddBase(isBaseIn ? net - moved : -given);
-        flows.AddQuote(isBaseIn ? -given : net - moved * price);
+        Loss += isBaseIn ? amountOut - net * fair : amountOut * fair - net;
+        flows.AddBase(isBaseIn ? net - moved : -amountOut);
+        flows.AddQuote(isBaseIn ? -amountOut : net - moved * price);
         return moved;
     }
 
-    /// <summary>Takes input and gives output; never more than there is.</summary>
-    public Vec Swap(bool isBaseIn, Vec net, Vec wanted)
+    /// <summary>Adds the input to the reserves and returns the output, which is capped at the real reserve.</summary>
+    public Vec Swap(bool isBaseIn, Vec net, Vec requestedOut)
     {
-        var given = Vec.Min(wanted, isBaseIn ? Quote : Base);
+        var amountOut = Vec.Min(requestedOut, isBaseIn ? Quote : Base);
         if (isBaseIn)
         {
-            Quote = After(isBase: false, ref given, X + net);
+            Quote = After(isBase: false, ref amountOut, X + net);
             Base += net;
         }
         else
         {
-            Base = After(isBase: true, ref given, Y + net);
+            Base = After(isBase: true, ref amountOut, Y + net);
             Quote += net;
         }
 
-        return given;
+        return amountOut;
     }
 
-    /// <summary>Reserve that is left when so much of it went out and the other came to so much. A pool over all prices
-    /// is never spent: where the difference has no digits left, the curve tells what stays, and with it what was
-    /// given.</summary>
-    public readonly Vec After(bool isBase, ref Vec given, Vec other)
+    /// <summary>
+    /// Returns the reserve that remains after paying out <paramref name="amountOut"/>, where <paramref name="other"/> is
+    /// the new total reserve of the other asset. A full-range pool is never exhausted. If the subtraction loses its
+    /// precision, the remainder and the payout are recomputed from the invariant.
+    /// </summary>
+    public readonly Vec After(bool isBase, ref Vec amountOut, Vec other)
     {
-        Vec held = isBase ? Base : Quote, rest = held - given;
-        var isBare = (rest <= Bare * held) & (given > 0) & Vec.Equal(isBase ? BaseAdded : QuoteAdded, 0);
-        if (isBare.Any)
+        Vec held = isBase ? Base : Quote, remainder = held - amountOut;
+        var losesPrecision = (remainder <= CancellationTolerance * held) & (amountOut > 0) & Vec.Equal(isBase ? BaseAdded : QuoteAdded, 0);
+        if (losesPrecision.Any)
         {
-            rest = Vec.Select(isBare, Product / other, rest);
-            given = Vec.Select(isBare, held - rest, given);
+            remainder = Vec.Select(losesPrecision, Product / other, remainder);
+            amountOut = Vec.Select(losesPrecision, held - remainder, amountOut);
         }
 
-        return rest;
+        return remainder;
     }
+
+    /// <summary>Three values of the input reserve along the pool's curve.</summary>
+    /// <param name="Current">The current reserve.</param>
+    /// <param name="AtSpot">The reserve at which the pool's best price equals the venue's spot price.</param>
+    /// <param name="AtExhaustion">The reserve at which the output reserve is exhausted.</param>
+    public readonly record struct CurvePoints(Vec Current, Vec AtSpot, Vec AtExhaustion);
 }

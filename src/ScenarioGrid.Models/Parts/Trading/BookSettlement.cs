@@ -1,45 +1,47 @@
 namespace ScenarioGrid.Models.Parts.Trading;
 
-/// <summary>Matches of a book on their way to the chain, where some of them fail.</summary>
+/// <summary>On-chain settlement of an order book's matches, which takes time and can fail.</summary>
 /// <remarks>
 /// <code>
-/// a tick's matches fail with probability
-///     1 - (1 - settlementFailure)(1 - 2 Phi(-margin/(s sqrt(settlementLatency)))): the taker keeps its input
+/// probability that a tick's matches fail, at volatility s (the taker then keeps its input):
+///     1 - (1 - settlementFailure)(1 - 2 Phi(-margin/(s sqrt(settlementLatency))))
 /// </code>
 /// </remarks>
 public sealed class BookSettlement(BookParameters p) : Part
 {
-    private const double DeviationsMost = 10;
+    private const double MaxStdDevs = 10;
 
-    private readonly double _root = Math.Sqrt(p.SettlementLatency / Tick.YearSeconds);
-    private double _kept;
+    private readonly double _sqrtLatency = Math.Sqrt(p.SettlementLatency / Tick.YearSeconds);
+    private double _decay;
 
-    /// <summary>Value matched in the book whose settlement failed.</summary>
+    /// <summary>Value of the book's matches that failed to settle.</summary>
     [Bounds(0)] public Lane<Usd> FailedSettlements { get; } = Lane.Output<Usd>(0, Over.Total);
 
-    /// <summary>Value matched in the book that is not settled on the chain yet.</summary>
+    /// <summary>Value of the book's matches that have not yet settled on the chain.</summary>
     [Bounds(0)] public Lane<Usd> Unsettled { get; } = Lane.Output<Usd>(0, Over.Max);
 
     public void Begin(in Tick tick) =>
-        _kept = p.SettlementLatency > 0 ? LaneMath.Exp(-tick.Seconds / p.SettlementLatency) : 0;
+        _decay = p.SettlementLatency > 0 ? LaneMath.Exp(-tick.Seconds / p.SettlementLatency) : 0;
 
-    /// <summary>Probability that the settlement of this tick's matches fails.</summary>
+    /// <summary>Returns the probability that this tick's matches fail to settle.</summary>
     public Vec Failure(Vec sigma)
     {
-        if (_root == 0)
+        if (_sqrtLatency == 0)
         {
             return p.SettlementFailure;
         }
 
-        var deviations = p.SettlementMargin / Vec.Max(sigma * _root, 1e-12);
+        var stdDevs = p.SettlementMargin / Vec.Max(sigma * _sqrtLatency, 1e-12);
 
-        // 2 Phi(-10) is 2e-23, which 1 does not feel.
-        return (deviations > DeviationsMost).All
+        // 2 Phi(-10) is 2e-23, which vanishes in rounding when it is subtracted from 1.
+        return (stdDevs > MaxStdDevs).All
             ? 1.0 - (1 - p.SettlementFailure)
-            : 1 - (1 - p.SettlementFailure) * (1 - 2 * Gaussian.Cdf(-deviations));
+            : 1 - (1 - p.SettlementFailure) * (1 - 2 * Gaussian.Cdf(-stdDevs));
     }
 
-    /// <summary>Sends what was matched to the chain.</summary>
+    /// <summary>
+    /// Settles earlier matches while the chain is up, and adds this tick's matches to the unsettled value.
+    /// </summary>
     public void Settle(int i, Mask chainIsUp, Vec matched) => Unsettled[i] =
-        Vec.Select(chainIsUp, _kept, 1) * Unsettled[i] + (p.SettlementLatency > 0 ? matched : 0);
+        Vec.Select(chainIsUp, _decay, 1) * Unsettled[i] + (p.SettlementLatency > 0 ? matched : 0);
 }

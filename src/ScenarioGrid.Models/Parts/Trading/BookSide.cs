@@ -2,63 +2,67 @@ using ScenarioGrid.Models.Formulas.Pricing;
 
 namespace ScenarioGrid.Models.Parts.Trading;
 
-/// <summary>Which side of an order book: a type, so that no loop over its levels has to ask.</summary>
+/// <summary>
+/// A marker for one side of an order book. Using a type avoids a run-time branch in the loops over price levels.
+/// </summary>
 public interface IBookSide
 {
     /// <summary>True for the asks, whose prices rise from level to level.</summary>
     static abstract bool IsAsk { get; }
 }
 
-/// <summary>What is for sale.</summary>
+/// <summary>The sell side of an order book.</summary>
 public readonly struct Ask : IBookSide
 {
     public static bool IsAsk => true;
 }
 
-/// <summary>What is wanted.</summary>
+/// <summary>The buy side of an order book.</summary>
 public readonly struct Bid : IBookSide
 {
     public static bool IsAsk => false;
 }
 
-/// <summary>The quotes of one side of an order book, level by level or as a shape.</summary>
+/// <summary>The quotes on one side of an order book, stored as discrete levels or as a continuous shape.</summary>
 /// <remarks>
 /// <code>
 /// levels  q(j) += (1 - exp(-ln 2/refillHalfLife D h)) (calm q(j) D - q(j))         calm q(j) = w(j) N
 /// shape   E *= exp(-ln 2/refillHalfLife min(D, 1) h)        E += base traded or sniped
-///         base up to the distance d from the best price quoted: N min(d/R, 1)^b - E       R: where the last level ends
+///         base within distance d of the best quoted price: N min(d/R, 1)^b - E            R: end of the last level
 /// </code>
-/// <para>N is the base that the side would show had nothing been traded, D its multiple of calm depth. A shape keeps,
-/// instead of q(j), the base E that it has lost; D takes hold of N at once, and all of N counts as lost while the
-/// sequencer is down.</para>
+/// <para>
+/// N is the amount of base that the side would show without any trades, and D is its multiple of the calm depth. A
+/// shape stores the consumed base E instead of the sizes q(j). A change in D applies to N immediately. While the
+/// sequencer is down, all of N counts as consumed.
+/// </para>
 /// <para>Source: Obizhaeva and Wang (2013) for resilience.</para>
 /// </remarks>
 public sealed class BookSide<TSide>(BookParameters p) : Part
     where TSide : struct, IBookSide
 {
-    private const double Spent = 1e-12;
+    private const double EmptyTolerance = 1e-12;
 
     private readonly QuoteGrid _grid = new(p, IsAsk);
     private readonly DepthShape? _shape = p.Mode == BookMode.Shape ? new(p.Reach, p.DepthPower, IsAsk) : null;
 
-    /// <summary>Base at each level, best first; of the whole side where the book is a shape.</summary>
+    /// <summary>Base quoted at each level, best level first. A shape has a single value for the whole side.</summary>
     public Lane<Token> Sizes { get; } = Lane.State<Token>(0, p.Mode == BookMode.Shape ? 1 : (int)p.Levels);
 
-    /// <summary>Base that trades took from a shape, or gave to it, and makers have not put right.</summary>
+    /// <summary>Base that trades have consumed from a shape and that market makers have not yet replenished.</summary>
     [Bounds(0)] public Lane<Token> Impact { get; } = Lane.State<Token>();
 
-    /// <summary>Best price that makers quote, whether anything is left there or not.</summary>
+    /// <summary>Best price that market makers quote, even if no size is left at that price.</summary>
     public Vec Top { get; set; }
 
-    /// <summary>Base that the side would show had nothing been traded.</summary>
+    /// <summary>Base that the side would show without any trades.</summary>
     public Vec Shown { get; set; }
 
     private static bool IsAsk => TSide.IsAsk;
 
-    /// <summary>Share of the depth within a distance of the best price.</summary>
+    /// <summary>Returns the share of the depth that lies within a relative distance of the best price.</summary>
     public double Within(double distance) => _shape?.Within(distance) ?? _grid.Within(distance);
 
-    /// <summary>Fills the side with the base that a value buys at a price.</summary>
+    /// <summary>Fills the side with base worth the given value at the given price.</summary>
     public void Start(int i, double value, Vec price)
     {
         (Shown, Impact[i]) = (value / price, 0);
@@ -68,23 +72,28 @@ public sealed class BookSide<TSide>(BookParameters p) : Part
         }
     }
 
-    /// <summary>What part of a gap heals, or for a shape stays, at a pace over a tick.</summary>
-    public Vec Healing(Vec pace) => _shape is null ? -LaneMath.Expm1(pace) : LaneMath.Exp(pace);
+    /// <summary>
+    /// Returns the share of the consumed depth that is replenished in one tick. For a shape, it returns the share that
+    /// remains consumed.
+    /// </summary>
+    public Vec Healing(Vec logDecay) => _shape is null ? -LaneMath.Expm1(logDecay) : LaneMath.Exp(logDecay);
 
-    /// <summary>Makers fill gaps, and show what they want; returns the change of base of the asks, and the value of the
-    /// bids in units of the best price.</summary>
-    public Vec Refill(int i, Mask sequencer, Vec healing)
+    /// <summary>
+    /// Moves the quoted sizes towards the market makers' target. For the asks, it returns the change in base. For the
+    /// bids, it returns their total value in units of the best price.
+    /// </summary>
+    public Vec Refill(int i, Mask sequencer, Vec replenishment)
     {
         if (_shape is not null)
         {
             var before = Sizes[i];
-            Impact[i] = Vec.Select(sequencer, Vec.Min(healing * Impact[i], Shown), Shown);
+            Impact[i] = Vec.Select(sequencer, Vec.Min(replenishment * Impact[i], Shown), Shown);
             Sizes[i] = Shown - Impact[i];
             return IsAsk ? Sizes[i] - before : new ShapedSide(_shape, 1, Shown, Sizes[i]).Value;
         }
 
-        // All quotes go while the sequencer is down.
-        Vec weight = Vec.Select(sequencer, healing, 1), target = Vec.Where(sequencer, Shown), sum = 0;
+        // All quotes are removed while the sequencer is down.
+        Vec weight = Vec.Select(sequencer, replenishment, 1), target = Vec.Where(sequencer, Shown), sum = 0;
         for (var j = 0; j < _grid.Levels; j++)
         {
             ref var size = ref Sizes[j, i];
@@ -96,21 +105,25 @@ public sealed class BookSide<TSide>(BookParameters p) : Part
         return sum;
     }
 
-    /// <summary>Where the book is up, takes the quotes from a stale top on that the fair price has passed, for takers
-    /// whose fee leaves them the share kept.</summary>
-    /// <returns>Base taken from asks, or the bids taken in units of the best price; and what the makers lost.</returns>
-    public (Vec Taken, Vec Loss) Snipe(int i, Mask up, Vec top, Vec fair, double kept)
+    /// <summary>
+    /// Removes the stale quotes that arbitrageurs can take at a profit, on paths where the book is up. The stale quotes
+    /// start at <paramref name="top"/>, and takers keep the share <paramref name="shareAfterFee"/> after the fee.
+    /// </summary>
+    /// <returns>
+    /// The amount taken (base for the asks, value in units of the best price for the bids) and the market makers' loss.
+    /// </returns>
+    public (Vec Taken, Vec Loss) Snipe(int i, Mask up, Vec top, Vec fair, double shareAfterFee)
     {
         if (_shape is not null)
         {
-            return SnipeShape(i, up, new ShapedSide(_shape, top, Shown, Sizes[i]), fair, kept);
+            return SnipeShape(i, up, new ShapedSide(_shape, top, Shown, Sizes[i]), fair, shareAfterFee);
         }
 
         Vec taken = 0, loss = 0;
         for (var j = 0; j < _grid.Levels; j++)
         {
             var price = top * _grid.Factor[j];
-            var passed = up & (IsAsk ? price < fair * kept : price * kept > fair);
+            var passed = up & (IsAsk ? price < fair * shareAfterFee : price * shareAfterFee > fair);
             if (passed.None)
             {
                 break;
@@ -125,31 +138,31 @@ public sealed class BookSide<TSide>(BookParameters p) : Part
         return (taken, loss);
     }
 
-    /// <summary>An order walks down the side and the pool beside it.</summary>
+    /// <summary>Executes an order against this side and the pool, best price first.</summary>
     public void Walk(ref HybridWalk walk, in BookPool pool, int i)
     {
         if (_shape is not null)
         {
-            Use(i, walk.Shape(Shaped(i)));
+            Consume(i, walk.Shape(GetShape(i)));
             return;
         }
 
         var orders = pool.IsPosted ? pool.Orders(!IsAsk) : default;
-        var perTop = 1 / Top;
-        var root = Vec.Sqrt(pool.Gamma * pool.Product * (IsAsk ? Top : perTop));
+        var inverseTop = 1 / Top;
+        var root = Vec.Sqrt(pool.Gamma * pool.Product * (IsAsk ? Top : inverseTop));
         for (var j = 0; j < _grid.Levels && (walk.Left > 0).Any; j++)
         {
             ref var size = ref Sizes[j, i];
             Vec price = Top * _grid.Factor[j], capacity = IsAsk ? size * price : size;
-            var rate = !IsAsk ? price : pool.IsPosted ? 1 / price : perTop * _grid.Inverse[j];
-            var target = pool.IsPosted
-                ? orders.TargetOf(rate) : root * (IsAsk ? _grid.Root[j] : _grid.InverseRoot[j]);
+            var rate = OutputPerInput(j, price, inverseTop, pool.IsPosted);
+            var levelRoot = IsAsk ? _grid.Root[j] : _grid.InverseRoot[j];
+            var target = pool.IsPosted ? orders.TargetOf(rate) : root * levelRoot;
             var fill = walk.Level(target, rate, capacity);
             size = Vec.Where(fill < capacity, Vec.Max(size - (IsAsk ? fill * rate : fill), 0));
         }
     }
 
-    /// <summary>Trades with the pool while one bids more than the other asks.</summary>
+    /// <summary>Trades this side against the pool for as long as their prices cross.</summary>
     public void Uncross(ref BookPool pool, int i, Mask crossed, Vec fair, ref Flows flows)
     {
         if (crossed.None)
@@ -164,14 +177,14 @@ public sealed class BookSide<TSide>(BookParameters p) : Part
         }
 
         var orders = pool.IsPosted ? pool.Orders(IsAsk) : default;
-        Vec most = pool.Most(IsAsk), root = Vec.Sqrt(pool.Gamma * pool.Product * (IsAsk ? 1 / Top : Top));
+        Vec maxReserve = pool.Most(IsAsk), root = Vec.Sqrt(pool.Gamma * pool.Product * (IsAsk ? 1 / Top : Top));
         for (var j = 0; j < _grid.Levels; j++)
         {
-            // The level gives the pool's input, and asks for the pool's output what its price says.
+            // The level supplies the pool's input and receives the pool's output at the level's price.
             Vec price = Top * _grid.Factor[j], at = pool.At(IsAsk);
-            var target = pool.IsPosted
-                ? orders.TargetOf(IsAsk ? price : 1 / price)
-                : Vec.Min(root * (IsAsk ? _grid.InverseRoot[j] : _grid.Root[j]), most);
+            var rate = IsAsk ? price : 1 / price;
+            var levelRoot = IsAsk ? _grid.InverseRoot[j] : _grid.Root[j];
+            var target = pool.IsPosted ? orders.TargetOf(rate) : Vec.Min(root * levelRoot, maxReserve);
             var room = Vec.Where(crossed, Vec.Max(target - at, 0));
             if ((room > 0).None)
             {
@@ -185,86 +198,109 @@ public sealed class BookSide<TSide>(BookParameters p) : Part
         }
     }
 
-    /// <summary>Best price at which anything is left; 0 for bids and infinity for asks where nothing is.</summary>
+    /// <summary>
+    /// Returns the best price that has size left. An empty side returns 0 for bids and infinity for asks.
+    /// </summary>
     public Vec Best(int i, Mask up)
     {
         Vec best = IsAsk ? double.PositiveInfinity : 0;
         if (_shape is not null)
         {
-            var side = Shaped(i);
-            return Vec.Select(up & (side.Base > Spent * Shown), side.PriceAt(side.From), best);
+            var side = GetShape(i);
+            return Vec.Select(up & (side.Base > EmptyTolerance * Shown), side.PriceAt(side.From), best);
         }
 
         for (var j = 0; j < _grid.Levels && up.Any; j++)
         {
-            var here = up & (Sizes[j, i] > 0);
-            best = Vec.Select(here, Top * _grid.Factor[j], best);
-            up &= !here;
+            var hasSize = up & (Sizes[j, i] > 0);
+            best = Vec.Select(hasSize, Top * _grid.Factor[j], best);
+            up &= !hasSize;
         }
 
         return best;
     }
 
-    /// <summary>What stands at the best price quoted: the first level, or a shape's part before the second.</summary>
+    /// <summary>
+    /// Returns the size at the best quoted price. For a shape, this is the depth that corresponds to the first level.
+    /// </summary>
     public Vec Touch(int i) =>
         _shape is null ? Sizes[i] : Vec.Max(_grid.Weight[0] * Shown - Impact[i], 0);
 
-    /// <summary>Tells the depth of side and pool up to each point of the ladder; returns the base of the asks, or the
-    /// value of the bids.</summary>
+    /// <summary>
+    /// Writes the combined depth of this side and the pool at each point of the liquidity ladder. Returns the total
+    /// base of the asks or the total value of the bids.
+    /// </summary>
     public Vec Publish(int i, Mask up, Vec spot, in BookPool pool, Lane depths)
     {
         var prices = IsAsk ? LiquidityLadder.BuyPrices : LiquidityLadder.SellPrices;
         var roots = IsAsk ? LiquidityLadder.BuyRoots : LiquidityLadder.SellRoots;
-        var side = _shape is null ? default : Shaped(i);
+        var side = _shape is null ? default : GetShape(i);
         var curve = pool.Curve(spot, !IsAsk);
         Vec within = 0, sum = 0, end = spot / Top;
         var level = 0;
-        for (var knot = 0; knot < LiquidityLadder.Points; knot++)
+        for (var point = 0; point < LiquidityLadder.Points; point++)
         {
-            var ofPool = pool.DepthTo(curve, !IsAsk, spot * prices[knot], roots[knot]);
+            var poolDepth = pool.DepthTo(curve, !IsAsk, spot * prices[point], roots[point]);
             if (_shape is not null)
             {
-                var to = side.At(spot * prices[knot]);
-                depths[knot, i] = Vec.Where(up, IsAsk ? side.ValueTo(to) : side.BaseTo(to)) + ofPool;
+                var to = side.At(spot * prices[point]);
+                depths[point, i] = Vec.Where(up, IsAsk ? side.ValueTo(to) : side.BaseTo(to)) + poolDepth;
                 continue;
             }
 
-            // Levels that every path counts are added for good; the few that only some count, for this knot.
-            var limit = end * prices[knot];
-            for (; level < _grid.Levels && Counts(level, limit).All; level++)
+            // Levels in range on every path join the running total. Levels in range on only some paths are added for
+            // this ladder point alone.
+            var limit = end * prices[point];
+            for (; level < _grid.Levels && IsWithinLimit(level, limit).All; level++)
             {
                 Add(level, i, 1, ref within, ref sum);
             }
 
-            Vec here = within, unused = 0;
-            for (var j = level; j < _grid.Levels && Counts(j, limit) is { Any: true } counts; j++)
+            Vec depthAtPoint = within, unused = 0;
+            for (var j = level; j < _grid.Levels && IsWithinLimit(j, limit) is { Any: true } inRange; j++)
             {
-                Add(j, i, counts.AsOne(), ref here, ref unused);
+                Add(j, i, inRange.AsOne(), ref depthAtPoint, ref unused);
             }
 
-            depths[knot, i] = Vec.Where(up, IsAsk ? here * Top : here) + ofPool;
+            depths[point, i] = Vec.Where(up, IsAsk ? depthAtPoint * Top : depthAtPoint) + poolDepth;
         }
 
-        for (; _shape is null && level < _grid.Levels; level++)
+        if (_shape is not null)
+        {
+            return IsAsk ? side.Base : side.Value;
+        }
+
+        for (; level < _grid.Levels; level++)
         {
             Add(level, i, 1, ref within, ref sum);
         }
 
-        return _shape is null ? IsAsk ? sum : sum * Top : IsAsk ? side.Base : side.Value;
+        return IsAsk ? sum : sum * Top;
     }
 
-    private ShapedSide Shaped(int i) => new(_shape!, Top, Shown, Sizes[i]);
+    /// <summary>Returns the output that a taker receives per unit of input at a level.</summary>
+    private Vec OutputPerInput(int level, Vec price, Vec inverseTop, bool poolPostsOrders)
+    {
+        if (!IsAsk)
+        {
+            return price;
+        }
 
-    /// <summary>Books base that a shape traded.</summary>
-    private void Use(int i, Vec traded)
+        return poolPostsOrders ? 1 / price : inverseTop * _grid.Inverse[level];
+    }
+
+    private ShapedSide GetShape(int i) => new(_shape!, Top, Shown, Sizes[i]);
+
+    /// <summary>Removes traded base from a shape.</summary>
+    private void Consume(int i, Vec traded)
     {
         Sizes[i] = Vec.Max(Sizes[i] - traded, 0);
         Impact[i] = Vec.Select(traded > 0, Shown - Sizes[i], Impact[i]);
     }
 
-    private (Vec Taken, Vec Loss) SnipeShape(int i, Mask up, in ShapedSide side, Vec fair, double kept)
+    private (Vec Taken, Vec Loss) SnipeShape(int i, Mask up, in ShapedSide side, Vec fair, double shareAfterFee)
     {
-        var end = side.At(fair * (IsAsk ? kept : 1 / kept));
+        var end = side.At(fair * (IsAsk ? shareAfterFee : 1 / shareAfterFee));
         var taken = Vec.Where(up, side.BaseTo(end));
         if ((taken > 0).None)
         {
@@ -272,41 +308,46 @@ public sealed class BookSide<TSide>(BookParameters p) : Part
         }
 
         var value = Vec.Where(up, side.ValueTo(end));
-        Use(i, taken);
+        Consume(i, taken);
         return IsAsk
             ? (taken, Vec.Max(taken * fair - value, 0)) : (value / side.Top, Vec.Max(value - taken * fair, 0));
     }
 
-    /// <summary>Trades with the pool up to the price at which they meet.</summary>
+    /// <summary>
+    /// Trades a shape against the pool up to the price at which they meet, which is found by bisection.
+    /// </summary>
     private void UncrossShape(ref BookPool pool, int i, Mask crossed, Vec fair, ref Flows flows)
     {
-        var side = Shaped(i);
-        Vec low = side.From, high = 1, most = pool.Most(IsAsk), net = pool.Gamma * pool.Product;
+        var side = GetShape(i);
+        Vec low = side.From, high = 1, maxReserve = pool.Most(IsAsk), net = pool.Gamma * pool.Product;
         for (var n = 0; n < 60; n++)
         {
-            // Asks feed the pool until it bids no more than they ask; bids empty it until it asks no less.
+            // Asks sell to the pool until its bid falls to their price. Bids buy from the pool until its ask rises to
+            // their price.
             var middle = 0.5 * (low + high);
             Vec price = side.PriceAt(middle), size = side.BaseTo(middle);
             var meets = IsAsk
-                ? Vec.Fma(pool.Gamma, size, pool.X) >= Vec.Min(Vec.Sqrt(net / price), most)
-                : (pool.X - size) * Vec.Min(Vec.Sqrt(net * price), most) <= pool.Product;
+                ? Vec.Fma(pool.Gamma, size, pool.X) >= Vec.Min(Vec.Sqrt(net / price), maxReserve)
+                : (pool.X - size) * Vec.Min(Vec.Sqrt(net * price), maxReserve) <= pool.Product;
             high = Vec.Select(meets, middle, high);
             low = Vec.Select(meets, low, middle);
         }
 
         Vec end = side.PriceAt(high), moved = side.BaseTo(high);
-        var target = Vec.Min(Vec.Sqrt(IsAsk ? net / end : net * end), most);
+        var target = Vec.Min(Vec.Sqrt(IsAsk ? net / end : net * end), maxReserve);
         var room = Vec.Where(crossed, Vec.Max(target - pool.At(IsAsk), 0));
         var taken = Vec.Min(room, IsAsk ? pool.Gamma * moved : pool.Input(moved));
         var given = pool.Output(IsAsk, taken);
-        Use(i, pool.Uncross(IsAsk, taken, given, side.MeanPrice(high), moved, fair, ref flows));
+        Consume(i, pool.Uncross(IsAsk, taken, given, side.MeanPrice(high), moved, fair, ref flows));
     }
 
-    private Mask Counts(int level, Vec limit) =>
+    private Mask IsWithinLimit(int level, Vec limit) =>
         IsAsk ? _grid.Factor[level] <= limit : _grid.Factor[level] >= limit;
 
-    /// <summary>Adds a level to the depth (bids in base, asks in quote) and to the total (the other way round), both
-    /// in units of the best price.</summary>
+    /// <summary>
+    /// Adds a level to the depth (base for bids, quote for asks) and to the total (quote for bids, base for asks).
+    /// Quote amounts are in units of the best price.
+    /// </summary>
     private void Add(int level, int i, Vec share, ref Vec depth, ref Vec total)
     {
         var size = share * Sizes[level, i];

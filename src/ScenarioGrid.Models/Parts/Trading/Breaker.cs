@@ -2,47 +2,50 @@ using ScenarioGrid.Models.Parts.Time;
 
 namespace ScenarioGrid.Models.Parts.Trading;
 
-/// <summary>When trading halts.</summary>
+/// <summary>Parameters of a circuit breaker.</summary>
 public sealed record BreakerParameters : PartParameters
 {
-    /// <summary>Log-move of the spot over the breaker's window that halts the venue; none is no breaker.</summary>
+    /// <summary>
+    /// Absolute log return of the spot price over the look-back window that triggers a trading halt. Use none to
+    /// disable the circuit breaker.
+    /// </summary>
     [Bounds(0.0001, 5, AllowsNone = true)]
     public Quantity<Number> BreakerThreshold { get; init; } = new(Quantity.None);
 
-    /// <summary>Window of the breaker.</summary>
+    /// <summary>Look-back window of the circuit breaker.</summary>
     [Bounds(1, 604_800)] public Quantity<Second> BreakerWindow { get; init; } = new(300);
 
-    /// <summary>How long the breaker halts the venue.</summary>
+    /// <summary>Duration of a trading halt.</summary>
     [Bounds(1, 604_800)] public Quantity<Second> HaltTime { get; init; } = new(900);
 }
 
-/// <summary>Halts trading when the price has moved too far.</summary>
+/// <summary>A circuit breaker that halts trading after a large price move.</summary>
 /// <remarks>
 /// <code>
 /// halts for haltTime when |ln spot(t)/spot(t - breakerWindow)| is above breakerThreshold
 /// </code>
-/// <para>It looks back over its window in whole ticks, on a grid of an eighth of it.</para>
+/// <para>The window is rounded up to whole ticks. Reference prices are sampled every eighth of the window.</para>
 /// </remarks>
 public sealed class Breaker(BreakerParameters p) : Part
 {
-    // The grid has eight parts, and so nine ends.
-    private const int References = 9;
+    // Eight intervals have nine end points.
+    private const int SampleCount = 9;
 
-    private double _limit;
+    private double _maxPriceRatio;
 
-    /// <summary>Seconds that the halt still lasts.</summary>
+    /// <summary>Time remaining in the current halt.</summary>
     public Lane<Second> HaltLeft { get; } = Lane.State<Second>();
 
-    /// <summary>Spot at the last times of the grid.</summary>
-    public Ring<UsdPerToken> Reference { get; } = new(p.BreakerThreshold.IsNone ? 1 : References, 1);
+    /// <summary>Spot prices at the most recent sampling times.</summary>
+    public Ring<UsdPerToken> Reference { get; } = new(p.BreakerThreshold.IsNone ? 1 : SampleCount, 1);
 
-    /// <summary>Paths on which nothing is halted.</summary>
+    /// <summary>Returns the paths on which trading is not halted.</summary>
     public Mask IsOpen(int i) => HaltLeft[i] <= 0;
 
-    /// <summary>Forgets all prices but this one.</summary>
+    /// <summary>Sets all reference prices to the given price.</summary>
     public void Start(int i, Vec price) => Reference.Fill(i, price);
 
-    /// <summary>Works out which ends of the grid the tick passes.</summary>
+    /// <summary>Determines which sampling times fall in this tick.</summary>
     public void Begin(in Tick tick)
     {
         if (p.BreakerThreshold.IsNone)
@@ -50,14 +53,14 @@ public sealed class Breaker(BreakerParameters p) : Part
             return;
         }
 
-        // Counted in whole ticks: seconds would round, and now and then miss an end.
-        const double Parts = References - 1;
+        // Count in whole ticks, because rounding errors in seconds would occasionally skip a sampling time.
+        const double Intervals = SampleCount - 1;
         var ticks = Math.Ceiling(p.BreakerWindow / tick.Seconds - 1e-9);
-        Reference.Begin(Math.Floor(tick.Index * Parts / ticks), Math.Floor((tick.Index + 1) * Parts / ticks));
-        _limit = LaneMath.Exp(p.BreakerThreshold);
+        Reference.Begin(Math.Floor(tick.Index * Intervals / ticks), Math.Floor((tick.Index + 1) * Intervals / ticks));
+        _maxPriceRatio = LaneMath.Exp(p.BreakerThreshold);
     }
 
-    /// <summary>Looks at the price at the end of a tick.</summary>
+    /// <summary>Checks the price at the end of a tick, and starts or counts down a halt.</summary>
     public void Watch(in Tick tick, int i, Vec price, Vec market, Mask isUp)
     {
         if (p.BreakerThreshold.IsNone)
@@ -65,13 +68,13 @@ public sealed class Breaker(BreakerParameters p) : Part
             return;
         }
 
-        var oldest = Reference[References - 1, i];
+        var oldest = Reference[SampleCount - 1, i];
         var halted = HaltLeft[i] > 0;
-        var moved = !halted & ((price > _limit * oldest) | (price * _limit < oldest)) & isUp;
-        HaltLeft[i] = Vec.Max(Vec.Select(moved, p.HaltTime, HaltLeft[i] - tick.Seconds), 0);
+        var triggers = !halted & ((price > _maxPriceRatio * oldest) | (price * _maxPriceRatio < oldest)) & isUp;
+        HaltLeft[i] = Vec.Max(Vec.Select(triggers, p.HaltTime, HaltLeft[i] - tick.Seconds), 0);
         Reference.Open(i, price);
 
-        // The halt is not answered by a second one when trading resumes at the market's price.
-        Reference.Fill(i, market, halted | moved);
+        // Reset the references so that resuming at the market price does not trigger a second halt.
+        Reference.Fill(i, market, halted | triggers);
     }
 }

@@ -2,20 +2,22 @@ using ScenarioGrid.Models.Formulas.Pricing;
 
 namespace ScenarioGrid.Models.Parts.Trading;
 
-/// <summary>The curve of a pool, some paths of it while a tick is made.</summary>
+/// <summary>The bonding curve of a pool, with its working state for one vector of paths during a tick.</summary>
 /// <remarks>
-/// A trade of the amount 0 changes no bit of a path, so that work may be skipped where no path trades. Amounts given to
-/// a curve that ends lie within its limits.
+/// A trade of size 0 must leave a path bit-for-bit unchanged, so that the work can be skipped when no path trades.
+/// Callers keep trades on a bounded curve within its limits.
 /// </remarks>
 public interface IPoolCurve
 {
-    /// <summary>True where fees are added to the reserves; else the providers take them out at once.</summary>
+    /// <summary>
+    /// True if fees are added to the reserves. Otherwise they are paid to the liquidity providers immediately.
+    /// </summary>
     static virtual bool KeepsFees => true;
 
-    /// <summary>True where the reserves of one side can be used up.</summary>
+    /// <summary>True if one of the reserves can be exhausted.</summary>
     static virtual bool IsBounded => false;
 
-    /// <summary>1 - fee; set before the first trade.</summary>
+    /// <summary>One minus the fee. It must be set before the first trade.</summary>
     Vec Gamma { get; set; }
 
     /// <summary>Base held.</summary>
@@ -24,65 +26,76 @@ public interface IPoolCurve
     /// <summary>Quote held, in US dollars.</summary>
     Vec Quote { get; }
 
-    /// <summary>Marginal price before fee, US dollars per base.</summary>
+    /// <summary>Marginal price before the fee, in US dollars per unit of base.</summary>
     Vec Spot { get; }
 
-    /// <summary>Base worth a value at the spot.</summary>
+    /// <summary>Converts a dollar value to base at the spot price.</summary>
     Vec Coins(Vec value);
 
-    /// <summary>Depth over that at the start.</summary>
+    /// <summary>Returns the current depth divided by the initial depth.</summary>
     Vec Depth();
 
-    /// <summary>Loss to arbitrageurs per year as a share of the value, at a volatility.</summary>
+    /// <summary>
+    /// Returns the annual loss-versus-rebalancing at the given volatility, as a share of the pool's value.
+    /// </summary>
     Vec LossRate(Vec sigma);
 
-    /// <summary>Providers add or take the same share of both reserves.</summary>
+    /// <summary>Multiplies both reserves by a factor, as when providers add or remove liquidity.</summary>
     void Scale(Vec factor);
 
-    /// <summary>Base, fee included, that takes a share of the quote held.</summary>
+    /// <summary>
+    /// Returns the base input, including the fee, that withdraws the given share of the quote reserve.
+    /// </summary>
     Vec SellLimit(double share);
 
-    /// <summary>Quote, fee included, that takes a share of the base held.</summary>
+    /// <summary>
+    /// Returns the quote input, including the fee, that withdraws the given share of the base reserve.
+    /// </summary>
     Vec BuyLimit(double share);
 
-    /// <summary>Sells base, fee included; the quote paid out, and the value of the fee at the spot before.</summary>
+    /// <summary>
+    /// Sells base, including the fee. Returns the quote paid out and the value of the fee at the pre-trade spot price.
+    /// </summary>
     (Vec Out, Vec Fee) Sell(Vec sold);
 
-    /// <summary>Spends quote, fee included; the base paid out, and the value of the fee at the spot before.</summary>
+    /// <summary>
+    /// Spends quote, including the fee. Returns the base paid out and the value of the fee at the pre-trade spot price.
+    /// </summary>
     (Vec Out, Vec Fee) Buy(Vec spent);
 
-    /// <summary>Fees of trades that were matched, which stay in the reserves.</summary>
+    /// <summary>Adds the fees on buys and sells that were matched with each other to the reserves.</summary>
     void Add(Vec baseFee, Vec quoteFee);
 
-    /// <summary>Paths on which the fair price is outside the band [g spot, spot/g].</summary>
+    /// <summary>
+    /// Returns the paths on which the fair price is outside the no-arbitrage band [gamma spot, spot/gamma].
+    /// </summary>
     Mask IsOutside(Vec fair);
 
-    /// <summary>The trade that earns most at the fair price.</summary>
+    /// <summary>Returns the most profitable arbitrage trade at the fair price.</summary>
     Arbitrage ArbitrageTo(Vec fair);
 
-    /// <summary>Makes the trade on some paths, and none on the others; returns the value of its fees at the fair
-    /// price.</summary>
+    /// <summary>Executes the trade on the given paths. Returns the value of its fees at the fair price.</summary>
     Vec Apply(in Arbitrage trade, Mask acts, Vec fair);
 
-    /// <summary>Writes state and value of the curve to the lanes of its venue.</summary>
+    /// <summary>Writes the curve's state and value to the lanes of its venue.</summary>
     void Publish(int i, Vec market);
 }
 
-/// <summary>What a pool that keeps its fees holds.</summary>
-public struct Reserves(Vec coins, Vec quote)
+/// <summary>The reserves of a pool that keeps its fees.</summary>
+public struct Reserves(Vec baseAmount, Vec quote)
 {
-    public Vec Base = coins;
+    public Vec Base = baseAmount;
     public Vec Quote = quote;
 
     public void Scale(Vec factor) => (Base, Quote) = (Base * factor, Quote * factor);
 
-    public void Add(Vec coins, Vec quote)
+    public void Add(Vec baseAmount, Vec quote)
     {
-        Base += coins;
+        Base += baseAmount;
         Quote += quote;
     }
 
-    /// <summary>Makes an arbitrage trade; returns the fee on its input at the fair price.</summary>
+    /// <summary>Executes an arbitrage trade. Returns the value of the fee on its input at the fair price.</summary>
     public Vec Apply(in Arbitrage trade, Vec gamma, Vec fair)
     {
         Add(trade.BaseIn - trade.BaseOut, trade.QuoteIn - trade.QuoteOut);

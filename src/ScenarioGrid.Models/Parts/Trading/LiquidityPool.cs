@@ -2,126 +2,148 @@ using ScenarioGrid.Models.Formulas.Pricing;
 
 namespace ScenarioGrid.Models.Parts.Trading;
 
-/// <summary>What pools of every curve have in common; a kind adds its curve.</summary>
+/// <summary>Parameters shared by all pools. Each kind of pool adds the parameters of its curve.</summary>
 public abstract record PoolParameters : PartParameters
 {
-    /// <summary>Value of both reserves together at the start, at the market price.</summary>
+    /// <summary>Initial value of both reserves together, at the market price.</summary>
     [Bounds(1e3, 1e11), Chance("thinner pools", Worse.Lower)]
     public Quantity<Usd> Liquidity { get; init; } = new(1e8);
 
-    /// <summary>Fee of a trade: 30 bps (Uniswap v2, v3), 4 bps on stableswap (Curve).</summary>
+    /// <summary>
+    /// Trading fee. The default is 30 bps (Uniswap v2 and v3), or 4 bps for a stableswap pool (Curve).
+    /// </summary>
     [Bounds(0, 0.1)] public Quantity<Fraction> Fee { get; init; } = new(0.003);
 
-    /// <summary>Added fee per unit of volatility times the square root of a 12 s block in years; 0 is a fixed
-    /// fee.</summary>
+    /// <summary>
+    /// Extra fee per unit of volatility over a 12 s block (annual volatility times the square root of 12 s in years).
+    /// Use 0 for a fixed fee.
+    /// </summary>
     [Bounds(0, 1000)] public Quantity<Number> FeeVolatilityGain { get; init; } = new(0);
 
-    /// <summary>Highest fee the volatility can raise it to; the fee itself where that is higher.</summary>
+    /// <summary>Cap on the volatility-dependent fee. It never reduces the fee below the base fee.</summary>
     [Bounds(0, 0.5)] public Quantity<Fraction> FeeMax { get; init; } = new(0.05);
 
-    /// <summary>Arbitrageurs pull the spot to the market price.</summary>
+    /// <summary>Whether arbitrageurs move the spot price towards the market price.</summary>
     public bool Arbitrage { get; init; } = true;
 
-    /// <summary>When arbitrageurs answer the orders of a tick.</summary>
+    /// <summary>Timing of the arbitrageurs' response to a tick's orders.</summary>
     public Timing ArbitrageTiming { get; init; } = Timing.WithinTick;
 
-    /// <summary>Gas of one arbitrage trade, 120k (two-leg swap).</summary>
+    /// <summary>Gas used by one arbitrage trade. The default is 120k, for a two-leg swap.</summary>
     [Bounds(0, 1e7)] public Quantity<Gas> ArbitrageGas { get; init; } = new(120_000);
 
-    /// <summary>Uninformed volume per year over the starting liquidity, at calm volatility; what pays for itself:
-    /// 0.15 a day on a constant product, 1 a day on the default range of concentrated liquidity.</summary>
+    /// <summary>
+    /// Annual volume of noise traders at calm volatility, divided by the initial liquidity. The defaults let liquidity
+    /// providers break even: 0.15 per day for a constant-product pool, and 1 per day for concentrated liquidity with
+    /// the default range.
+    /// </summary>
     [Bounds(0, 36_500)] public Quantity<PerYear> Turnover { get; init; } = new(0.15 * 365);
 
-    /// <summary>Largest share of a reserve that the orders of one tick and side may take; 1 is no limit.</summary>
+    /// <summary>
+    /// Largest share of a reserve that the buy or sell orders of one tick may withdraw. Use 1 for no limit.
+    /// </summary>
     [Bounds(0.001, 1)] public Quantity<Fraction> OutflowLimit { get; init; } = new(1);
 
-    /// <summary>Who trades at the pool.</summary>
+    /// <summary>Noise traders who trade at the pool.</summary>
     public UserParameters Users { get; init; } = new();
 
-    /// <summary>Who owns it.</summary>
+    /// <summary>Liquidity providers who own the pool.</summary>
     public ProviderParameters Providers { get; init; } = new();
 
-    /// <summary>What halts it.</summary>
+    /// <summary>Circuit breaker that can halt the pool.</summary>
     public BreakerParameters Breaker { get; init; } = new();
 
-    /// <summary>Ticks until arbitrageurs answer an order, or -1.</summary>
-    internal int ArbitrageLag => !Arbitrage ? -1 : ArbitrageTiming == Timing.WithinTick ? 0 : 1;
+    /// <summary>Ticks until arbitrageurs respond to an order, or -1 if there is no arbitrage.</summary>
+    internal int ArbitrageLag => (Arbitrage, ArbitrageTiming) switch
+    {
+        (false, _) => -1,
+        (true, Timing.WithinTick) => 0,
+        _ => 1,
+    };
 }
 
-/// <summary>When arbitrageurs answer the orders of a tick.</summary>
+/// <summary>The timing of the arbitrageurs' response to a tick's orders.</summary>
 public enum Timing
 {
     /// <summary>In the same tick, after the orders.</summary>
     WithinTick,
 
-    /// <summary>At the top of the next tick, before its orders.</summary>
+    /// <summary>At the start of the next tick, before its orders.</summary>
     NextTick,
 }
 
-/// <summary>A pool on any curve while others trade with it: its providers come and go, orders and users trade, and
-/// arbitrageurs who pay for gas bring its price to the market's.</summary>
+/// <summary>
+/// The trading logic of a pool with any bonding curve. Providers add and remove liquidity, orders and noise traders
+/// trade, and arbitrageurs who pay for gas move the pool's price towards the market price.
+/// </summary>
 /// <remarks>
 /// <code>
 /// fee(t)        clip(fee + feeVolatilityGain * volatility * sqrt(12 s in years), fee, feeMax)
-/// 1 liquidity   of the providers, and what others move
-/// 2 orders      base for sale first, then quote to spend; each takes at most outflowLimit of the holding
-/// 3 users       what matches is crossed at the spot, only the rest moves the price; trades shrink with the depth when
-///               it falls below that of the start
-/// 4 arbitrage   to the band [g spot, spot/g] around the market price, when it earns more than its gas; behind a
-///               full sequencer once in the time that its line takes
-/// 5 breaker
+/// 1 liquidity   providers and other components add or remove liquidity
+/// 2 orders      sell orders, then buy orders; each side withdraws at most outflowLimit of the reserve
+/// 3 users       noise traders' buys and sells are netted at the spot price, and only the remainder moves the price;
+///               trade sizes shrink in proportion when the depth falls below its initial value
+/// 4 arbitrage   trades until the market price is within [g spot, spot/g], g = 1 - fee(t), if the profit exceeds the
+///               gas cost; on a congested sequencer, it happens once per queueing delay
+/// 5 breaker     the circuit breaker checks the new spot price
 /// </code>
-/// <para>Within a tick arbitrageurs answer the orders of that tick, as fits ticks longer than a block. Where a tick is
-/// one block, <c>next-tick</c> lets them come first in the next one: the price that an oracle reads then shows the
-/// orders.</para>
-/// <para>Source: Milionis, Moallemi, Roughgarden and Zhang, "Automated market making and loss-versus-rebalancing"
-/// (2022); order flow and liquidity: own model, volume in proportion to volatility.</para>
+/// <para>
+/// By default, arbitrageurs respond to orders within the same tick, which suits ticks longer than a block. If a tick is
+/// one block, <c>next-tick</c> moves the arbitrage to the start of the next tick, so that the price an oracle reads
+/// includes the impact of the orders.
+/// </para>
+/// <para>
+/// Source: Milionis, Moallemi, Roughgarden and Zhang, "Automated market making and loss-versus-rebalancing" (2022). The
+/// order flow and liquidity models are specific to ScenarioGrid, with volume proportional to volatility.
+/// </para>
 /// </remarks>
 /// <param name="p">Parameters of the pool.</param>
-/// <param name="exchange">Where others find it.</param>
-/// <param name="report">What pools add whose reserves do not tell their depth.</param>
+/// <param name="exchange">Ports of the venue.</param>
+/// <param name="report">Extra measures for pools that publish a depth ladder.</param>
 public sealed class LiquidityPool(PoolParameters p, Exchange exchange, PoolReport? report = null) : Part
 {
-    private static readonly double BlockRoot = Math.Sqrt(12 / Tick.YearSeconds);
+    private static readonly double SqrtBlockYears = Math.Sqrt(12 / Tick.YearSeconds);
 
-    private readonly double _feeTop = Math.Max(p.Fee, p.FeeMax);
+    private readonly double _maxFee = Math.Max(p.Fee, p.FeeMax);
     private Flows _flows;
     private Vec _loss;
 
-    /// <summary>What arbitrageurs pay.</summary>
+    /// <summary>Gas cost of arbitrage trades.</summary>
     public GasBill GasBill { get; } = new();
 
-    /// <summary>Wait on the chain that no bid shortens; 0 without a chain.</summary>
+    /// <summary>Queueing delay on the chain that a higher gas bid cannot shorten, or 0 without a chain.</summary>
     public Lane<Second> QueueTime { get; } = Lane.Input<Second>("chain.queueTime", absent: 0);
 
-    /// <summary>Time for which arbitrageurs have stood in that line.</summary>
+    /// <summary>Time that arbitrageurs have spent in the chain's queue.</summary>
     public Lane<Second> Queued { get; } = Lane.State<Second>();
 
-    /// <summary>Who trades here and nowhere else.</summary>
+    /// <summary>Noise traders who trade only at this pool.</summary>
     public Users Users { get; } = new(p.Users);
 
-    /// <summary>Who owns the reserves.</summary>
+    /// <summary>Liquidity providers who own the reserves.</summary>
     public LiquidityProviders LiquidityProviders { get; } = new(p.Providers);
 
-    /// <summary>What halts trading.</summary>
+    /// <summary>Circuit breaker that can halt trading.</summary>
     public Breaker Breaker { get; } = new(p.Breaker);
 
     /// <summary>Fee on the input in this tick.</summary>
     [Bounds(0, 0.5)] public Lane<Fraction> Fee { get; } = Lane.Output<Fraction>();
 
-    /// <summary>Loss of the pool to arbitrageurs before their fees, at the market price.</summary>
+    /// <summary>
+    /// Loss of the pool to arbitrageurs, valued at the market price and excluding the fees that they pay.
+    /// </summary>
     public Lane<Usd> LossVersusRebalancing { get; } = Lane.Output<Usd>(0, Over.Total);
 
-    /// <summary>Loss against holding the first reserves, fees aside.</summary>
+    /// <summary>Loss relative to holding the initial reserves, excluding fees.</summary>
     [Bounds(-1, 0)] public Lane<Fraction> ImpermanentLoss { get; } = Lane.Output<Fraction>(0, Over.Final);
 
-    /// <summary>Distance |ln spot/market| at the end of the tick, mean over time.</summary>
+    /// <summary>Absolute log deviation |ln spot/market| at the end of each tick, averaged over time.</summary>
     public Lane<Number> Mispricing { get; } = Lane.Output<Number>(0, Over.Mean);
 
-    /// <summary>Largest distance |ln spot/market| at the end of a tick.</summary>
+    /// <summary>Largest absolute log deviation |ln spot/market| at the end of a tick.</summary>
     public Lane<Number> MispricingMax { get; } = Lane.Output<Number>(0, Over.Max);
 
-    /// <summary>Value of both reserves at the spot.</summary>
+    /// <summary>Total value locked: the value of both reserves at the spot price.</summary>
     [Called("value locked")]
     public Lane<Usd> Tvl { get; } = Lane.Output<Usd>(0, Over.Final);
 
@@ -140,8 +162,10 @@ public sealed class LiquidityPool(PoolParameters p, Exchange exchange, PoolRepor
         exchange.AverageBuyPrice[i] = price / (1 - p.Fee);
     }
 
-    /// <summary>Works out what is the same on all paths of a tick, from the quote of a constant product as deep as the
-    /// pool at its start.</summary>
+    /// <summary>
+    /// Computes the values that all paths share in this tick. <paramref name="quote"/> is the quote reserve of a
+    /// constant-product pool with the same initial depth.
+    /// </summary>
     public void Begin(in Tick tick, double quote)
     {
         Users.Begin(tick, quote, 0.5 * p.Turnover * p.Liquidity * tick.Years);
@@ -149,11 +173,11 @@ public sealed class LiquidityPool(PoolParameters p, Exchange exchange, PoolRepor
         Breaker.Begin(tick);
     }
 
-    /// <summary>A tick of the pool on its curve.</summary>
+    /// <summary>Advances the pool by one tick on the given curve.</summary>
     public void Step<TCurve>(in Tick tick, int i, TCurve curve)
         where TCurve : struct, IPoolCurve
     {
-        Fee[i] = Vec.Min(p.Fee + p.FeeVolatilityGain * BlockRoot * exchange.MarketVolatility[i], _feeTop);
+        Fee[i] = Vec.Min(p.Fee + p.FeeVolatilityGain * SqrtBlockYears * exchange.MarketVolatility[i], _maxFee);
         curve.Gamma = 1 - Fee[i];
         var isUp = exchange.IsOpen(i);
         var up = isUp & Breaker.IsOpen(i);
@@ -161,7 +185,7 @@ public sealed class LiquidityPool(PoolParameters p, Exchange exchange, PoolRepor
         _flows = default;
         _loss = 0;
         MoveLiquidity(tick, i, ref curve, up);
-        Vec coins = curve.Base, quote = curve.Quote;
+        Vec baseAmount = curve.Base, quote = curve.Quote;
         var isServed = Queued[i] + tick.Seconds >= QueueTime[i];
         Queued[i] = Vec.Where(!isServed, Queued[i] + tick.Seconds);
         if (p.ArbitrageLag == 1)
@@ -169,15 +193,15 @@ public sealed class LiquidityPool(PoolParameters p, Exchange exchange, PoolRepor
             Arbitrage(i, ref curve, up & isServed);
         }
 
-        var net = Execute(i, ref curve, up);
-        exchange.NetFlow[i] = net + Trade(tick, i, ref curve, up);
+        var net = ExecuteOrders(i, ref curve, up);
+        exchange.NetFlow[i] = net + ExecuteNoiseTrades(tick, i, ref curve, up);
         if (p.ArbitrageLag == 0)
         {
             Arbitrage(i, ref curve, up & isServed);
         }
 
         Publish(i, ref curve);
-        report?.Publish(exchange, i, (coins, quote), TCurve.KeepsFees ? 0 : _flows.Fees);
+        report?.Publish(exchange, i, (baseAmount, quote), TCurve.KeepsFees ? 0 : _flows.Fees);
         LiquidityProviders.Earn(i, _flows.Fees, Tvl[i]);
         Breaker.Watch(tick, i, exchange.Spot[i], exchange.MarketPrice[i], isUp);
     }
@@ -200,33 +224,37 @@ public sealed class LiquidityPool(PoolParameters p, Exchange exchange, PoolRepor
     private void Scale<TCurve>(ref TCurve curve, Vec factor)
         where TCurve : struct, IPoolCurve
     {
-        Vec coins = curve.Base, quote = curve.Quote;
+        Vec baseAmount = curve.Base, quote = curve.Quote;
         curve.Scale(factor);
-        _flows.AddBase(curve.Base - coins);
+        _flows.AddBase(curve.Base - baseAmount);
         _flows.AddQuote(curve.Quote - quote);
     }
 
-    /// <summary>Executes the orders of others; returns the quote they spent less the quote they took.</summary>
-    private Vec Execute<TCurve>(int i, ref TCurve curve, Mask up)
+    /// <summary>
+    /// Executes the orders of other components. Returns the quote they spent less the quote they received.
+    /// </summary>
+    private Vec ExecuteOrders<TCurve>(int i, ref TCurve curve, Mask up)
         where TCurve : struct, IPoolCurve
     {
         Vec sell = exchange.Sell[i], buy = exchange.Buy[i], before = curve.Spot, between = before;
         Fill sold = default, bought = default;
         if ((sell + buy > 0).Any)
         {
-            var most = Vec.Where(up, Vec.Min(curve.SellLimit(p.OutflowLimit), sell));
-            sold = new Fill(most, SellBase(ref curve, most));
-            most = Vec.Where(up, Vec.Min(curve.BuyLimit(p.OutflowLimit), buy));
+            var amountIn = Vec.Where(up, Vec.Min(curve.SellLimit(p.OutflowLimit), sell));
+            sold = new Fill(amountIn, SellBase(ref curve, amountIn));
+            amountIn = Vec.Where(up, Vec.Min(curve.BuyLimit(p.OutflowLimit), buy));
             between = curve.Spot;
-            bought = new Fill(most, BuyBase(ref curve, most));
+            bought = new Fill(amountIn, BuyBase(ref curve, amountIn));
         }
 
         exchange.Settle(i, sold, bought, (before * curve.Gamma, between / curve.Gamma), (before, between));
         return bought.In - sold.Out;
     }
 
-    /// <summary>Users' trades of the tick; returns the quote they spent less the quote they took.</summary>
-    private Vec Trade<TCurve>(in Tick tick, int i, ref TCurve curve, Mask up)
+    /// <summary>
+    /// Executes the noise traders' trades. Returns the quote they spent less the quote they received.
+    /// </summary>
+    private Vec ExecuteNoiseTrades<TCurve>(in Tick tick, int i, ref TCurve curve, Mask up)
         where TCurve : struct, IPoolCurve
     {
         if ((Users.Ask(tick, i, up, exchange.MarketVolatility[i], out var buy, out var sell) > 0).None)
@@ -247,7 +275,7 @@ public sealed class LiquidityPool(PoolParameters p, Exchange exchange, PoolRepor
         return spent - SellBase(ref curve, sold);
     }
 
-    /// <summary>Sells base into the pool; returns the quote paid out.</summary>
+    /// <summary>Sells base into the pool and returns the quote paid out.</summary>
     private Vec SellBase<TCurve>(ref TCurve curve, Vec sold)
         where TCurve : struct, IPoolCurve
     {
@@ -260,7 +288,7 @@ public sealed class LiquidityPool(PoolParameters p, Exchange exchange, PoolRepor
         return paid;
     }
 
-    /// <summary>Spends quote on base; returns the base paid out.</summary>
+    /// <summary>Spends quote on base and returns the base paid out.</summary>
     private Vec BuyBase<TCurve>(ref TCurve curve, Vec spent)
         where TCurve : struct, IPoolCurve
     {
@@ -273,14 +301,14 @@ public sealed class LiquidityPool(PoolParameters p, Exchange exchange, PoolRepor
         return paid;
     }
 
-    /// <summary>A buy and a sell of the same value at the spot: each pays its fee.</summary>
+    /// <summary>Matches a buy and a sell of equal value at the spot price. Both pay the fee.</summary>
     private void Cross<TCurve>(ref TCurve curve, Vec value)
         where TCurve : struct, IPoolCurve
     {
-        Vec fee = (1 - curve.Gamma) * value, coins = curve.Coins(value), baseFee = (1 - curve.Gamma) * coins;
-        _flows.BaseIn += coins;
+        Vec fee = (1 - curve.Gamma) * value, baseAmount = curve.Coins(value), baseFee = (1 - curve.Gamma) * baseAmount;
+        _flows.BaseIn += baseAmount;
         _flows.QuoteIn += value;
-        _flows.BaseOut += TCurve.KeepsFees ? coins - baseFee : coins;
+        _flows.BaseOut += TCurve.KeepsFees ? baseAmount - baseFee : baseAmount;
         _flows.QuoteOut += TCurve.KeepsFees ? value - fee : value;
         _flows.Volume += 2 * value;
         _flows.Fees += 2 * fee;
@@ -309,11 +337,11 @@ public sealed class LiquidityPool(PoolParameters p, Exchange exchange, PoolRepor
 
         var trade = best.Where(acts);
         var fees = curve.Apply(trade, acts, fair);
-        var leaves = TCurve.KeepsFees ? 0 : 1 - curve.Gamma;
+        var paidOutFeeShare = TCurve.KeepsFees ? 0 : 1 - curve.Gamma;
         _flows.BaseIn += trade.BaseIn;
-        _flows.BaseOut = _flows.BaseOut + trade.BaseOut + leaves * trade.BaseIn;
+        _flows.BaseOut = _flows.BaseOut + trade.BaseOut + paidOutFeeShare * trade.BaseIn;
         _flows.QuoteIn += trade.QuoteIn;
-        _flows.QuoteOut = _flows.QuoteOut + trade.QuoteOut + leaves * trade.QuoteIn;
+        _flows.QuoteOut = _flows.QuoteOut + trade.QuoteOut + paidOutFeeShare * trade.QuoteIn;
         _flows.Volume += trade.QuoteIn + trade.QuoteOut;
         _flows.Fees += fees;
         _loss += trade.Profit + fees;
@@ -333,23 +361,29 @@ public sealed class LiquidityPool(PoolParameters p, Exchange exchange, PoolRepor
     }
 }
 
-/// <summary>What pools add whose reserves do not tell their depth: what their providers earn, and what they leave
-/// unfilled.</summary>
+/// <summary>
+/// Extra measures for pools that publish a depth ladder: depth, the liquidity providers' return and unfilled orders.
+/// </summary>
 public sealed class PoolReport : Part
 {
-    /// <summary>Quote that sellers can take before the spot is down by 100 bps, smallest of any tick.</summary>
+    /// <summary>Quote that sellers can receive before the spot price falls by 100 bps, minimum over time.</summary>
     [Called("depth within 1 %")]
     [Reserve] [Bounds(0)] public Lane<Usd> Depth100 { get; } = Lane.Output<Usd>(0, Over.Min);
 
-    /// <summary>Return of the providers beyond holding the same coins and trading them at the market price: what
-    /// trades of users, orders and arbitrageurs left, over the value of the pool.</summary>
+    /// <summary>
+    /// Return of the liquidity providers in excess of holding the same assets and trading them at the market price. It
+    /// is their gain from noise traders, orders and arbitrageurs, divided by the pool's value.
+    /// </summary>
     [Called("return of liquidity providers")]
     public Lane<Fraction> LpReturn { get; } = Lane.Output<Fraction>(0, Over.Total);
 
-    /// <summary>Largest value of orders in one tick that the pool did not take.</summary>
+    /// <summary>Largest value of orders that the pool left unfilled in one tick.</summary>
     [Bounds(0)] public Lane<Usd> Unfilled { get; } = Lane.Output<Usd>(0, Over.Max);
 
-    /// <summary>Tells of a tick that began, but for liquidity moved, with these holdings.</summary>
+    /// <summary>
+    /// Publishes the tick's measures. <paramref name="before"/> holds the reserves after liquidity changes and before
+    /// any trades.
+    /// </summary>
     public void Publish(Exchange exchange, int i, (Vec Base, Vec Quote) before, Vec feesPaid)
     {
         var market = exchange.MarketPrice[i];

@@ -1,52 +1,65 @@
 namespace ScenarioGrid.Models.Parts.Trading;
 
-/// <summary>What providers of liquidity ask for.</summary>
+/// <summary>Parameters of a pool's liquidity providers.</summary>
 public sealed record ProviderParameters : PartParameters
 {
-    /// <summary>Yield that liquidity providers ask for beyond their loss to arbitrageurs; 2 %/yr at a peg (own
-    /// choice).</summary>
+    /// <summary>
+    /// Hurdle rate: the yield that liquidity providers require on top of their loss to arbitrageurs. For a pegged pair,
+    /// the default is 2 % per year (assumed, not calibrated).
+    /// </summary>
     [Bounds(0, 10)] public Quantity<PerYear> Hurdle { get; init; } = new(0.08);
 
-    /// <summary>Shortfall or surplus of yield at which providers move at three quarters of full speed (own
-    /// choice).</summary>
+    /// <summary>
+    /// Gap between the net yield and the hurdle rate at which liquidity moves at about three quarters of its maximum
+    /// speed (assumed, not calibrated).
+    /// </summary>
     [Bounds(0.001, 10)] public Quantity<PerYear> HurdleScale { get; init; } = new(0.08);
 
-    /// <summary>Fastest growth or loss of liquidity by choice of the providers, 0.3 a day.</summary>
+    /// <summary>
+    /// Maximum rate at which providers voluntarily add or remove liquidity. The default is 0.3 per day.
+    /// </summary>
     [Bounds(0, 3650)] public Quantity<PerYear> LiquiditySpeed { get; init; } = new(0.3 * 365);
 
-    /// <summary>Half-life of the fee yield that providers look at.</summary>
+    /// <summary>Half-life of the moving average of the fee yield that providers observe.</summary>
     [Bounds(60, 2_592_000)] public Quantity<Second> YieldMemory { get; init; } = new(86_400);
 }
 
-/// <summary>Providers of liquidity, who come where fees pay for their loss to arbitrageurs, and leave where they do
-/// not.</summary>
+/// <summary>
+/// Liquidity providers, who add liquidity when fees exceed their loss to arbitrageurs by more than a hurdle rate, and
+/// remove it otherwise.
+/// </summary>
 /// <remarks>
 /// <code>
 /// x, y *= multiple(t)/multiple(t-1) * exp(liquiditySpeed * tanh((feeYield - loss rate - hurdle) / hurdleScale) * h)
 /// </code>
-/// <para>feeYield is the pool's fees per year over its value, smoothed with half-life yieldMemory.</para>
+/// <para>feeYield is the pool's annualised fee income divided by its value, smoothed with half-life yieldMemory.</para>
 /// </remarks>
 public sealed class LiquidityProviders(ProviderParameters p) : Part
 {
-    /// <summary>Largest share of the pool that may be taken out in a tick, and what stays of its start: the last
-    /// providers do not leave.</summary>
-    private const double TakenMax = 0.95, StaysMin = 1e-6;
+    /// <summary>
+    /// Largest share of the pool that can be withdrawn in one tick, and the share of its initial value that always
+    /// remains.
+    /// </summary>
+    private const double MaxWithdrawalShare = 0.95, MinRemainingShare = 1e-6;
 
     private double _weight, _perYear;
 
-    /// <summary>Value of both reserves to add in this tick; to take out where negative.</summary>
+    /// <summary>Value of both reserves to add in this tick. A negative value is a withdrawal.</summary>
     public Lane<Usd> LiquidityFlow { get; } = Lane.Inbox<Usd>();
 
-    /// <summary>What of it was added, or taken out where negative: nothing while the venue does not trade.</summary>
+    /// <summary>
+    /// Value of the liquidity actually added in this tick, negative for a withdrawal. It is 0 while the venue is not
+    /// trading.
+    /// </summary>
     public Lane<Usd> LiquidityMoved { get; } = Lane.Output<Usd>();
 
-    /// <summary>Multiple of the dial that the reserves stand at.</summary>
+    /// <summary>Liquidity multiplier that has been applied to the reserves so far.</summary>
     public Lane<Number> Multiple { get; } = Lane.State<Number>(1);
 
-    /// <summary>Fees per year over the value of the pool, smoothed.</summary>
+    /// <summary>Smoothed annual fee income, divided by the pool's value.</summary>
     public Lane<PerYear> FeeYield { get; } = Lane.State<PerYear>();
 
-    /// <summary>True where providers weigh their yield against their loss.</summary>
+    /// <summary>True if providers move liquidity in response to their net yield.</summary>
     public bool Choose => p.LiquiditySpeed > 0;
 
     public void Start(int i, double yield) => FeeYield[i] = yield;
@@ -57,30 +70,35 @@ public sealed class LiquidityProviders(ProviderParameters p) : Part
         _perYear = _weight / tick.Years;
     }
 
-    /// <summary>Multiple by which the reserves grow where the venue is up, by the multiple of the dial that is wanted,
-    /// and the loss to arbitrageurs per year over the value.</summary>
-    public Vec Growth(in Tick tick, int i, Mask up, Vec wanted, Vec lossRate)
+    /// <summary>
+    /// Returns the growth factor of the reserves on paths where the venue is up, given the target liquidity multiplier
+    /// and the annual loss to arbitrageurs as a share of the pool's value.
+    /// </summary>
+    public Vec Growth(in Tick tick, int i, Mask up, Vec targetMultiple, Vec lossRate)
     {
-        var factor = wanted / Multiple[i];
+        var factor = targetMultiple / Multiple[i];
         if (Choose)
         {
             var excess = FeeYield[i] - lossRate - p.Hurdle;
-            var twice = LaneMath.Exp(Vec.Clamp(excess * (2 / p.HurdleScale), -40.0, 40));
-            factor *= LaneMath.Exp(p.LiquiditySpeed * tick.Years * ((twice - 1) / (twice + 1)));
+            var exp2x = LaneMath.Exp(Vec.Clamp(excess * (2 / p.HurdleScale), -40.0, 40));
+            factor *= LaneMath.Exp(p.LiquiditySpeed * tick.Years * ((exp2x - 1) / (exp2x + 1)));
         }
 
-        Multiple[i] = Vec.Select(up, wanted, Multiple[i]);
+        Multiple[i] = Vec.Select(up, targetMultiple, Multiple[i]);
         return Vec.Select(up, factor, 1);
     }
 
-    /// <summary>Value that others move in or out of the pool.</summary>
-    public Vec Moved(int i, Mask up, Vec value, double valueStart)
+    /// <summary>
+    /// Returns the value that other components add to the pool (negative for a withdrawal), within the withdrawal
+    /// limits.
+    /// </summary>
+    public Vec Moved(int i, Mask up, Vec value, double initialValue)
     {
-        var least = Vec.Max(-TakenMax * value, StaysMin * valueStart - value);
-        return LiquidityMoved[i] = Vec.Where(up, Vec.Max(LiquidityFlow[i], Vec.Min(least, 0)));
+        var minFlow = Vec.Max(-MaxWithdrawalShare * value, MinRemainingShare * initialValue - value);
+        return LiquidityMoved[i] = Vec.Where(up, Vec.Max(LiquidityFlow[i], Vec.Min(minFlow, 0)));
     }
 
-    /// <summary>Counts the fees of a tick.</summary>
+    /// <summary>Updates the smoothed fee yield with a tick's fees.</summary>
     public void Earn(int i, Vec fees, Vec value) =>
         FeeYield[i] = FeeYield[i] * (1 - _weight) + _perYear * fees / value;
 }

@@ -3,55 +3,67 @@ using ScenarioGrid.Models.Parts.Time;
 
 namespace ScenarioGrid.Models.Parts.Trading;
 
-/// <summary>Makers who follow the market late, quote further apart when it moves, and less when it falls.</summary>
+/// <summary>
+/// Market makers who follow the market price with a delay, widen their spread when volatility rises, and withdraw depth
+/// when the price falls.
+/// </summary>
 /// <remarks>
-/// <para>Market price p, its high of the last 24 hours, volatility s over calm volatility s0, R the log-move of
-/// p:</para>
+/// <para>
+/// Let p be the market price, R its log return over a tick of length h, s its volatility and s0 the calm volatility.
+/// Drawdown is measured from the 24-hour high.
+/// </para>
 /// <code>
 /// depth       ln D* = min(-withdrawalByVolatility (s/s0 - 1)+ - withdrawalByDrawdown drawdown, ln multiple)
-///             a multiple above 1 adds
+///             for a multiple above 1, ln multiple is added instead
 ///             ln D  = ln D* + (ln D before - ln D*) exp(-rate h),  withdrawalRate downwards, returnRate upwards
-/// anchor      ln anchor = ln p - (ln p/anchor) exp(-h/l)          l: their latency and their gateway's delay
-/// stale       quotes stand behind by R sqrt(l/h (1 - exp(-h/l))) (plus what is left of older moves), so that the mean
-///             is s sqrt(l) sqrt(2/pi) for l far below h
-/// half-spread max(h0 (1 + a (s/s0 - 1)+), loss of a stale quote)
+/// anchor      ln anchor = ln p - (ln p/anchor) exp(-h/l)          l: maker latency plus gateway delay
+/// stale       quotes lag by R sqrt(l/h (1 - exp(-h/l))), plus the remainder of earlier moves, so that the mean lag
+///             is s sqrt(l) sqrt(2/pi) when l is much smaller than h
+/// half-spread max(h0 (1 + a (s/s0 - 1)+), mean loss on a stale quote)          h0: halfSpread, a: spreadGain
 /// </code>
-/// <para>The fee is not added to the half-spread: makers pay none, and whoever takes a stale quote pays it, so that it
-/// already keeps small moves from being taken.</para>
-/// <para>Depth near the mid fell by 18 % (Coinbase), 25 % (Binance) and 57 % (Kraken) at the fall of FTX and by about
-/// 98 % at the worst moment of 10 October 2025 (Kaiko). Source of the law: own model.</para>
+/// <para>
+/// The fee is not added to the half-spread, because market makers do not pay it. Takers of stale quotes do pay it,
+/// which already makes small moves unprofitable to exploit.
+/// </para>
+/// <para>
+/// Depth near the mid price fell by 18 % (Coinbase), 25 % (Binance) and 57 % (Kraken) during the collapse of FTX, and
+/// by about 98 % at the worst moment of 10 October 2025 (Kaiko). The equations are specific to ScenarioGrid.
+/// </para>
 /// </remarks>
 public sealed class MarketMakers(BookParameters p) : Part
 {
-    private const double HighSeconds = 10_800, HalfSpreadMost = 0.25;
+    private const double HighPeriodSeconds = 10_800, MaxHalfSpread = 0.25;
 
-    private double _seconds, _keptFalling, _keptRising;
-    private Lateness _usual, _late;
-    private Vec _gap, _excess;
+    private double _seconds, _fallingDecay, _risingDecay;
+    private QuoteLag _baseLag, _lag;
+    private Vec _gap, _excessVolatility;
 
-    /// <summary>Time that new quotes take on their way through a gateway.</summary>
+    /// <summary>Time that quote updates take to pass through the gateway.</summary>
     public Lane<Second> GatewayDelay { get; } = Lane.Input<Second>("gateway.delay", absent: 0);
 
-    /// <summary>What the market takes over of a move that venues make.</summary>
+    /// <summary>Share of a price move at the venues that carries over to the market price.</summary>
     public Lane<Fraction> OnChainShare { get; } = Lane.Input<Fraction>("market.onChainShare");
 
-    /// <summary>Share of a fall that comes back because makers withdraw from it and sales cost more: withdrawal by
-    /// drawdown, times what sellers lose, times what the market takes over.</summary>
+    /// <summary>
+    /// Loop gain of liquidity withdrawal: the further fall per unit of price fall, caused by market makers withdrawing
+    /// and sales becoming more expensive. It is withdrawalByDrawdown times the sellers' slippage times the share that
+    /// carries over to the market price.
+    /// </summary>
     [Bounds(0)] public Lane<Number> FlightGain { get; } = Lane.Output<Number>(0, Over.Max);
 
-    /// <summary>Half-spread that makers quote.</summary>
+    /// <summary>Half-spread that market makers quote.</summary>
     [Bounds(0, 0.25)] public Lane<Fraction> QuotedHalfSpread { get; } = Lane.Output<Fraction>(0, Over.Mean);
 
-    /// <summary>Depth of the book as a multiple of calm depth, as makers want it; smallest of any tick.</summary>
+    /// <summary>Depth that market makers aim to show, as a multiple of the calm depth, minimum over time.</summary>
     [Bounds(0)] public Lane<Number> DepthMultiple { get; } = Lane.Output<Number>(1, Over.Min);
 
-    /// <summary>The makers' view of the price.</summary>
+    /// <summary>Reference price around which market makers quote.</summary>
     public Lane<UsdPerToken> Anchor { get; } = Lane.State<UsdPerToken>(1);
 
     /// <summary>Log of the depth multiple.</summary>
     public Lane<Number> LogDepth { get; } = Lane.State<Number>();
 
-    /// <summary>Highs of the last eight stretches of three hours.</summary>
+    /// <summary>Highest price in each of the last eight three-hour periods.</summary>
     public Ring<UsdPerToken> Highs { get; } = new(8, 1);
 
     public void Start(int i, Vec price)
@@ -63,67 +75,73 @@ public sealed class MarketMakers(BookParameters p) : Part
     public void Begin(in Tick tick)
     {
         _seconds = tick.Seconds;
-        _usual = Lateness.Of(p.MakerLatency, tick.Seconds);
-        _keptFalling = LaneMath.Exp(-p.WithdrawalRate * tick.Years);
-        _keptRising = LaneMath.Exp(-p.ReturnRate * tick.Years);
-        Highs.Begin(tick, HighSeconds);
+        _baseLag = QuoteLag.Create(p.MakerLatency, tick.Seconds);
+        _fallingDecay = LaneMath.Exp(-p.WithdrawalRate * tick.Years);
+        _risingDecay = LaneMath.Exp(-p.ReturnRate * tick.Years);
+        Highs.Begin(tick, HighPeriodSeconds);
     }
 
-    /// <summary>Moves the depth that makers want, by the market price, its volatility and the multiple that shocks and
-    /// regime leave; returns it as a multiple of calm depth.</summary>
-    public Vec Depth(int i, Vec price, Vec sigma, Vec dial)
+    /// <summary>
+    /// Updates the market makers' depth from the market price, its volatility and the liquidity multiplier of shocks
+    /// and regimes. Returns the depth as a multiple of the calm depth.
+    /// </summary>
+    public Vec Depth(int i, Vec price, Vec sigma, Vec liquidityMultiple)
     {
-        _excess = Vec.Max(sigma / p.Users.CalmVolatility - 1, 0);
-        var drawdown = 1 - price / High(i, price);
-        var wanted = LogDepthWanted(_excess, drawdown, p.WithdrawalByVolatility, p.WithdrawalByDrawdown);
-        if (!Vec.Equal(dial, 1).All)
+        _excessVolatility = Vec.Max(sigma / p.Users.CalmVolatility - 1, 0);
+        var drawdown = 1 - price / UpdateHigh(i, price);
+        var target = LogDepthWanted(_excessVolatility, drawdown, p.WithdrawalByVolatility, p.WithdrawalByDrawdown);
+        if (!Vec.Equal(liquidityMultiple, 1).All)
         {
-            // Shocks and regimes tell of the flight that makers are in by themselves: the larger one counts. The log of
-            // 1 is 0: no shock and no regime, no log.
-            var told = LaneMath.Log(dial);
-            wanted = Vec.Min(wanted, told) + Vec.Max(told, 0);
+            // Shocks and regimes describe the same withdrawal that the market makers model themselves, so only the
+            // larger of the two applies. The logarithm is skipped when the multiplier is 1, because it would be 0.
+            var logMultiple = LaneMath.Log(liquidityMultiple);
+            target = Vec.Min(target, logMultiple) + Vec.Max(logMultiple, 0);
         }
 
-        LogDepth[i] = LogDepthAfter(LogDepth[i], wanted, _keptFalling, _keptRising);
+        LogDepth[i] = LogDepthAfter(LogDepth[i], target, _fallingDecay, _risingDecay);
         return DepthMultiple[i] = LaneMath.Exp(LogDepth[i]);
     }
 
-    /// <summary>Log of the depth wanted, by volatility over calm volatility less 1, and fall from the high.</summary>
+    /// <summary>Returns the target log depth, given the excess volatility (s/s0 - 1) and the drawdown.</summary>
     public static Vec LogDepthWanted(Vec excess, Vec drawdown, double bySigma, double byDrawdown) =>
         -bySigma * excess - byDrawdown * drawdown;
 
-    /// <summary>Log of the depth after a tick, by exp(-rate h) of the rates downwards and upwards.</summary>
-    public static Vec LogDepthAfter(Vec log, Vec wanted, double keptFalling, double keptRising)
+    /// <summary>
+    /// Returns the log depth after one tick, given the decay factors exp(-rate h) for falling and rising depth.
+    /// </summary>
+    public static Vec LogDepthAfter(Vec log, Vec target, double fallingDecay, double risingDecay)
     {
-        var gap = log - wanted;
-        return wanted + gap * Vec.Select(gap > 0, keptFalling, keptRising);
+        var gap = log - target;
+        return target + gap * Vec.Select(gap > 0, fallingDecay, risingDecay);
     }
 
-    /// <summary>Price around which the quotes stand that are late.</summary>
+    /// <summary>Returns the price around which the stale quotes are centred.</summary>
     public Vec Behind(int i, Vec price)
     {
         var delay = GatewayDelay[i];
         _gap = LaneMath.Log(price / Anchor[i]);
-        _late = (delay > 0).Any ? Lateness.Of(p.MakerLatency + delay, _seconds) : _usual;
-        return price * LaneMath.Exp(-_gap * _late.Lag);
+        _lag = (delay > 0).Any ? QuoteLag.Create(p.MakerLatency + delay, _seconds) : _baseLag;
+        return price * LaneMath.Exp(-_gap * _lag.Lag);
     }
 
-    /// <summary>Quotes anew; tells where the prices stayed, and with them the queues.</summary>
+    /// <summary>
+    /// Updates the quotes. Returns the paths on which the quoted prices, and therefore the queues, are unchanged.
+    /// </summary>
     public Mask Quote(int i, Vec price, Vec sigma)
     {
         var before = Anchor[i];
-        Anchor[i] = (_late.Kept > 0).Any ? price * LaneMath.Exp(-_gap * _late.Kept) : price;
+        Anchor[i] = (_lag.Residual > 0).Any ? price * LaneMath.Exp(-_gap * _lag.Residual) : price;
         var widened = Vec.Max(
-            p.HalfSpread * (1 + p.SpreadGain * _excess), StaleQuote.MeanMove(sigma, _late.Seconds));
-        QuotedHalfSpread[i] = Vec.Min(widened, HalfSpreadMost);
+            p.HalfSpread * (1 + p.SpreadGain * _excessVolatility), StaleQuote.MeanMove(sigma, _lag.Seconds));
+        QuotedHalfSpread[i] = Vec.Min(widened, MaxHalfSpread);
         return Vec.Abs(Anchor[i] - before) < 0.5 * p.TickSize * before;
     }
 
-    /// <summary>Tells what a fall adds to itself where sellers lose such a share.</summary>
-    public void Flee(int i, Vec lost) => FlightGain[i] = p.WithdrawalByDrawdown * OnChainShare[i] * lost;
+    /// <summary>Publishes the loop gain of liquidity withdrawal, given the sellers' slippage.</summary>
+    public void Flee(int i, Vec slippage) => FlightGain[i] = p.WithdrawalByDrawdown * OnChainShare[i] * slippage;
 
-    /// <summary>High of the last 24 hours, this price among them.</summary>
-    private Vec High(int i, Vec price)
+    /// <summary>Records the price and returns the 24-hour high.</summary>
+    private Vec UpdateHigh(int i, Vec price)
     {
         Highs.Open(i, 0);
         var high = Highs[0, i] = Vec.Max(Highs[0, i], price);
@@ -135,17 +153,17 @@ public sealed class MarketMakers(BookParameters p) : Part
         return high;
     }
 
-    /// <summary>How far makers are behind the market.</summary>
-    /// <param name="Seconds">Time until they have changed their quotes.</param>
-    /// <param name="Lag">Share of a tick's move by which their quotes are behind in it.</param>
-    /// <param name="Kept">Share of it that is left at its end.</param>
-    private readonly record struct Lateness(Vec Seconds, Vec Lag, Vec Kept)
+    /// <summary>The lag of the market makers' quotes behind the market price.</summary>
+    /// <param name="Seconds">Time needed to update the quotes.</param>
+    /// <param name="Lag">Share of a tick's price move by which the quotes lag during the tick.</param>
+    /// <param name="Residual">Share of the move that the quotes still lag at the end of the tick.</param>
+    private readonly record struct QuoteLag(Vec Seconds, Vec Lag, Vec Residual)
     {
-        public static Lateness Of(Vec seconds, double tick)
+        public static QuoteLag Create(Vec seconds, double tick)
         {
-            var late = seconds / tick;
-            var kept = Vec.Where(late > 0, LaneMath.Exp(-1.0 / late));
-            return new Lateness(seconds, Vec.Sqrt(late * (1 - kept)), kept);
+            var latencyInTicks = seconds / tick;
+            var residual = Vec.Where(latencyInTicks > 0, LaneMath.Exp(-1.0 / latencyInTicks));
+            return new QuoteLag(seconds, Vec.Sqrt(latencyInTicks * (1 - residual)), residual);
         }
     }
 }

@@ -2,44 +2,52 @@ using ScenarioGrid.Models.Formulas.Pricing;
 
 namespace ScenarioGrid.Models.Parts.Trading;
 
-/// <summary>An order book where orders and users trade with makers, and with a pool where one stands beside
-/// it.</summary>
+/// <summary>
+/// A limit order book in which orders and noise traders trade with market makers and, optionally, with a pool.
+/// </summary>
 /// <remarks>
 /// <para>Per path and tick of h seconds:</para>
 /// <code>
-/// open      makers move depth and quotes, see MarketMakers; stale ones are sniped; gaps are filled, see BookSide
-/// uncross   book against pool, until best bid &lt;= pool's ask and best ask >= pool's bid
-/// trade     orders: buys and sells cross at the mid, the rest walks down book and pool (see HybridWalk);
-///           users: the same
-/// publish   what is left; the matches go to the chain, see BookSettlement
+/// open      market makers update depth and quotes (see MarketMakers); stale quotes are sniped, and consumed depth is
+///           replenished (see BookSide)
+/// uncross   the book trades against the pool until best bid &lt;= pool's ask and best ask >= pool's bid
+/// trade     buy and sell orders are netted at the mid price, and the remainder executes against the book and the pool
+///           (see HybridWalk); noise traders then trade in the same way
+/// publish   the remaining depth is published, and the matches are sent to the chain (see BookSettlement)
 /// </code>
-/// <para>Matching: price-time and pro-rata give takers the same prices and makers another place (see TrackedOrders). A
-/// batch fills all orders of a tick, users' too, at the price at which the last of them finds a quote, and stale quotes
-/// are not taken, as snipers outbid each other.</para>
-/// <para>A failed match has used up the quote. The pool's part settles at once, as it is on the chain.</para>
+/// <para>
+/// Price-time and pro-rata matching give takers the same prices and differ only in the makers' queue priority (see
+/// TrackedOrders). A batch auction fills all orders of a tick, including those of noise traders, at the marginal price.
+/// Stale quotes are not sniped in a batch auction, because the snipers outbid each other.
+/// </para>
+/// <para>
+/// A match that fails to settle still consumes the quote. The pool is on the chain, so its fills settle immediately.
+/// </para>
 /// <para>Sources: Vertex (off-chain book beside an on-chain pool); Budish, Cramton and Shim (2015) for sniping and
 /// batches; dYdX v4 for off-chain matching.</para>
 /// </remarks>
 public sealed class OrderBook : Part
 {
     private const int SettlementDraw = 1;
-    private const double CapitalPerDepthMost = 1e6, Rounding = 1e-13;
+    private const double MaxCapitalPerDepth = 1e6, Rounding = 1e-13;
 
-    /// <summary>Depth at 100 bps of a constant-product pool over its quote reserve, sqrt(1.01) - 1.</summary>
+    /// <summary>Depth at 100 bps of a constant-product pool, divided by its quote reserve: sqrt(1.01) - 1.</summary>
     private const double CalmDepthPerReserve = 0.0049875621120890;
 
     private readonly BookParameters _p;
     private readonly Exchange _exchange;
-    private readonly double _perSide, _bookDepth, _poolDepth, _calmDepth, _kept;
-    private double _pace;
+    private readonly double _perSide, _bookDepth, _poolDepth, _calmDepth, _shareAfterFee;
+    private double _refillLogDecay;
     private Vec _fair, _askTouch, _bidTouch;
-    private Mask _chain, _bookUp, _stays;
+    private Mask _chainUp, _bookUp, _pricesUnchanged;
 
-    /// <summary>A book whose makers have a share of the liquidity as their capital, beside a pool of some depth at 100
-    /// bps.</summary>
+    /// <summary>
+    /// Creates a book whose market makers hold the share <paramref name="capital"/> of the liquidity.
+    /// <paramref name="poolDepth"/> is the depth of the accompanying pool at 100 bps.
+    /// </summary>
     public OrderBook(BookParameters p, Exchange exchange, double capital, double poolDepth = 0)
     {
-        (_p, _exchange, _poolDepth, _kept) = (p, exchange, poolDepth, 1 - p.TakerFee);
+        (_p, _exchange, _poolDepth, _shareAfterFee) = (p, exchange, poolDepth, 1 - p.TakerFee);
         (Asks, Bids) = (new BookSide<Ask>(p), new BookSide<Bid>(p));
         Users = new Users(p.Users);
         MarketMakers = new MarketMakers(p);
@@ -51,130 +59,143 @@ public sealed class OrderBook : Part
         _calmDepth = Math.Max(_bookDepth + poolDepth, 1e-6 * p.Liquidity);
     }
 
-    /// <summary>What is for sale.</summary>
+    /// <summary>The sell side of the book.</summary>
     public BookSide<Ask> Asks { get; }
 
-    /// <summary>What is wanted.</summary>
+    /// <summary>The buy side of the book.</summary>
     public BookSide<Bid> Bids { get; }
 
-    /// <summary>Who trades here and nowhere else.</summary>
+    /// <summary>Noise traders who trade only at this venue.</summary>
     public Users Users { get; }
 
-    /// <summary>Who quotes.</summary>
+    /// <summary>Market makers who supply the quotes.</summary>
     public MarketMakers MarketMakers { get; }
 
-    /// <summary>Makers whose place in the queue is followed.</summary>
+    /// <summary>Maker orders whose queue position is tracked.</summary>
     public TrackedOrders TrackedOrders { get; }
 
-    /// <summary>What takers paid.</summary>
+    /// <summary>Effective spreads paid by takers.</summary>
     public SpreadsPaid SpreadsPaid { get; }
 
-    /// <summary>What becomes of matches.</summary>
+    /// <summary>On-chain settlement of the matches.</summary>
     public BookSettlement BookSettlement { get; }
 
-    /// <summary>1 while the sequencer that keeps the book is up; 1 without one.</summary>
+    /// <summary>1 while the sequencer that runs the book is up. Always 1 without a sequencer.</summary>
     public Lane<Fraction> SequencerIsUp { get; } = Lane.Input<Fraction>("sequencer.isUp", absent: 1);
 
-    /// <summary>Fee of the venue on what a taker gives.</summary>
+    /// <summary>Fee that the venue charges on a taker's input.</summary>
     [Bounds(0, 0.01)] public Lane<Fraction> Fee { get; } = Lane.Output<Fraction>();
 
-    /// <summary>Quote that sellers can take before the best bid is 100 bps below the spot, mean over time.</summary>
+    /// <summary>
+    /// Quote that sellers can receive before the best bid is 100 bps below the spot price, averaged over time.
+    /// </summary>
     [Called("depth within 1 %")]
     [Bounds(0)] public Lane<Usd> Depth100 { get; } = Lane.Output<Usd>(0, Over.Mean);
 
-    /// <summary>The same, smallest of any tick.</summary>
+    /// <summary>
+    /// Quote that sellers can receive before the best bid is 100 bps below the spot price, minimum over time.
+    /// </summary>
     [Reserve] [Bounds(0)] public Lane<Usd> Depth { get; } = Lane.Output<Usd>(0, Over.Min);
 
-    /// <summary>Depth at 100 bps of both sides, at least a millionth of the capital.</summary>
+    /// <summary>Combined depth of both sides at 100 bps, floored at one millionth of the capital.</summary>
     public Lane<Usd> BothDepths { get; } = Lane.State<Usd>();
 
-    /// <summary>Capital behind quotes and in the pool over the depth at 100 bps of both sides; at most a
-    /// million.</summary>
+    /// <summary>
+    /// Capital in the book and the pool, divided by the combined depth of both sides at 100 bps. It is capped at one
+    /// million.
+    /// </summary>
     [Bounds(0, 1.000001e6)] [MeanOver(nameof(BothDepths))]
     public Lane<Number> CapitalPerDepth { get; } = Lane.Output<Number>(0, Over.Mean);
 
-    /// <summary>Time in which a taker finds no bid or no ask.</summary>
+    /// <summary>Time during which the venue has no bid or no ask.</summary>
     [Bounds(0)] public Lane<Second> TimeWithoutQuotes { get; } = Lane.Output<Second>(0, Over.Total);
 
-    /// <summary>Orders filled by one leg at a worse price than the other still offered: must be 0.</summary>
+    /// <summary>
+    /// Number of orders that the book or the pool filled at a worse price than the other was still offering. It must be
+    /// 0.
+    /// </summary>
     [Bounds(0, 0)] public Lane<Count> TradeThroughs { get; } = Lane.Output<Count>(0, Over.Total);
 
-    /// <summary>Loss of the makers to those who take their stale quotes.</summary>
+    /// <summary>Loss of the market makers to arbitrageurs who take their stale quotes.</summary>
     [Called("loss of market makers")]
     [Bounds(0)] public Lane<Usd> MakerLoss { get; } = Lane.Output<Usd>(0, Over.Total);
 
-    /// <summary>Gain of the makers on what takers trade with them, at the market price; below 0 when it has
-    /// moved.</summary>
+    /// <summary>
+    /// Gain of the market makers on their trades with takers, valued at the market price. It can be negative after a
+    /// price move.
+    /// </summary>
     public Lane<Usd> MakerRevenue { get; } = Lane.Output<Usd>(0, Over.Total);
 
-    /// <summary>Quote behind the bids.</summary>
+    /// <summary>Quote committed to the bids.</summary>
     public Lane<Usd> BidValue { get; } = Lane.State<Usd>();
 
-    /// <summary>Paths on which the venue takes orders: a pool goes on without the sequencer.</summary>
-    internal Mask IsUp => Pool.IsThere ? _chain : _bookUp;
+    /// <summary>Paths on which the venue accepts orders. A pool keeps trading while the sequencer is down.</summary>
+    internal Mask IsUp => Pool.IsThere ? _chainUp : _bookUp;
 
-    /// <summary>While a tick is made: the pool beside the book, what went in and out of both, and what takers traded
-    /// with the book.</summary>
+    /// <summary>
+    /// Working state of the current tick: the pool, the flows of the book and the pool together, and the value that
+    /// takers matched in the book.
+    /// </summary>
     internal BookPool Pool = BookPool.None;
     internal Flows Flows;
     internal Vec Matched;
 
-    /// <summary>Makers fill the book at the market price.</summary>
+    /// <summary>Fills the book with quotes around the market price.</summary>
     public void Start(int i)
     {
         _fair = _exchange.MarketPrice[i];
-        _chain = _bookUp = _fair > 0;
+        _chainUp = _bookUp = _fair > 0;
         Clear(i);
         MarketMakers.Start(i, _fair);
         Asks.Start(i, _perSide, _fair);
         Bids.Start(i, _perSide, _fair);
-        Place(_fair, _p.HalfSpread);
+        SetTopPrices(_fair, _p.HalfSpread);
     }
 
     public void Begin(in Tick tick)
     {
-        _pace = -LaneMath.Log(2) * tick.Seconds / _p.RefillHalfLife;
+        _refillLogDecay = -LaneMath.Log(2) * tick.Seconds / _p.RefillHalfLife;
         Users.Begin(tick, _calmDepth / CalmDepthPerReserve, 0.5 * _p.Turnover * _p.Liquidity * tick.Years);
         MarketMakers.Begin(tick);
         BookSettlement.Begin(tick);
     }
 
-    /// <summary>Depth, refill, sniping and new quotes.</summary>
+    /// <summary>Updates the target depth, replenishes the book, snipes stale quotes and places new quotes.</summary>
     public void Open(int i)
     {
         _fair = _exchange.MarketPrice[i];
-        _chain = _exchange.IsOpen(i);
+        _chainUp = _exchange.IsOpen(i);
         var sequencer = SequencerIsUp[i] >= 0.5;
-        _bookUp = _chain & sequencer;
+        _bookUp = _chainUp & sequencer;
         Clear(i);
         var sigma = _exchange.MarketVolatility[i];
         var multiple = MarketMakers.Depth(i, _fair, sigma, _exchange.LiquidityWanted(i));
-        var behind = MarketMakers.Behind(i, _fair);
+        var stalePrice = MarketMakers.Behind(i, _fair);
         Asks.Shown = Bids.Shown = _perSide * multiple / _fair;
 
-        // What makers rest wanes with the depth they want, and comes back at a pace that wanes with it too.
-        var healing = Asks.Healing(_pace * Vec.Min(multiple, 1));
-        Vec coins = Asks.Refill(i, sequencer, healing), bids = Bids.Refill(i, sequencer, healing);
-        Vec half = MarketMakers.QuotedHalfSpread[i], sniped = 0;
+        // When market makers withdraw, they both show less depth and replenish it more slowly.
+        var replenishment = Asks.Healing(_refillLogDecay * Vec.Min(multiple, 1));
+        Vec askBaseChange = Asks.Refill(i, sequencer, replenishment), bids = Bids.Refill(i, sequencer, replenishment);
+        Vec halfSpread = MarketMakers.QuotedHalfSpread[i], sniped = 0;
         if (_p.Matching != Matching.Batch)
         {
-            var asks = Asks.Snipe(i, _bookUp, behind * (1 + half), _fair, _kept);
-            (sniped, var loss) = Bids.Snipe(i, _bookUp, behind * (1 - half), _fair, _kept);
+            var asks = Asks.Snipe(i, _bookUp, stalePrice * (1 + halfSpread), _fair, _shareAfterFee);
+            (sniped, var loss) = Bids.Snipe(i, _bookUp, stalePrice * (1 - halfSpread), _fair, _shareAfterFee);
             Flows.BaseOut = asks.Taken;
             MakerLoss[i] = asks.Loss + loss;
         }
 
-        _stays = MarketMakers.Quote(i, _fair, sigma);
-        Place(MarketMakers.Anchor[i], MarketMakers.QuotedHalfSpread[i]);
+        _pricesUnchanged = MarketMakers.Quote(i, _fair, sigma);
+        SetTopPrices(MarketMakers.Anchor[i], MarketMakers.QuotedHalfSpread[i]);
 
-        // Sniped bids left at their old price; all others are worth their new one from here on.
-        Flows.AddBase(coins);
-        var paid = sniped * behind * (1 - half);
+        // Sniped bids leave the book at their stale price. All other bids are revalued at their new price.
+        Flows.AddBase(askBaseChange);
+        var paid = sniped * stalePrice * (1 - halfSpread);
         Flows.AddQuote((bids - sniped) * Bids.Top + paid - BidValue[i]);
         Flows.QuoteOut += paid;
     }
 
-    /// <summary>Trades between book and pool while one bids more than the other asks.</summary>
+    /// <summary>Trades the book against the pool for as long as their prices cross.</summary>
     public void Uncross(int i)
     {
         var (bid, ask) = Pool.Prices();
@@ -183,27 +204,29 @@ public sealed class OrderBook : Part
         Pool.Renew(IsUp);
     }
 
-    /// <summary>Executes the orders of others, and then users'; in a batch both together.</summary>
+    /// <summary>
+    /// Executes the orders of other components and then those of noise traders. A batch auction executes both together.
+    /// </summary>
     public void Trade(in Tick tick, int i)
     {
         (_askTouch, _bidTouch) = (Asks.Touch(i), Bids.Touch(i));
         var words = tick.Words(SettlementDraw, i);
         var failure = BookSettlement.Failure(_exchange.MarketVolatility[i]);
         var isBatch = _p.Matching == Matching.Batch;
-        Execute(i, isBatch ? Ask(tick, i) : default, words.Uniform0 < failure);
+        Execute(i, isBatch ? DrawNoiseOrders(tick, i) : default, words.Uniform0 < failure);
         Pool.Renew(IsUp);
-        if (!isBatch && Ask(tick, i) is var users && (users.Sell + users.Buy > 0).Any)
+        if (!isBatch && DrawNoiseOrders(tick, i) is var users && (users.Sell + users.Buy > 0).Any)
         {
-            Process(i, users.Sell, users.Buy, users.Mid, words.Uniform1 < failure);
+            NetAndMatch(i, users.Sell, users.Buy, users.Mid, words.Uniform1 < failure);
             Pool.Renew(IsUp);
         }
     }
 
-    /// <summary>Tells what the tick has left.</summary>
+    /// <summary>Publishes the prices, reserves and depth at the end of the tick.</summary>
     public void Publish(in Tick tick, int i)
     {
-        var (bid, ask) = Best(i);
-        var spot = Middle(bid, ask);
+        var (bid, ask) = BestPrices(i);
+        var spot = MidPrice(bid, ask);
         _exchange.Spot[i] = spot;
         _exchange.IsUp[i] = IsUp.AsOne();
         Fee[i] = _p.TakerFee;
@@ -214,17 +237,20 @@ public sealed class OrderBook : Part
         Depth100[i] = Depth[i] = _exchange.SellDepths[LiquidityLadder.Percent, i] * spot;
         var capital = _exchange.ReserveBase[i] * spot + _exchange.ReserveQuote[i];
         var both = Depth[i] + _exchange.BuyDepths[LiquidityLadder.Percent, i];
-        BothDepths[i] = Vec.Max(both, capital / CapitalPerDepthMost);
+        BothDepths[i] = Vec.Max(both, capital / MaxCapitalPerDepth);
         CapitalPerDepth[i] = Vec.Where(capital > 0, capital / BothDepths[i]);
         _exchange.Publish(i, Flows);
     }
 
-    /// <summary>Follows the makers' orders through the tick, sends its matches to the chain, and publishes.</summary>
+    /// <summary>
+    /// Updates the tracked maker orders, sends the tick's matches to the chain and publishes the results.
+    /// </summary>
     public void Close(in Tick tick, int i)
     {
-        TrackedOrders.Follow(
-            i, _fair, _stays, (_askTouch, Asks.Touch(i), Asks.Top), (_bidTouch, Bids.Touch(i), Bids.Top));
-        BookSettlement.Settle(i, _chain, Matched);
+        var asks = new TouchChange(_askTouch, Asks.Touch(i), Asks.Top);
+        var bids = new TouchChange(_bidTouch, Bids.Touch(i), Bids.Top);
+        TrackedOrders.Follow(i, _fair, _pricesUnchanged, asks, bids);
+        BookSettlement.Settle(i, _chainUp, Matched);
         Publish(tick, i);
     }
 
@@ -235,10 +261,12 @@ public sealed class OrderBook : Part
         BookSettlement.FailedSettlements[i] = 0;
     }
 
-    private void Place(Vec anchor, Vec half) => (Bids.Top, Asks.Top) = (anchor * (1 - half), anchor * (1 + half));
+    private void SetTopPrices(Vec anchor, Vec halfSpread) => (Bids.Top, Asks.Top) = (anchor * (1 - halfSpread), anchor * (1 + halfSpread));
 
-    /// <summary>Best bid and ask of book and pool; 0 and infinity where there is none.</summary>
-    private (Vec Bid, Vec Ask) Best(int i)
+    /// <summary>
+    /// Returns the best bid and ask across the book and the pool. An empty side has a bid of 0 or an infinite ask.
+    /// </summary>
+    private (Vec Bid, Vec DrawNoiseOrders) BestPrices(int i)
     {
         Vec bid = Bids.Best(i, _bookUp), ask = Asks.Best(i, _bookUp);
         if (!Pool.IsThere)
@@ -247,51 +275,54 @@ public sealed class OrderBook : Part
         }
 
         var pool = Pool.Best(IsUp);
-        return (Vec.Max(bid, pool.Bid), Vec.Min(ask, pool.Ask));
+        return (Vec.Max(bid, pool.Bid), Vec.Min(ask, pool.DrawNoiseOrders));
     }
 
-    private Vec Middle(Vec bid, Vec ask) => Vec.Select(
+    private Vec MidPrice(Vec bid, Vec ask) => Vec.Select(
         (bid > 0) & (ask < double.PositiveInfinity), 0.5 * (bid + ask), 0.5 * (Bids.Top + Asks.Top));
 
-    /// <summary>What users want to trade in the tick, before the fee, and the mid that they see.</summary>
-    private (Vec Sell, Vec Buy, Vec Mid) Ask(in Tick tick, int i)
+    /// <summary>Draws the noise traders' orders for this tick.</summary>
+    private NoiseOrders DrawNoiseOrders(in Tick tick, int i)
     {
-        if ((Users.Ask(tick, i, IsUp, _exchange.MarketVolatility[i], out var buy, out var sell) > 0).None)
+        if ((Users.DrawNoiseOrders(tick, i, IsUp, _exchange.MarketVolatility[i], out var buy, out var sell) > 0).None)
         {
             return default;
         }
 
-        // Users split what a thin book would not take.
+        // Noise traders scale their orders down when the book is thinner than in calm markets.
         var shown = Vec.Where(_bookUp, _bookDepth * MarketMakers.DepthMultiple[i]) + _poolDepth;
         var depth = Vec.Min(shown * (1 / _calmDepth), 1);
-        var (bid, ask) = Best(i);
-        var mid = Middle(bid, ask);
-        return (depth * sell / mid, depth * buy, mid);
+        var (bid, ask) = BestPrices(i);
+        var mid = MidPrice(bid, ask);
+        return new NoiseOrders(depth * sell / mid, depth * buy, mid);
     }
 
-    /// <summary>Executes the orders of others, and those of users that share a batch with them.</summary>
-    private void Execute(int i, (Vec Sell, Vec Buy, Vec Mid) users, Mask fails)
+    /// <summary>Executes the orders of other components, together with any noise orders in the same batch.</summary>
+    private void Execute(int i, NoiseOrders users, Mask fails)
     {
         Vec sell = Vec.Where(IsUp, _exchange.Sell[i]), buy = Vec.Where(IsUp, _exchange.Buy[i]);
-        var (bid, ask) = Best(i);
-        var mid = Middle(bid, ask);
+        var (bid, ask) = BestPrices(i);
+        var mid = MidPrice(bid, ask);
         Fill sold = default, bought = default;
         if ((sell + buy + users.Sell + users.Buy > 0).Any)
         {
-            (sold, bought) = Process(i, sell + users.Sell, buy + users.Buy, mid, fails);
+            (sold, bought) = NetAndMatch(i, sell + users.Sell, buy + users.Buy, mid, fails);
             (sold, bought) = (sold.Of(sell, users.Sell), bought.Of(buy, users.Buy));
         }
 
-        bid = Vec.Select(bid > 0, bid, mid) * _kept;
-        ask = Vec.Select(ask < double.PositiveInfinity, ask, mid) / _kept;
+        bid = Vec.Select(bid > 0, bid, mid) * _shareAfterFee;
+        ask = Vec.Select(ask < double.PositiveInfinity, ask, mid) / _shareAfterFee;
         MarketMakers.Flee(i, _exchange.Settle(i, sold, bought, (bid, ask), (mid, mid)));
     }
 
-    /// <summary>Crosses a buy and a sell and matches the rest; both are gross of the venue's fee. What crosses does so
-    /// at the mid, in a batch at the price of the rest: what that leaves of the smaller side goes back.</summary>
-    private (Fill Sold, Fill Bought) Process(int i, Vec sell, Vec buy, Vec mid, Mask fails)
+    /// <summary>
+    /// Nets a buy against a sell and matches the remainder. Both amounts include the venue's fee. The netted part
+    /// trades at the mid price. In a batch auction it trades at the clearing price, and any unfilled part of the
+    /// smaller side is returned.
+    /// </summary>
+    private (Fill Sold, Fill Bought) NetAndMatch(int i, Vec sell, Vec buy, Vec mid, Mask fails)
     {
-        Vec sellNet = sell * _kept, buyNet = buy * _kept;
+        Vec sellNet = sell * _shareAfterFee, buyNet = buy * _shareAfterFee;
         var crossed = Vec.Min(sellNet * mid, buyNet);
         var restSell = Vec.Where(sellNet * mid > crossed, sellNet - crossed / mid);
         var restBuy = Vec.Where(buyNet > crossed, buyNet - crossed);
@@ -308,27 +339,30 @@ public sealed class OrderBook : Part
             buyLeft += crossed - crossedQuote;
         }
 
-        Vec sold = Taken(sell, sellNet, sellLeft), spent = Taken(buy, buyNet, buyLeft);
-        Vec walkedSell = Vec.Where(quoteOut > 0, sold * mid - crossed / _kept);
-        Vec walkedBuy = Vec.Where(baseOut > 0, spent - crossed / _kept);
+        Vec sold = FilledAmount(sell, sellNet, sellLeft), spent = FilledAmount(buy, buyNet, buyLeft);
+        Vec walkedSell = Vec.Where(quoteOut > 0, sold * mid - crossed / _shareAfterFee);
+        Vec walkedBuy = Vec.Where(baseOut > 0, spent - crossed / _shareAfterFee);
         SpreadsPaid.Add(i, walkedSell, walkedSell - quoteOut);
         SpreadsPaid.Add(i, walkedBuy, walkedBuy - baseOut * mid);
-        Flows.Fees += (1 - _kept) * (sold * mid + spent);
+        Flows.Fees += (1 - _shareAfterFee) * (sold * mid + spent);
         Flows.Volume += sold * mid + spent;
         _exchange.NetFlow[i] += spent - sold * mid;
         return (new Fill(sold, crossedQuote + quoteOut), new Fill(spent, crossedBase + baseOut));
     }
 
-    /// <summary>What of an order was filled: all or nothing to the last bit, where rounding is all that is
-    /// left.</summary>
-    private static Vec Taken(Vec order, Vec net, Vec left)
+    /// <summary>
+    /// Returns the filled part of an order. A fill ratio within rounding error of 0 or 1 is treated as exactly 0 or 1.
+    /// </summary>
+    private static Vec FilledAmount(Vec order, Vec net, Vec left)
     {
         var share = 1 - left / net;
         return Vec.Where(share > Rounding, Vec.Select(share > 1 - Rounding, order, order * share));
     }
 
-    /// <summary>Walks an order down book and pool; returns what is left of it and what it got, and what the last of it
-    /// got for one.</summary>
+    /// <summary>
+    /// Executes an order against the book and the pool. Returns the unfilled input and the output, and sets
+    /// <paramref name="marginal"/> to the output for the last unit of input.
+    /// </summary>
     private Fill Match(int i, Vec amount, bool isSell, Mask fails, out Vec marginal)
     {
         marginal = 0;
@@ -354,16 +388,16 @@ public sealed class OrderBook : Part
         }
 
         marginal = walk.Marginal;
-        return Account(i, walk, isSell, fails);
+        return RecordWalk(i, walk, isSell, fails);
     }
 
-    /// <summary>Books a walk; returns what is left of the order and what the taker gets.</summary>
-    private Fill Account(int i, in HybridWalk walk, bool isSell, Mask fails)
+    /// <summary>Records the flows of an executed order. Returns the unfilled input and the taker's output.</summary>
+    private Fill RecordWalk(int i, in HybridWalk walk, bool isSell, Mask fails)
     {
         Vec curvePaid = walk.CurveOut, bookPaid = walk.BookOut;
         if (_p.Matching == Matching.Batch)
         {
-            // What a batch keeps back from the curve's side stays in the pool.
+            // The pool keeps the difference between its curve's output and the output at the clearing price.
             curvePaid = Vec.Min(walk.CurveIn * walk.Marginal, curvePaid);
             bookPaid = Vec.Min(walk.BookIn * walk.Marginal, bookPaid);
         }
@@ -390,4 +424,10 @@ public sealed class OrderBook : Part
         BookSettlement.FailedSettlements[i] += Vec.Where(fails, isSell ? walk.BookOut : walk.BookIn);
         return new Fill(walk.Left + (walk.BookIn - settled), curvePaid + bookPaid);
     }
+
+    /// <summary>The noise traders' orders in one tick, before the fee.</summary>
+    /// <param name="Sell">Base to sell.</param>
+    /// <param name="Buy">Quote to spend.</param>
+    /// <param name="Mid">Mid price when the orders were placed.</param>
+    private readonly record struct NoiseOrders(Vec Sell, Vec Buy, Vec Mid);
 }

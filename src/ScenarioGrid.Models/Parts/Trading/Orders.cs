@@ -2,35 +2,35 @@ using ScenarioGrid.Models.Formulas.Pricing;
 
 namespace ScenarioGrid.Models.Parts.Trading;
 
-/// <summary>Orders of one sender at a venue or through a router: tokens to sell, or dollars to spend.</summary>
+/// <summary>One sender's orders at a venue or router: either tokens to sell or dollars to spend.</summary>
 /// <remarks>
 /// <code>
-/// due     = open - last order        behind a router, whose results come a tick later; else open
-/// given   = due fill,                got = given at the average price
-/// open'   = open - given + order     behind a router, which keeps trying; a venue sends the rest back
-/// reach   = what moves the spot to a price / (1 - fee)
+/// due     = open - last order        at a router, which reports one tick later; at a venue, due = open
+/// input   = due fill,                output = input at the average price
+/// open'   = open - input + order     at a router, which retries; a venue returns the unfilled part
+/// input to reach a price = net input that moves the spot price there / (1 - fee)
 /// </code>
 /// </remarks>
 /// <param name="slot">Slot that names the venue or router.</param>
-public sealed class Orders<TGiven>(string slot) : Part
-    where TGiven : IUnit
+public sealed class Orders<TInput>(string slot) : Part
+    where TInput : IUnit
 {
-    private static readonly bool IsSale = typeof(TGiven) == typeof(Token);
+    private static readonly bool IsSale = typeof(TInput) == typeof(Token);
 
-    /// <summary>What the venue holds of what is given.</summary>
-    public Lane<TGiven> Reserve { get; } = Lane.Input<TGiven>(slot + (IsSale ? ".reserveBase" : ".reserveQuote"));
+    /// <summary>Reserve of the input asset at the venue.</summary>
+    public Lane<TInput> Reserve { get; } = Lane.Input<TInput>(slot + (IsSale ? ".reserveBase" : ".reserveQuote"));
 
-    /// <summary>1 where the venue tells its depth by a ladder and not by its reserves.</summary>
+    /// <summary>1 if the venue's depth is given by its ladder, 0 if it is given by its reserves.</summary>
     public Lane<Number> Curve { get; } = Lane.Input<Number>(slot + ".curve");
 
-    /// <summary>What moves the spot to the points of the long ladder, the fee aside.</summary>
-    public Lane<TGiven> Depths { get; } =
-        Lane.Input<TGiven>(slot + (IsSale ? ".sellDepths" : ".buyDepths"), rows: LiquidityLadder.Points);
+    /// <summary>Input, net of the fee, that moves the spot price to each point of the depth ladder.</summary>
+    public Lane<TInput> Depths { get; } =
+        Lane.Input<TInput>(slot + (IsSale ? ".sellDepths" : ".buyDepths"), rows: LiquidityLadder.Points);
 
     /// <summary>Fee of the venue.</summary>
     public Lane<Fraction> Fee { get; } = Lane.Input<Fraction>(slot + ".fee");
 
-    /// <summary>Spot of the venue.</summary>
+    /// <summary>Spot price of the venue.</summary>
     public Lane<UsdPerToken> Spot { get; } = Lane.Input<UsdPerToken>(slot + ".spot");
 
     /// <summary>1 while the venue trades.</summary>
@@ -39,43 +39,46 @@ public sealed class Orders<TGiven>(string slot) : Part
     /// <summary>Ticks until the venue shows the result of an order.</summary>
     public Lane<Count> Latency { get; } = Lane.Input<Count>(slot + ".latency");
 
-    /// <summary>Share that the venue took of what it was offered.</summary>
+    /// <summary>Fill ratio of the orders at the venue.</summary>
     public Lane<Fraction> Fill { get; } = Lane.Input<Fraction>(slot + (IsSale ? ".sellFill" : ".buyFill"));
 
-    /// <summary>Average price of what it took.</summary>
+    /// <summary>Average price of the filled orders.</summary>
     public Lane<UsdPerToken> AveragePrice { get; } =
         Lane.Input<UsdPerToken>(slot + (IsSale ? ".averageSellPrice" : ".averageBuyPrice"));
 
-    /// <summary>Order of the tick.</summary>
-    public Lane<TGiven> Order { get; } = Lane.Push<TGiven>(slot + (IsSale ? ".sell" : ".buy"));
+    /// <summary>Order sent in this tick.</summary>
+    public Lane<TInput> Order { get; } = Lane.Push<TInput>(slot + (IsSale ? ".sell" : ".buy"));
 
-    /// <summary>Orders that are not settled.</summary>
-    public Lane<TGiven> Open { get; } = Lane.State<TGiven>();
+    /// <summary>Orders that have not been settled.</summary>
+    public Lane<TInput> Open { get; } = Lane.State<TInput>();
 
-    /// <summary>Where the spot stands still and says nothing: the venue is down, or takes nothing more at any
-    /// price.</summary>
+    /// <summary>
+    /// Returns the paths on which the spot price is stale, because the venue is down or has no liquidity at any price.
+    /// </summary>
     public Mask IsStuck(int i) => (IsUp[i] < 0.5) | ((Curve[i] >= 0.5) & (Depths[LiquidityLadder.Points - 1, i] <= 0));
 
-    /// <summary>What a token is worth here: the spot, or the market price, where it is above 0, while the spot is
-    /// stuck.</summary>
+    /// <summary>
+    /// Returns the price at which to value a token. This is the spot price or, while that is stale, the market price if
+    /// it is positive.
+    /// </summary>
     public Vec Value(int i, Vec market) => Vec.Select(IsStuck(i) & (market > 0), market, Spot[i]);
 
-    /// <summary>Orders that the venue has tried and told of.</summary>
+    /// <summary>Returns the open orders whose results the venue has reported.</summary>
     public Vec Due(int i) => Vec.Max(Open[i] - Vec.Where(Latency[i] >= 1.5, Order[i]), 0);
 
-    /// <summary>Takes what the venue tells: what it took, what that brought, and what it sent back.</summary>
-    public (Vec Given, Vec Got, Vec Back) Settle(int i)
+    /// <summary>Settles the orders whose results the venue has reported.</summary>
+    public OrderSettlement Settle(int i)
     {
-        var (given, got) = Filled(i, Due(i));
-        var left = Open[i] - given;
-        Open[i] = Vec.Where(Latency[i] >= 1.5, left);
-        return (given, got, left - Open[i]);
+        var (amountIn, amountOut) = Filled(i, Due(i));
+        var unfilled = Open[i] - amountIn;
+        Open[i] = Vec.Where(Latency[i] >= 1.5, unfilled);
+        return new OrderSettlement(amountIn, amountOut, unfilled - Open[i]);
     }
 
-    /// <summary>What the venue took of an order that it tells of, and what that brought.</summary>
+    /// <summary>Returns the filled input and the output of an order whose result the venue has reported.</summary>
     public (Vec Given, Vec Got) Filled(int i, Vec order) => OrderFill.Of(IsSale, order, Fill[i], AveragePrice[i]);
 
-    /// <summary>Sends an order, where the venue is up.</summary>
+    /// <summary>Sends an order on the paths where the venue is up.</summary>
     public Vec Send(int i, Vec order)
     {
         Order[i] = Vec.Where(IsUp[i] >= 0.5, Vec.Max(order, 0));
@@ -83,37 +86,49 @@ public sealed class Orders<TGiven>(string slot) : Part
         return Order[i];
     }
 
-    /// <summary>What moves the spot to a price, the fee included; the root is that of the multiple, above 1, between
-    /// the two.</summary>
+    /// <summary>
+    /// Returns the input, including the fee, that moves the spot price to <paramref name="price"/>.
+    /// <paramref name="root"/> is the square root of the ratio (above 1) between the two prices.
+    /// </summary>
     public Vec Reach(int i, Vec price, Vec root)
     {
         var (pool, isLadder) = (Reserve[i] * (root - 1), Curve[i] >= 0.5);
-        return (isLadder.None ? pool : Vec.Select(isLadder, ReachByLadder(i, price), pool)) / (1 - Fee[i]);
+        return (isLadder.None ? pool : Vec.Select(isLadder, InputToReachOnLadder(i, price), pool)) / (1 - Fee[i]);
     }
 
-    /// <summary>Reserve of the venue, or of a constant product that is as deep to a point of its ladder.</summary>
+    /// <summary>
+    /// Returns the venue's reserve or, for a venue with a ladder, the reserve of a constant-product pool with the same
+    /// depth at the given ladder point.
+    /// </summary>
     public Vec Pool(int i, int point)
     {
         var hasLadder = Curve[i] >= 0.5;
-        return hasLadder.None ? Reserve[i] : Vec.Select(hasLadder,
-            Depths[point, i] * (1 / ((IsSale ? LiquidityLadder.SellRoots : LiquidityLadder.BuyRoots)[point] - 1)),
-            Reserve[i]);
+        if (hasLadder.None)
+        {
+            return Reserve[i];
+        }
+
+        var roots = IsSale ? LiquidityLadder.SellRoots : LiquidityLadder.BuyRoots;
+        return Vec.Select(hasLadder, Depths[point, i] * (1 / (roots[point] - 1)), Reserve[i]);
     }
 
-    /// <summary>Share of its value that the order of the tick costs: the fee, and half of what it moves the
-    /// price.</summary>
+    /// <summary>
+    /// Returns the cost of this tick's order as a share of its value: the fee plus half of its price impact.
+    /// </summary>
     public Vec Cost(int i) => Vec.Where(Order[i] > 0, Fee[i] + 0.5 * Vec.Abs(1 - PriceMove(i)));
 
-    /// <summary>Price after the order of the tick, over the spot.</summary>
+    /// <summary>Returns the price after this tick's order, divided by the spot price.</summary>
     public Vec PriceMove(int i)
     {
-        var given = Order[i] * (1 - Fee[i]);
-        var root = IsSale ? Reserve[i] / (Reserve[i] + given) : (Reserve[i] + given) / Reserve[i];
+        var amountIn = Order[i] * (1 - Fee[i]);
+        var root = IsSale ? Reserve[i] / (Reserve[i] + amountIn) : (Reserve[i] + amountIn) / Reserve[i];
         var isLadder = Curve[i] >= 0.5;
-        return isLadder.None ? root * root : Vec.Select(isLadder, PriceOnLadder(i, given) / Spot[i], root * root);
+        return isLadder.None ? root * root : Vec.Select(isLadder, PriceOnLadder(i, amountIn) / Spot[i], root * root);
     }
 
-    /// <summary>What the venue takes, as a long ladder: a constant product gives it back by its reserves.</summary>
+    /// <summary>
+    /// Returns the venue's depth ladder. For a constant-product pool, the ladder is computed from its reserves.
+    /// </summary>
     public LiquidityLadder Ladder(int i, Span<Vec> memory)
     {
         Span<Vec> depths = stackalloc Vec[LiquidityLadder.Points];
@@ -127,10 +142,16 @@ public sealed class Orders<TGiven>(string slot) : Part
         return new LiquidityLadder(memory, IsSale, Vec.Max(Spot[i], 1e-12), depths);
     }
 
-    private Vec ReachByLadder(int i, Vec price) =>
+    private Vec InputToReachOnLadder(int i, Vec price) =>
         new LiquidityLadder(stackalloc Vec[LiquidityLadder.LongMemorySize], IsSale, Spot[i], Depths, i).Until(price);
 
-    private Vec PriceOnLadder(int i, Vec given) =>
+    private Vec PriceOnLadder(int i, Vec amountIn) =>
         new LiquidityLadder(stackalloc Vec[LiquidityLadder.LongMemorySize], IsSale, Spot[i], Depths, i)
-            .PriceAfter(given);
+            .PriceAfter(amountIn);
 }
+
+/// <summary>The result of settling a sender's orders.</summary>
+/// <param name="Given">Input that the venue took.</param>
+/// <param name="Got">Output that the venue paid for it.</param>
+/// <param name="Back">Unfilled input that the venue returned.</param>
+public readonly record struct OrderSettlement(Vec Given, Vec Got, Vec Back);

@@ -1,36 +1,36 @@
 namespace ScenarioGrid.Models.Parts.Trading;
 
-/// <summary>What a portfolio is worth, and how far it fell.</summary>
-/// <param name="start">What it was worth at the start, in dollars.</param>
-public sealed class Performance(double start) : Part
+/// <summary>Performance measures of a portfolio: net asset value, loss and drawdown.</summary>
+/// <param name="initialValue">Initial net asset value, in dollars.</param>
+public sealed class Performance(double initialValue) : Part
 {
-    /// <summary>What it is worth.</summary>
+    /// <summary>Net asset value of the portfolio.</summary>
     public Lane<Usd> Worth { get; } = Lane.Output<Usd>(1, Over.Final);
 
-    /// <summary>Highest worth so far.</summary>
+    /// <summary>Highest net asset value so far.</summary>
     public Lane<Usd> Peak { get; } = Lane.State<Usd>(1);
 
-    /// <summary>Share of the value of the start that was lost; below 0 a gain.</summary>
+    /// <summary>Loss as a share of the initial value. A negative value is a gain.</summary>
     [Called("loss of the portfolio")]
     public Lane<Fraction> Lost { get; } = Lane.Output<Fraction>(0, Over.Final);
 
-    /// <summary>Largest fall from the peak.</summary>
-    [Called("fall of the portfolio from its peak")]
+    /// <summary>Maximum drawdown from the peak value.</summary>
+    [Called("drawdown of the portfolio")]
     [Bounds(0, 1)] public Lane<Fraction> Drawdown { get; } = Lane.Output<Fraction>(0, Over.Max);
 
-    /// <summary>What it owes beyond all that it had.</summary>
+    /// <summary>Amount by which the portfolio's liabilities exceed its assets.</summary>
     [Harm] [Bounds(0)] public Lane<Usd> BadDebt { get; } = Lane.Output<Usd>(0, Over.Final);
 
-    /// <summary>Begins with the value of the start.</summary>
-    public void Start(int i) => Worth[i] = Peak[i] = start;
+    /// <summary>Sets the value and the peak to the initial value.</summary>
+    public void Start(int i) => Worth[i] = Peak[i] = initialValue;
 
-    /// <summary>Takes what it is worth now.</summary>
-    public void Follow(int i, Vec worth)
+    /// <summary>Updates the measures with the current net asset value.</summary>
+    public void Follow(int i, Vec netAssetValue)
     {
-        Worth[i] = worth;
-        Lost[i] = Vec.Min(1 - worth / start, 1);
-        BadDebt[i] = Vec.Max(-worth, 0);
-        Peak[i] = Vec.Max(Peak[i], worth);
-        Drawdown[i] = Vec.Min(1 - worth / Peak[i], 1);
+        Worth[i] = netAssetValue;
+        Lost[i] = Vec.Min(1 - netAssetValue / initialValue, 1);
+        BadDebt[i] = Vec.Max(-netAssetValue, 0);
+        Peak[i] = Vec.Max(Peak[i], netAssetValue);
+        Drawdown[i] = Vec.Min(1 - netAssetValue / Peak[i], 1);
     }
 }

@@ -1,7 +1,9 @@
 namespace ScenarioGrid.Models.Parts.Trading;
 
-/// <summary>Where the levels of one side stand, relative to its best price, and how the depth is spread over
-/// them.</summary>
+/// <summary>
+/// The price levels of one side of an order book, relative to its best price, and the distribution of depth across
+/// them.
+/// </summary>
 /// <remarks>
 /// <code>
 /// distance d(j) = tick ((1 + growth)^j - 1) / growth, j = 0, 1, ...          price = best (1 +- d(j))
@@ -10,7 +12,7 @@ namespace ScenarioGrid.Models.Parts.Trading;
 /// </remarks>
 public sealed class QuoteGrid
 {
-    /// <summary>The asks, whose prices rise from level to level, or the bids.</summary>
+    /// <summary>Creates the grid for the asks, whose prices rise from level to level, or for the bids.</summary>
     public QuoteGrid(BookParameters p, bool isAsk)
     {
         Levels = (int)p.Levels;
@@ -29,22 +31,22 @@ public sealed class QuoteGrid
     /// <summary>Share of the side's depth at each level.</summary>
     public double[] Weight { get; }
 
-    /// <summary>Price of each level over the best one.</summary>
+    /// <summary>Price of each level, divided by the best price.</summary>
     public double[] Factor { get; }
 
-    /// <summary>Root of that.</summary>
+    /// <summary>Square root of <see cref="Factor"/> at each level.</summary>
     internal double[] Root { get; }
 
     internal double[] InverseRoot { get; }
 
-    /// <summary>Best price over that of each level.</summary>
+    /// <summary>Best price, divided by the price of each level.</summary>
     internal double[] Inverse { get; }
 
-    /// <summary>Distance of a level from the best one, as a share of its price.</summary>
+    /// <summary>Returns the distance of a level from the best level, as a share of the best price.</summary>
     public static double Distance(double tick, double growth, int level) => growth > 1e-6
         ? tick * LaneMath.Expm1(level * LaneMath.Log1p(growth)) / growth
         : tick * level;
 
-    /// <summary>Share of the side's depth within a distance of the best price.</summary>
+    /// <summary>Returns the share of the side's depth that lies within a relative distance of the best price.</summary>
     public double Within(double distance) => Weight.Where((_, j) => Math.Abs(Factor[j] - 1) <= distance).Sum();
 }

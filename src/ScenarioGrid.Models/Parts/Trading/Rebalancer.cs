@@ -1,92 +1,101 @@
 namespace ScenarioGrid.Models.Parts.Trading;
 
-/// <summary>When somebody trades back to a target, and how far.</summary>
+/// <summary>The rule that determines when a portfolio is rebalanced and by how much.</summary>
 public enum RebalancingRule
 {
-    /// <summary>By the clock, to the target.</summary>
+    /// <summary>Rebalance to the target at fixed intervals.</summary>
     Interval,
 
-    /// <summary>By the gap, to the target.</summary>
+    /// <summary>Rebalance to the target when the deviation exceeds the band.</summary>
     Threshold,
 
-    /// <summary>By the gap, to the edge of the band.</summary>
+    /// <summary>Rebalance to the edge of the band when the deviation exceeds it.</summary>
     Band,
 
-    /// <summary>By the gap, to the edge of a band that costs make.</summary>
+    /// <summary>Rebalance to the edge of a no-trade band whose width is derived from the trading cost.</summary>
     Optimal,
 }
 
 /// <summary>Parameters of <see cref="Rebalancer"/>.</summary>
 public sealed record RebalancerParameters : PartParameters
 {
-    /// <summary>When it trades.</summary>
+    /// <summary>Rule that determines when to rebalance and by how much.</summary>
     public RebalancingRule Rule { get; init; } = RebalancingRule.Band;
 
-    /// <summary>Time between two trades by the clock, and between two looks at the gap else.</summary>
+    /// <summary>
+    /// Time between trades under the interval rule, and between checks of the deviation under the other rules.
+    /// </summary>
     [Bounds(1, 31_536_000)] public Quantity<Second> Interval { get; init; } = new(86_400);
 
-    /// <summary>Gap that it leaves open, as a share of the portfolio, or of the book that is hedged.</summary>
+    /// <summary>Tolerated deviation from the target, as a share of the portfolio or of the hedged position.</summary>
     [Bounds(0, 1)] public Quantity<Fraction> Width { get; init; } = new(0.05);
 
-    /// <summary>Aversion to risk, for a loss of the whole portfolio, or of the price of one token that is hedged (own
-    /// assumption).</summary>
+    /// <summary>
+    /// Risk aversion, per loss of the whole portfolio or, for a hedge, per loss of one token's price (assumed, not
+    /// calibrated).
+    /// </summary>
     [Bounds(0.01, 1e6)] public Quantity<Number> Aversion { get; init; } = new(2);
 
-    /// <summary>Gas of a trade (own assumption).</summary>
+    /// <summary>Gas used by one trade (assumed, not calibrated).</summary>
     [Bounds(0, 10e6)] public Quantity<Gas> TradeGas { get; init; } = new(200_000);
 }
 
-/// <summary>Holds a token and dollars, and trades towards a target when its rule says so.</summary>
+/// <summary>
+/// A position in a token and dollars that is traded towards a target according to a rebalancing rule.
+/// </summary>
 /// <remarks>
 /// <code>
-/// interval   trades the gap at every interval
-/// threshold  trades the gap once it is above width;   band: what of it is beyond width
-/// optimal    a band as wide as costs make it: (3/2 cost g^2 / aversion)^(1/3)
-///            cost: fee of the venue,   g: how fast a move of 100 % opens the gap
+/// interval   trades the whole deviation at every interval
+/// threshold  trades the whole deviation once it exceeds width
+/// band       trades the part of the deviation that exceeds width
+/// optimal    like band, with width = (3/2 cost g^2 / aversion)^(1/3)
+///            cost: fee of the venue,   g: deviation caused per unit of relative price move
 /// </code>
 /// </remarks>
 public sealed class Rebalancer(RebalancerParameters p) : Part
 {
     private bool _isDue;
 
-    /// <summary>What it sells.</summary>
+    /// <summary>Sell orders.</summary>
     public Orders<Token> Sales { get; } = new("router");
 
-    /// <summary>What it buys.</summary>
+    /// <summary>Buy orders.</summary>
     public Orders<Usd> Purchases { get; } = new("router");
 
-    /// <summary>What trades cost on the chain.</summary>
+    /// <summary>Gas cost of the trades.</summary>
     public GasBill GasBill { get; } = new();
 
-    /// <summary>1 while the chain makes blocks.</summary>
+    /// <summary>1 while the chain produces blocks.</summary>
     public Lane<Fraction> ChainIsUp { get; } = Lane.Input<Fraction>("chain.isUp", absent: 1);
 
-    /// <summary>From 0.5 on it does not trade.</summary>
+    /// <summary>Trading halt. No trades are made while it is 0.5 or above.</summary>
     public Lane<Fraction> Halted { get; } = Lane.Dial<Fraction>(0);
 
-    /// <summary>Tokens that it has; below 0 it owes them.</summary>
+    /// <summary>Tokens held. A negative value is a short position.</summary>
     public Lane<Token> Tokens { get; } = Lane.State<Token>();
 
-    /// <summary>Dollars that it has; below 0 it owes them.</summary>
+    /// <summary>Dollars held. A negative value is a debt.</summary>
     public Lane<Usd> Cash { get; } = Lane.State<Usd>();
 
-    /// <summary>Value of the tokens that it sold.</summary>
+    /// <summary>Value of the tokens sold.</summary>
     [Bounds(0)] public Lane<Usd> Sold { get; } = Lane.Output<Usd>(0, Over.Total);
 
-    /// <summary>Trades.</summary>
+    /// <summary>Number of trades.</summary>
     [Bounds(0)] public Lane<Count> Trades { get; } = Lane.Output<Count>(0, Over.Total);
 
-    /// <summary>Fees, moves of the price and gas that its trades cost.</summary>
+    /// <summary>Total cost of the trades: fees, price impact and gas.</summary>
     [Called("cost of rebalancing")]
     [Bounds(0)] public Lane<Usd> TradingCost { get; } = Lane.Output<Usd>(0, Over.Total);
 
-    /// <summary>Tokens that it has when all its orders are done.</summary>
+    /// <summary>Returns the token balance after all open orders have been filled.</summary>
     public Vec Expected(int i, Vec price) => Tokens[i] - Sales.Open[i] + Purchases.Open[i] / price;
 
-    /// <summary>Whether it looks at the gap in this tick: in the first, and at every interval.</summary>
+    /// <summary>
+    /// Determines whether the deviation is checked in this tick. It is checked in the first tick and at every interval.
+    /// </summary>
     public void Begin(in Tick tick) => _isDue = tick.Index == 0 || tick.Ends(p.Interval);
 
-    /// <summary>Takes what the venue tells of earlier orders.</summary>
+    /// <summary>Updates the balances with the results of earlier orders.</summary>
     public void Settle(int i)
     {
         var (sold, proceeds, _) = Sales.Settle(i);
@@ -95,9 +104,12 @@ public sealed class Rebalancer(RebalancerParameters p) : Part
         Cash[i] += proceeds - spent;
     }
 
-    /// <summary>What is traded now of a gap, the tokens that it lacks. The width of the band is a share of a size in
-    /// tokens, and so is the bend, by which a move of 100 % opens the gap.</summary>
-    public Vec Due(int i, Vec gap, Vec size, Vec bend)
+    /// <summary>
+    /// Returns the tokens to trade now, given the shortfall <paramref name="gap"/> from the target. The band width and
+    /// <paramref name="sensitivity"/>, the deviation per unit of relative price move, are both shares of
+    /// <paramref name="size"/> tokens.
+    /// </summary>
+    public Vec Due(int i, Vec gap, Vec size, Vec sensitivity)
     {
         if (!_isDue)
         {
@@ -107,7 +119,7 @@ public sealed class Rebalancer(RebalancerParameters p) : Part
         var width = size * p.Rule switch
         {
             RebalancingRule.Interval => Vec.Zero,
-            RebalancingRule.Optimal => Edge(Sales.Fee[i], bend, p.Aversion),
+            RebalancingRule.Optimal => Edge(Sales.Fee[i], sensitivity, p.Aversion),
             _ => p.Width,
         };
         return p.Rule is RebalancingRule.Threshold
@@ -115,20 +127,23 @@ public sealed class Rebalancer(RebalancerParameters p) : Part
             : gap - Vec.Clamp(gap, -width, width);
     }
 
-    /// <summary>Width of the optimal band. For the hedge of options it is in tokens an option, and the bend is gamma
-    /// times the price; for a weight w it is a weight, and the bend is w (1 - w).</summary>
-    public static Vec Edge(Vec cost, Vec bend, double aversion)
+    /// <summary>
+    /// Returns the half-width of the optimal no-trade band. For an option hedge, the result is in tokens per option and
+    /// the sensitivity is gamma times the price. For a portfolio weight w, the result is a weight and the sensitivity
+    /// is w (1 - w).
+    /// </summary>
+    public static Vec Edge(Vec cost, Vec sensitivity, double aversion)
     {
-        var cube = 1.5 * cost * bend * bend / aversion;
+        var cube = 1.5 * cost * sensitivity * sensitivity / aversion;
         return Vec.Where(cube > 1e-300, LaneMath.Exp(LaneMath.Log(Vec.Max(cube, 1e-300)) / 3));
     }
 
-    /// <summary>Buys tokens, or sells them where there are fewer than none.</summary>
+    /// <summary>Buys the given number of tokens, or sells if the number is negative.</summary>
     public void Trade(int i, Vec tokens, Vec price)
     {
-        var wanted = Vec.Where((ChainIsUp[i] > 0.5) & (Halted[i] < 0.5), tokens);
-        Sales.Send(i, -wanted);
-        Purchases.Send(i, wanted * price);
+        var tradeSize = Vec.Where((ChainIsUp[i] > 0.5) & (Halted[i] < 0.5), tokens);
+        Sales.Send(i, -tradeSize);
+        Purchases.Send(i, tradeSize * price);
         Sold[i] = Sales.Order[i] * price;
         Trades[i] = (Sold[i] + Purchases.Order[i] > 0).AsOne();
         var gas = Trades[i] * GasBill.Of(i, p.TradeGas);

@@ -1,25 +1,28 @@
 namespace ScenarioGrid.Models.Parts.Trading;
 
-/// <summary>What takers paid above the mid, by the size of their orders.</summary>
+/// <summary>Effective half-spreads paid by takers, grouped by order size.</summary>
 public sealed class SpreadsPaid(BookParameters p) : Part
 {
-    /// <summary>What takers paid so far above the mid, fee included, over the value that walked down the book; for a
-    /// tick's net order up to sizeSmall, users' or others'.</summary>
+    /// <summary>
+    /// Effective half-spread on small orders: the cumulative cost relative to the mid price, including the fee, divided
+    /// by the value executed against the book. An order is the net order of a tick, from noise traders or other
+    /// components. It is small up to sizeSmall.
+    /// </summary>
     [OnlyWith(nameof(Paid))]
     public Lane<Fraction> EffectiveHalfSpreadSmall { get; } = Lane.Output<Fraction>(0, Over.Final);
 
-    /// <summary>The same for orders between sizeSmall and sizeLarge.</summary>
+    /// <summary>Effective half-spread, including the fee, on orders between sizeSmall and sizeLarge.</summary>
     [OnlyWith(nameof(Paid), Row = 2)]
     public Lane<Fraction> EffectiveHalfSpreadMedium { get; } = Lane.Output<Fraction>(0, Over.Final);
 
-    /// <summary>The same for orders from sizeLarge on.</summary>
+    /// <summary>Effective half-spread, including the fee, on orders of sizeLarge or more.</summary>
     [OnlyWith(nameof(Paid), Row = 4)]
     public Lane<Fraction> EffectiveHalfSpreadLarge { get; } = Lane.Output<Fraction>(0, Over.Final);
 
-    /// <summary>Value and cost of small, medium and large orders so far: rows value, cost, value, ...</summary>
+    /// <summary>Cumulative value and cost of small, medium and large orders, in alternating rows.</summary>
     public Lane<Usd> Paid { get; } = Lane.State<Usd>(0, 6);
 
-    /// <summary>Adds an order to its size, and tells the spread paid so far.</summary>
+    /// <summary>Adds an order to its size bucket and updates that bucket's effective half-spread.</summary>
     public void Add(int i, Vec value, Vec cost)
     {
         if ((value > 0).None)
@@ -34,15 +37,15 @@ public sealed class SpreadsPaid(BookParameters p) : Part
         Add(i, 4, EffectiveHalfSpreadLarge, isLarge, value, cost);
     }
 
-    private void Add(int i, int row, Lane<Fraction> spread, Mask isHere, Vec value, Vec cost)
+    private void Add(int i, int row, Lane<Fraction> spread, Mask inBucket, Vec value, Vec cost)
     {
-        if (isHere.None)
+        if (inBucket.None)
         {
             return;
         }
 
-        Paid[row, i] += Vec.Where(isHere, value);
-        Paid[row + 1, i] += Vec.Where(isHere, cost);
+        Paid[row, i] += Vec.Where(inBucket, value);
+        Paid[row + 1, i] += Vec.Where(inBucket, cost);
         spread[i] = Vec.Where(Paid[row, i] > 0, Paid[row + 1, i] / Paid[row, i]);
     }
 }

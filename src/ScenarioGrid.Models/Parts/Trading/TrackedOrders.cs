@@ -1,48 +1,59 @@
 namespace ScenarioGrid.Models.Parts.Trading;
 
-/// <summary>One maker's order at the best price of each side, and its place in the queue.</summary>
-/// <remarks>It loses its place when the makers' prices move. By price and time it is filled when all before it is, pro
-/// rata with the others.</remarks>
+/// <summary>One maker order at the best price on each side of the book, with its queue position.</summary>
+/// <remarks>
+/// An order loses its position when the quoted prices move. Under price-time priority, it is filled after all orders
+/// ahead of it. Otherwise it is filled pro rata with them.
+/// </remarks>
 public sealed class TrackedOrders(BookParameters p) : Part
 {
-    /// <summary>Share of the best price's queue that stands before the tracked orders, mean of both sides.</summary>
+    /// <summary>
+    /// Share of the queue at the best price that is ahead of the tracked order, averaged over both sides.
+    /// </summary>
     [Bounds(0, 1)] public Lane<Fraction> QueueAhead { get; } = Lane.Output<Fraction>(0, Over.Mean);
 
-    /// <summary>Value of the tracked orders that was filled.</summary>
+    /// <summary>Filled value of the tracked orders.</summary>
     [Bounds(0)] public Lane<Usd> TrackedFills { get; } = Lane.Output<Usd>(0, Over.Total);
 
-    /// <summary>Tracked order at the best ask, and what stands before it.</summary>
+    /// <summary>Size of the tracked order at the best ask (row 0) and of the queue ahead of it (row 1).</summary>
     public Lane<Token> TrackedAsk { get; } = Lane.State<Token>(0, 2);
 
-    /// <summary>Tracked order at the best bid, and what stands before it.</summary>
+    /// <summary>Size of the tracked order at the best bid (row 0) and of the queue ahead of it (row 1).</summary>
     public Lane<Token> TrackedBid { get; } = Lane.State<Token>(0, 2);
 
-    /// <summary>Follows a tick at a market price, by where the makers' prices stayed, and by what stood at the best
-    /// price of each side before the tick's orders and after them.</summary>
-    public void Follow(
-        int i, Vec price, Mask stays, (Vec Before, Vec After, Vec Price) asks, (Vec Before, Vec After, Vec Price) bids)
+    /// <summary>
+    /// Updates the tracked orders for one tick, given the market price, the paths on which the quoted prices are
+    /// unchanged, and the change in size at the best price of each side.
+    /// </summary>
+    public void Follow(int i, Vec price, Mask unchanged, TouchChange asks, TouchChange bids)
     {
-        var (askAhead, askFill) = Follow(i, TrackedAsk, price, stays, asks.Before, asks.After);
-        var (bidAhead, bidFill) = Follow(i, TrackedBid, price, stays, bids.Before, bids.After);
+        var (askAhead, askFill) = Follow(i, TrackedAsk, price, unchanged, asks.Before, asks.After);
+        var (bidAhead, bidFill) = Follow(i, TrackedBid, price, unchanged, bids.Before, bids.After);
         QueueAhead[i] = Vec.Clamp(0.5 * (askAhead + bidAhead), 0, 1);
         TrackedFills[i] = askFill * asks.Price + bidFill * bids.Price;
     }
 
-    private (Vec Ahead, Vec Fill) Follow(int i, Lane<Token> tracked, Vec price, Mask stays, Vec before, Vec after)
+    private (Vec Ahead, Vec Fill) Follow(int i, Lane<Token> tracked, Vec price, Mask unchanged, Vec before, Vec after)
     {
         Vec size = tracked[0, i], queue = tracked[1, i];
 
-        // A new order, and one whose price has moved, joins at the back.
-        var joins = (size <= 0) | !stays;
+        // A new or repriced order joins the back of the queue.
+        var joins = (size <= 0) | !unchanged;
         size = Vec.Min(Vec.Select(joins, p.TrackedSize / price, size), before);
         queue = Vec.Select(joins, before - size, Vec.Min(queue, before - size));
         var share = Vec.Where(before > 0, queue / before);
         var traded = Vec.Max(before - after, 0);
-        var part = Vec.Where(before > 0, traded / before);
-        var isInTime = p.Matching == Matching.PriceTime;
-        var fill = isInTime ? Vec.Clamp(traded - queue, 0, size) : size * part;
+        var tradedShare = Vec.Where(before > 0, traded / before);
+        var hasTimePriority = p.Matching == Matching.PriceTime;
+        var fill = hasTimePriority ? Vec.Clamp(traded - queue, 0, size) : size * tradedShare;
         tracked[0, i] = size - fill;
-        tracked[1, i] = isInTime ? Vec.Max(queue - traded, 0) : queue * (1 - part);
+        tracked[1, i] = hasTimePriority ? Vec.Max(queue - traded, 0) : queue * (1 - tradedShare);
         return (share, fill);
     }
 }
+
+/// <summary>The change in size at the best price of one side of the book during a tick.</summary>
+/// <param name="Before">Base quoted at the best price before the tick's orders.</param>
+/// <param name="After">Base quoted at the best price after the tick's orders.</param>
+/// <param name="Price">The best quoted price.</param>
+public readonly record struct TouchChange(Vec Before, Vec After, Vec Price);

@@ -1,6 +1,6 @@
 namespace ScenarioGrid.Models.Parts.Trading;
 
-/// <summary>Somebody with dollars and tokens who buys and sells at a venue.</summary>
+/// <summary>An account that holds dollars and tokens and trades them at a venue.</summary>
 /// <param name="slot">Slot that names the venue.</param>
 public sealed class Trader(string slot) : Part
 {
@@ -10,16 +10,16 @@ public sealed class Trader(string slot) : Part
     /// <summary>Sales at the venue.</summary>
     public Orders<Token> Sales { get; } = new(slot);
 
-    /// <summary>Quote at hand.</summary>
+    /// <summary>Available quote.</summary>
     public Lane<Usd> Cash { get; } = Lane.State<Usd>();
 
-    /// <summary>Quote at hand and in orders.</summary>
+    /// <summary>Total quote, including open orders.</summary>
     [Holds("usd")] public Lane<Usd> Funds { get; } = Lane.State<Usd>();
 
-    /// <summary>Tokens at hand.</summary>
+    /// <summary>Available tokens.</summary>
     public Lane<Token> Inventory { get; } = Lane.State<Token>();
 
-    /// <summary>Those and the ones in orders.</summary>
+    /// <summary>Total tokens, including open orders.</summary>
     [Holds("base")] public Lane<Token> Coins { get; } = Lane.State<Token>();
 
     /// <summary>Quote received in the tick, from the venue and elsewhere.</summary>
@@ -34,38 +34,38 @@ public sealed class Trader(string slot) : Part
     /// <summary>Tokens sold.</summary>
     [Leaves("base")] public Lane<Token> Sold { get; } = Lane.Output<Token>();
 
-    /// <summary>Begins with what he has.</summary>
+    /// <summary>Sets the initial balances.</summary>
     public void Start(int i, Vec cash, Vec tokens)
     {
         Cash[i] = Funds[i] = cash;
         Inventory[i] = Coins[i] = tokens;
     }
 
-    /// <summary>Takes what the venue tells of earlier orders.</summary>
+    /// <summary>Updates the balances with the results of earlier orders.</summary>
     public void Settle(int i)
     {
-        (Paid[i], Bought[i], var quoteBack) = Purchases.Settle(i);
-        (Sold[i], Received[i], var baseBack) = Sales.Settle(i);
-        Cash[i] += quoteBack;
-        Inventory[i] += Bought[i] + baseBack;
+        (Paid[i], Bought[i], var quoteRefund) = Purchases.Settle(i);
+        (Sold[i], Received[i], var baseRefund) = Sales.Settle(i);
+        Cash[i] += quoteRefund;
+        Inventory[i] += Bought[i] + baseRefund;
         Cash[i] += Received[i];
     }
 
-    /// <summary>Gets money from elsewhere.</summary>
+    /// <summary>Receives a payment from outside the venue.</summary>
     public void Earn(int i, Vec amount)
     {
         Cash[i] += amount;
         Received[i] += amount;
     }
 
-    /// <summary>Pays somebody else.</summary>
+    /// <summary>Makes a payment outside the venue.</summary>
     public void Pay(int i, Vec amount)
     {
         Cash[i] -= amount;
         Paid[i] += amount;
     }
 
-    /// <summary>Sends the orders of the tick, and pays their gas.</summary>
+    /// <summary>Sends this tick's orders and pays for their gas.</summary>
     public void Send(int i, Vec spent, Vec sold, Vec gas)
     {
         Purchases.Order[i] = spent;
@@ -77,7 +77,7 @@ public sealed class Trader(string slot) : Part
         Sales.Open[i] += sold;
     }
 
-    /// <summary>Tells what he has at the end of the tick.</summary>
+    /// <summary>Updates the total balances at the end of the tick.</summary>
     public void Close(int i)
     {
         Funds[i] = Cash[i] + Purchases.Open[i];

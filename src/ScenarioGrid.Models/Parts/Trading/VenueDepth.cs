@@ -2,23 +2,27 @@ using ScenarioGrid.Models.Formulas.Pricing;
 
 namespace ScenarioGrid.Models.Parts.Trading;
 
-/// <summary>What it takes to move the spot of a venue while arbitrageurs pull it back, on some paths: a constant
-/// product by its reserves, any other by its ladders.</summary>
+/// <summary>
+/// The amounts needed to move a venue's spot price against arbitrageurs, for one vector of paths. They are computed
+/// from the reserves of a constant-product pool, and from the depth ladders of any other venue.
+/// </summary>
 public readonly ref struct VenueDepth
 {
-    /// <summary>Vectors of memory that a venue with ladders needs.</summary>
+    /// <summary>Number of vectors of scratch memory needed for a venue with ladders.</summary>
     public const int MemorySize = 2 * LiquidityLadder.LongMemorySize;
 
     private readonly Vec _x, _y, _gamma, _spot;
-    private readonly Mask _isLadder, _isIdle;
+    private readonly Mask _isLadder, _hasNoArbitrage;
     private readonly LiquidityLadder _sell, _buy;
 
-    /// <summary>The venue of some orders, idle where nobody does arbitrage; needs <see cref="MemorySize"/> vectors
-    /// where any path has a ladder.</summary>
-    public VenueDepth(Orders<Token> sales, Orders<Usd> purchases, Mask isIdle, int i, Span<Vec> memory)
+    /// <summary>
+    /// Reads the venue that the orders are sent to. <paramref name="hasNoArbitrage"/> marks the paths without arbitrage. If any
+    /// path has a ladder, <paramref name="memory"/> must hold <see cref="MemorySize"/> vectors.
+    /// </summary>
+    public VenueDepth(Orders<Token> sales, Orders<Usd> purchases, Mask hasNoArbitrage, int i, Span<Vec> memory)
     {
         (_x, _y, _gamma, _spot) = (sales.Reserve[i], purchases.Reserve[i], 1 - sales.Fee[i], sales.Spot[i]);
-        (_isLadder, _isIdle) = (sales.Curve[i] >= 0.5, isIdle);
+        (_isLadder, _hasNoArbitrage) = (sales.Curve[i] >= 0.5, hasNoArbitrage);
         if (_isLadder.Any)
         {
             _sell = new(memory[..LiquidityLadder.LongMemorySize], isSell: true, _spot, sales.Depths, i);
@@ -26,60 +30,66 @@ public readonly ref struct VenueDepth
         }
     }
 
-    /// <summary>What moving the spot from the fair price to a multiple of it takes, fees aside.</summary>
+    /// <summary>
+    /// Returns the amounts needed to move the spot price from the fair price to a multiple of it, excluding fees.
+    /// </summary>
     public Round Move(Vec price, Vec multiple)
     {
         var root = Vec.Sqrt(multiple);
         var isUp = multiple >= 1;
 
-        // The reserve when the spot is at the fair price: during the attack it is not.
+        // Use the quote reserve at the fair price, which differs from the actual reserve during an attack.
         var y = Vec.Sqrt(_x * _y * price);
-        Vec quote = y * Vec.Abs(root - 1), worth = y * Vec.Abs(1 - 1 / root);
+        Vec quote = y * Vec.Abs(root - 1), tokenValue = y * Vec.Abs(1 - 1 / root);
         var loss = TwapManipulation.Loss(y, multiple);
         if (_isLadder.Any)
         {
             var target = price * multiple;
-            var (quoteOfBins, tokens) = Between(Vec.Min(price, target), Vec.Max(price, target));
-            quote = Vec.Select(_isLadder, quoteOfBins, quote);
-            worth = Vec.Select(_isLadder, tokens * price, worth);
-            loss = Vec.Select(_isLadder, Vec.Select(isUp, quote - worth, worth - quote), loss);
+            var (ladderQuote, tokens) = Between(Vec.Min(price, target), Vec.Max(price, target));
+            quote = Vec.Select(_isLadder, ladderQuote, quote);
+            tokenValue = Vec.Select(_isLadder, tokens * price, tokenValue);
+            loss = Vec.Select(_isLadder, Vec.Select(isUp, quote - tokenValue, tokenValue - quote), loss);
         }
 
         // On the way down tokens go in and quote comes out.
-        return new Round(Vec.Select(isUp, quote, worth), Vec.Select(isUp, worth, quote), loss);
+        return new Round(Vec.Select(isUp, quote, tokenValue), Vec.Select(isUp, tokenValue, quote), loss);
     }
 
-    /// <summary>Quote to spend, with the fee, to lift the spot to a multiple of the fair price after arbitrage; 0 where
-    /// it stands above.</summary>
+    /// <summary>
+    /// Returns the quote, including the fee, that raises the post-arbitrage spot price to a multiple of the fair price.
+    /// Returns 0 if the price is already higher.
+    /// </summary>
     public Vec QuoteToLift(Vec price, Vec multiple)
     {
-        var trade = ConstantProduct.ArbitrageTo(_x, _y, _gamma, Pull(price));
+        var trade = ConstantProduct.ArbitrageTo(_x, _y, _gamma, ArbitrageTarget(price));
         var x = _x + (trade.BaseIn - trade.BaseOut);
         var y = _y + (trade.QuoteIn - trade.QuoteOut);
-        var wanted = ConstantProduct.InputToMultiple(y, multiple * price * x / y, _gamma);
-        return _isLadder.None ? wanted
-            : Vec.Select(_isLadder, Between(AfterArbitrage(price), price * multiple).Quote / _gamma, wanted);
+        var quoteIn = ConstantProduct.InputToMultiple(y, multiple * price * x / y, _gamma);
+        return _isLadder.None ? quoteIn
+            : Vec.Select(_isLadder, Between(AfterArbitrage(price), price * multiple).Quote / _gamma, quoteIn);
     }
 
-    /// <summary>Base to sell, with the fee, that lowers the spot after arbitrage by a fraction of itself.</summary>
+    /// <summary>
+    /// Returns the base, including the fee, that lowers the post-arbitrage spot price by the given fraction.
+    /// </summary>
     public Vec BaseToLower(Vec price, Vec fall)
     {
-        var trade = ConstantProduct.ArbitrageTo(_x, _y, _gamma, Pull(price));
+        var trade = ConstantProduct.ArbitrageTo(_x, _y, _gamma, ArbitrageTarget(price));
         var x = _x + (trade.BaseIn - trade.BaseOut);
-        var reach = ConstantProduct.InputToMultiple(x, 1 / (1 - fall), _gamma);
+        var baseIn = ConstantProduct.InputToMultiple(x, 1 / (1 - fall), _gamma);
         if (_isLadder.None)
         {
-            return reach;
+            return baseIn;
         }
 
         var spot = AfterArbitrage(price);
-        return Vec.Select(_isLadder, Between(spot * (1 - fall), spot).Base / _gamma, reach);
+        return Vec.Select(_isLadder, Between(spot * (1 - fall), spot).Base / _gamma, baseIn);
     }
 
-    /// <summary>The arbitrage that takes a lifted spot back to the fair price: base in, quote out.</summary>
+    /// <summary>Returns the arbitrage trade that brings a raised spot price back to the fair price.</summary>
     public (Vec BaseIn, Vec QuoteOut) SellTo(Vec price)
     {
-        var trade = ConstantProduct.ArbitrageTo(_x, _y, _gamma, Pull(price));
+        var trade = ConstantProduct.ArbitrageTo(_x, _y, _gamma, ArbitrageTarget(price));
         if (_isLadder.None)
         {
             return (trade.BaseIn, trade.QuoteOut);
@@ -90,10 +100,10 @@ public readonly ref struct VenueDepth
             Vec.Select(_isLadder, _sell.Out(net), trade.QuoteOut));
     }
 
-    /// <summary>The arbitrage that takes a lowered spot back to the fair price: quote in, base out.</summary>
+    /// <summary>Returns the arbitrage trade that brings a lowered spot price back to the fair price.</summary>
     public (Vec QuoteIn, Vec BaseOut) BuyTo(Vec price)
     {
-        var trade = ConstantProduct.ArbitrageTo(_x, _y, _gamma, Pull(price));
+        var trade = ConstantProduct.ArbitrageTo(_x, _y, _gamma, ArbitrageTarget(price));
         if (_isLadder.None)
         {
             return (trade.QuoteIn, trade.BaseOut);
@@ -104,13 +114,20 @@ public readonly ref struct VenueDepth
             Vec.Select(_isLadder, _buy.Out(net), trade.BaseOut));
     }
 
-    /// <summary>Spot after arbitrageurs have taken it to the edge of their band around the fair price.</summary>
-    public Vec AfterArbitrage(Vec price) => Vec.Clamp(_spot, Pull(price) * _gamma, Pull(price) / _gamma);
+    /// <summary>
+    /// Returns the spot price after arbitrageurs have moved it into the fee band around the fair price.
+    /// </summary>
+    public Vec AfterArbitrage(Vec price) => Vec.Clamp(_spot, ArbitrageTarget(price) * _gamma, ArbitrageTarget(price) / _gamma);
 
-    /// <summary>Where arbitrageurs pull the spot: nowhere without them.</summary>
-    private Vec Pull(Vec price) => Vec.Select(_isIdle, _spot, price);
+    /// <summary>
+    /// Returns the arbitrageurs' target: the fair price, or the current spot price if there is no arbitrage.
+    /// </summary>
+    private Vec ArbitrageTarget(Vec price) => Vec.Select(_hasNoArbitrage, _spot, price);
 
-    /// <summary>Net quote in and base out on the way up from one price to another; 0 where that is no way up.</summary>
+    /// <summary>
+    /// Returns the net quote input and base output that raise the price from one level to another. Both are 0 if the
+    /// second price is not higher.
+    /// </summary>
     private (Vec Quote, Vec Base) Between(Vec from, Vec to)
     {
         var (lowQuote, lowBase) = FromSpot(from);
@@ -118,7 +135,10 @@ public readonly ref struct VenueDepth
         return (Vec.Max(highQuote - lowQuote, 0), Vec.Max(highBase - lowBase, 0));
     }
 
-    /// <summary>Net quote in and base out from the spot to a price, negative below the spot.</summary>
+    /// <summary>
+    /// Returns the net quote input and base output between the spot price and another price. Both are negative below
+    /// the spot price.
+    /// </summary>
     private (Vec Quote, Vec Base) FromSpot(Vec price)
     {
         var above = Vec.Max(price, _spot);
@@ -128,6 +148,7 @@ public readonly ref struct VenueDepth
     }
 }
 
-/// <summary>A push of the spot: what is paid in, what comes out of it, both at the fair price, and the loss when it is
-/// taken back.</summary>
+/// <summary>
+/// One push of the spot price: its input and output, both valued at the fair price, and the loss when it is reversed.
+/// </summary>
 public readonly record struct Round(Vec In, Vec Out, Vec Loss);
