@@ -5,32 +5,45 @@ using ScenarioGrid.Models.Parts.Trading;
 
 namespace ScenarioGrid.Models.Balancers;
 
-/// <summary>Splits orders over venues of any kind, on quotes that may be stale, and retries what was not
-/// filled.</summary>
+/// <summary>
+/// A smart order router that splits orders across venues of any kind, using quotes that may be stale, and retries
+/// unfilled amounts.
+/// </summary>
 /// <remarks>
-/// <para>Per path and tick, over the venues that are up; a venue is a constant-product pool of its reserves, or what
-/// its liquidity ladder says where it publishes <c>curve</c> 1:</para>
+/// <para>
+/// The equations apply per path and tick, over the venues that are up. A venue is treated as a constant-product pool
+/// with its reserves, unless it publishes <c>curve</c> 1. In that case its depth ladder is used:
+/// </para>
 /// <code>
-/// order     = new + retry * backlog                          the backlog with probability retryChance, else nothing
+/// order     = new + retry * backlog                          the backlog is retried with probability retryChance
 /// split     = policy(order; quotes of the last refresh)      optimal: equal marginal prices (see OptimalSplit)
-/// leg       = min(leg, where its marginal price is (1 - slippageLimit) of the best quote before the trade,
+/// leg       = min(leg, size at which its marginal price is (1 - slippageLimit) of the best pre-trade quote,
 ///                 capacity * inclusion of the venue's chain)
-/// backlog'  = backlog + new - sum of legs, and next tick plus what the venues did not take
+/// backlog'  = backlog + new - sum of legs; amounts that venues leave unfilled are added in the next tick
 /// regret    = 1 - out(split)/out(optimal split of the same amount), both on the latest quotes
 /// congestion-aware: optimal for prices times 1 - volatility sqrt(delay) sqrt(2/pi), less the gas of each venue's chain
 /// </code>
-/// <para>Two classes: liquidations (<c>sell</c>, <c>buy</c>) come first and under their own slippage limit; users
-/// (<c>userSell</c>, <c>userBuy</c>) get what capacity and price are left, and wait in a backlog of their own.</para>
-/// <para>The router looks like one venue: reserves are the sums over the venues that are up (under single and
-/// round-robin, those of the venue that the next order goes to), and over ladders the merged ladder at the mean spot.
-/// An order placed in a tick is executed by the venues in that tick; its result is published in the next and read by
-/// lenders in the one after (latency 2). A venue fills the same share of everybody's orders, and the router passes on
-/// the same share of all that it was given.</para>
-/// <para>Gas drops the legs whose benefit is below the price of gas (policy optimal). Assumes that a policy knows the
-/// venues by their last quotes only, and that the orders of a tick and class are one order.</para>
-/// <para>Sources: Angeris et al. (2022) for the optimum; power of d choices after Mitzenmacher (2001); sticky after
-/// Mirrokni, Thorup and Zadimoghaddam, "Consistent hashing with bounded loads" (2016); loss to delay: mean |move| of a
-/// normal over the delay.</para>
+/// <para>
+/// There are two order classes. Liquidations (<c>sell</c>, <c>buy</c>) have priority and their own slippage limit. User
+/// orders (<c>userSell</c>, <c>userBuy</c>) get the remaining capacity at the remaining prices, and have a separate
+/// backlog.
+/// </para>
+/// <para>
+/// To senders, the router looks like a single venue. Its reserves are the sums over the venues that are up, and ladders
+/// are merged at the mean spot price. Under the single and round-robin policies, it shows only the venue that will
+/// receive the next order. Venues execute an order in the tick in which it is placed. The result is published in the
+/// next tick and read by lenders in the tick after that (latency 2). A venue gives all senders the same fill ratio, and
+/// so does the router.
+/// </para>
+/// <para>
+/// The optimal policy drops legs whose benefit is less than their gas cost. The model assumes that a policy sees only
+/// the most recently refreshed quotes, and that all orders of one tick and class form a single order.
+/// </para>
+/// <para>
+/// Sources: Angeris et al. (2022) for the optimum; Mitzenmacher (2001) for the power of d choices; Mirrokni, Thorup and
+/// Zadimoghaddam, "Consistent hashing with bounded loads" (2016) for the sticky policy. The delay cost is the mean
+/// absolute value of a normal price move over the delay.
+/// </para>
 /// </remarks>
 [Component("optimal-router")]
 [Most("venues", VenueQuotes.VenuesMax)]
@@ -50,50 +63,54 @@ public sealed class OptimalRouter : Component
 
     public sealed record Parameters : RoutingParameters
     {
-        /// <summary>Fall of the marginal price, from the best quote, at which a leg stops: 500 bps for
-        /// liquidations.</summary>
+        /// <summary>
+        /// Slippage limit for liquidations: a leg stops when its marginal price is this far below the best quote. The
+        /// default is 500 bps.
+        /// </summary>
         [Bounds(0.0001, 1)] public Quantity<Fraction> SlippageLimit { get; init; } = new(0.05);
 
-        /// <summary>The same for users: 50 bps.</summary>
+        /// <summary>Slippage limit for user orders. The default is 50 bps.</summary>
         [Bounds(0.0001, 1)] public Quantity<Fraction> UserSlippageLimit { get; init; } = new(0.005);
 
-        /// <summary>Share of the backlog that is tried again in a tick.</summary>
+        /// <summary>Share of the backlog that is retried in a tick.</summary>
         [Bounds(0, 1)] public Quantity<Fraction> Retry { get; init; } = new(1);
 
-        /// <summary>Probability that the backlog is tried in a tick at all.</summary>
+        /// <summary>Probability that the backlog is retried in a given tick.</summary>
         [Bounds(0, 1)] public Quantity<Fraction> RetryChance { get; init; } = new(1);
 
-        /// <summary>Mean time until a user cancels a waiting order (assumed: 30 min). With 0 users cancel at once; with
-        /// none they never do.</summary>
+        /// <summary>
+        /// Mean time until a user cancels a waiting order (assumed to be 30 min). Use 0 for immediate cancellation, or
+        /// none if users never cancel.
+        /// </summary>
         [Bounds(0, 2_592_000, AllowsNone = true)]
         public Quantity<Second> UserPatience { get; init; } = new(1800);
     }
 
-    /// <summary>What is known of the venues.</summary>
+    /// <summary>The router's view of its venues.</summary>
     public VenueQuotes Venues { get; }
 
-    /// <summary>How an order is split.</summary>
+    /// <summary>Policy that splits an order across the venues.</summary>
     public RoutingPolicy RoutingPolicy { get; }
 
-    /// <summary>What senders see: all venues as one.</summary>
+    /// <summary>Aggregate view of the venues that senders see.</summary>
     public MergedVenues MergedVenues { get; }
 
-    /// <summary>Orders of liquidations.</summary>
+    /// <summary>Liquidation orders.</summary>
     public RoutedOrders RoutedOrders { get; } = new();
 
-    /// <summary>Orders of users.</summary>
+    /// <summary>User orders.</summary>
     public RoutedOrders User { get; } = new();
 
-    /// <summary>What is sold at the venues.</summary>
+    /// <summary>Sell legs sent to the venues.</summary>
     public VenueLegs<Token> Sales { get; } = new("venues");
 
-    /// <summary>What is bought there.</summary>
+    /// <summary>Buy legs sent to the venues.</summary>
     public VenueLegs<Usd> Purchases { get; } = new("venues");
 
-    /// <summary>1 while the chain is up; 1 without a chain.</summary>
+    /// <summary>1 while the chain is up. Always 1 without a chain.</summary>
     public Lane<Fraction> ChainIsUp { get; } = Lane.Input<Fraction>("chain.isUp", absent: 1);
 
-    /// <summary>Base of liquidations in the backlog times the seconds that it has waited.</summary>
+    /// <summary>Base in the liquidation backlog, multiplied by the seconds that it has waited.</summary>
     public Lane<Number> Waited { get; } = Lane.State<Number>();
 
     /// <summary>Value of the reserves of all venues.</summary>
@@ -102,73 +119,85 @@ public sealed class OptimalRouter : Component
     /// <summary>Value executed in the tick.</summary>
     public Lane<Usd> Executed { get; } = Lane.State<Usd>();
 
-    /// <summary>Average price of what was sold, by liquidations and users; the marginal price if nothing.</summary>
+    /// <summary>Average price of liquidation and user sales, or the marginal price if there were none.</summary>
     public Lane<UsdPerToken> AverageSellPrice { get; } = Lane.Output<UsdPerToken>();
 
-    /// <summary>Average price of what was bought, by liquidations and users; the marginal price if nothing.</summary>
+    /// <summary>Average price of liquidation and user purchases, or the marginal price if there were none.</summary>
     public Lane<UsdPerToken> AverageBuyPrice { get; } = Lane.Output<UsdPerToken>();
 
-    /// <summary>Share that venues took in the last tick of the base of liquidations that was offered or waited, the
-    /// same for every sender; 0 where there was none.</summary>
+    /// <summary>
+    /// Share of the new and waiting liquidation sales that venues filled in the previous tick. It is the same for every
+    /// sender, and 0 if there were none.
+    /// </summary>
     [Bounds(0, 1)] public Lane<Fraction> SellFill { get; } = Lane.Output<Fraction>();
 
-    /// <summary>Share that they took of the quote of liquidations, in the same way.</summary>
+    /// <summary>
+    /// Share of the new and waiting liquidation purchases that venues filled in the previous tick. It is the same for
+    /// every sender, and 0 if there were none.
+    /// </summary>
     [Bounds(0, 1)] public Lane<Fraction> BuyFill { get; } = Lane.Output<Fraction>();
 
-    /// <summary>1 while the chain and a venue are up.</summary>
+    /// <summary>1 while the chain and at least one venue are up.</summary>
     [Bounds(0, 1)] public Lane<Fraction> IsUp { get; } = Lane.Output<Fraction>(1);
 
-    /// <summary>Largest share of the output lost against the optimal split of the same amount.</summary>
+    /// <summary>Largest share of the output lost relative to the optimal split of the same amount.</summary>
     [Bounds(-1e-6, 1)] [OnlyWith(nameof(Executed))]
     public Lane<Fraction> Regret { get; } = Lane.Output<Fraction>(0, Over.Max);
 
-    /// <summary>Value lost against the optimal split.</summary>
+    /// <summary>Value lost relative to the optimal split.</summary>
     [Called("loss against the best route")]
     public Lane<Usd> RegretLoss { get; } = Lane.Output<Usd>(0, Over.Total);
 
-    /// <summary>Value that orders lost at each venue against the spot before the trade, fee included.</summary>
+    /// <summary>Execution cost at each venue relative to the pre-trade spot price, including the fee.</summary>
     [Called("cost of execution")]
     public LaneList<Usd> Cost { get; } = Lane.Outputs<Usd>("venues", Over.Total);
 
-    /// <summary>Largest share of a tick's orders that one venue got.</summary>
+    /// <summary>Largest share of a tick's orders that went to a single venue.</summary>
     [Bounds(0, 1)] [OnlyWith(nameof(Executed))]
     public Lane<Fraction> VenueShare { get; } = Lane.Output<Fraction>(0, Over.Max);
 
-    /// <summary>Largest share of an order's value that its average price lost against the spot before the trade, fee
-    /// included: of sales and of purchases.</summary>
+    /// <summary>
+    /// Largest shortfall of the average price of sales or purchases relative to the pre-trade spot price, including the
+    /// fee.
+    /// </summary>
     [Bounds(0, 1)] [OnlyWith("RoutedOrders.SoldBase")] [OnlyWith("RoutedOrders.SpentQuote")]
     public Lane<Fraction> Slippage { get; } = Lane.Output<Fraction>(0, Over.Max);
 
-    /// <summary>Sum of the squared shares of venues in the latest orders (Herfindahl); 0 before the first.</summary>
+    /// <summary>
+    /// Herfindahl-Hirschman index of the latest orders: the sum of the venues' squared shares. It is 0 before the first
+    /// order.
+    /// </summary>
     [Bounds(0, 1.000001)] [MeanOver(nameof(Executed))]
     [Called("concentration on few venues")]
     public Lane<Fraction> Hhi { get; } = Lane.Output<Fraction>(0, Over.Mean);
 
-    /// <summary>Value executed less slippage, per year, over the value of the reserves.</summary>
+    /// <summary>Annualised value executed, net of slippage, divided by the value of the reserves.</summary>
     [MeanOver(nameof(Reserves))]
     [Called("turnover of capital")]
     public Lane<PerYear> CapitalEfficiency { get; } = Lane.Output<PerYear>(0, Over.Mean);
 
-    /// <summary>Largest relative distance from equal marginal prices that the optimal split was computed to; 0 for
-    /// other policies.</summary>
+    /// <summary>
+    /// Numerical error of the optimal split: the largest relative deviation from equal marginal prices. It is 0 for
+    /// other policies.
+    /// </summary>
     [Bounds(0, 1e-9)] public Lane<Number> KktResidual { get; } = Lane.Output<Number>(0, Over.Max);
 
-    /// <summary>Base whose sale users have given up.</summary>
+    /// <summary>Base in the sell orders that users cancelled.</summary>
     [Leaves("base")] public Lane<Token> UserCancelledBase { get; } = Lane.State<Token>();
 
-    /// <summary>Quote whose owners have given up buying.</summary>
+    /// <summary>Quote in the buy orders that users cancelled.</summary>
     [Leaves("usd")] public Lane<Usd> UserCancelledQuote { get; } = Lane.State<Usd>();
 
-    /// <summary>Value of users' orders that were given up.</summary>
+    /// <summary>Value of the orders that users cancelled.</summary>
     [Bounds(0)] public Lane<Usd> UserCancelled { get; } = Lane.Output<Usd>(0, Over.Total);
 
-    /// <summary>Value of liquidations sent to venues later than in the tick that asked for them.</summary>
+    /// <summary>Value of liquidations that were sent to venues after the tick in which they were requested.</summary>
     [Bounds(0)] public Lane<Usd> LateLiquidations { get; } = Lane.Output<Usd>(0, Over.Total);
 
-    /// <summary>Time during which more than 1 USD of liquidations waited.</summary>
+    /// <summary>Time during which more than 1 USD of liquidations was waiting.</summary>
     [Bounds(0)] public Lane<Second> WaitingTime { get; } = Lane.Output<Second>(0, Over.Total);
 
-    /// <summary>Longest mean wait of the base that liquidations have in the backlog.</summary>
+    /// <summary>Mean waiting time of the base in the liquidation backlog, maximum over time.</summary>
     [Bounds(0)] [OnlyWith("RoutedOrders.FlyingBase")] [OnlyWith("RoutedOrders.BacklogBase")]
     public Lane<Second> Lateness { get; } = Lane.Output<Second>(0, Over.Max);
 
@@ -194,35 +223,40 @@ public sealed class OptimalRouter : Component
         Publish(tick, i, Venues.HasLadders);
     }
 
-    /// <summary>Takes what the venues did with the legs of the last tick; the rest goes back to the backlogs.</summary>
+    /// <summary>
+    /// Records the fills of the previous tick's legs and returns the unfilled amounts to the backlogs.
+    /// </summary>
     private void Settle(int i)
     {
-        // Spot and fee still are those that the legs were sent on.
+        // The spot price and fee have not been updated since the legs were sent.
         Vec before = MergedVenues.Spot[i], gamma = 1 - MergedVenues.Fee[i];
         Vec sold = 0, paid = 0, spent = 0, bought = 0;
         for (var venue = 0; venue < Cost.Count; venue++)
         {
-            var ((given, proceeds), (quote, got)) = (Sales.Filled(venue, i), Purchases.Filled(venue, i));
-            (sold, paid, spent, bought) = (sold + given, paid + proceeds, spent + quote, bought + got);
-            Cost[venue][i] = (given - got) * before + (quote - proceeds);
+            var ((baseSold, proceeds), (quote, baseBought)) = (Sales.Filled(venue, i), Purchases.Filled(venue, i));
+            sold += baseSold;
+            paid += proceeds;
+            spent += quote;
+            bought += baseBought;
+            Cost[venue][i] = (baseSold - baseBought) * before + (quote - proceeds);
         }
 
         var average = AverageSellPrice[i] = Vec.Select(sold > 0, paid / sold, before * gamma);
         var averagePaid = AverageBuyPrice[i] = Vec.Select(bought > 0, spent / bought, before / gamma);
 
-        // What was filled is filled in the order of the classes.
-        Vec flyingBase = RoutedOrders.FlyingBase[i], flyingQuote = RoutedOrders.FlyingQuote[i];
-        Vec first = Vec.Min(sold, flyingBase), firstSpent = Vec.Min(spent, flyingQuote);
-        SellFill[i] = OrderFill.Share(first, flyingBase + RoutedOrders.BacklogBase[i]);
-        BuyFill[i] = OrderFill.Share(firstSpent, flyingQuote + RoutedOrders.BacklogQuote[i]);
-        RoutedOrders.Settle(i, new Fill(first, Vec.Where(sold > 0, paid * (first / sold))),
-            new Fill(firstSpent, Vec.Where(spent > 0, bought * (firstSpent / spent))));
-        var lost = Vec.Max(Vec.Where(first > 0, 1 - average / before),
-            Vec.Where(firstSpent > 0, 1 - before / averagePaid));
+        // Fills are allocated to liquidations first and then to user orders.
+        Vec inFlightBase = RoutedOrders.FlyingBase[i], inFlightQuote = RoutedOrders.FlyingQuote[i];
+        Vec liquidated = Vec.Min(sold, inFlightBase), liquidationSpent = Vec.Min(spent, inFlightQuote);
+        SellFill[i] = OrderFill.Share(liquidated, inFlightBase + RoutedOrders.BacklogBase[i]);
+        BuyFill[i] = OrderFill.Share(liquidationSpent, inFlightQuote + RoutedOrders.BacklogQuote[i]);
+        RoutedOrders.Settle(i, new Fill(liquidated, Vec.Where(sold > 0, paid * (liquidated / sold))),
+            new Fill(liquidationSpent, Vec.Where(spent > 0, bought * (liquidationSpent / spent))));
+        var lost = Vec.Max(Vec.Where(liquidated > 0, 1 - average / before),
+            Vec.Where(liquidationSpent > 0, 1 - before / averagePaid));
         Slippage[i] = Vec.Clamp(lost, 0, 1);
         if (((User.FlyingBase[i] + User.FlyingQuote[i]) + (User.SoldBase[i] + User.SpentQuote[i]) > 0).Any)
         {
-            Vec rest = sold - first, restSpent = spent - firstSpent;
+            Vec rest = sold - liquidated, restSpent = spent - liquidationSpent;
             User.Settle(i, new Fill(rest, rest * average), new Fill(restSpent, restSpent / averagePaid));
         }
     }
@@ -231,20 +265,20 @@ public sealed class OptimalRouter : Component
     {
         var isUp = ChainIsUp[i] >= 0.5;
         Vec retry = _p.RetryChance < 1 ? Vec.Where(tick.Uniform(RetryDraw, i) < _p.RetryChance, _p.Retry) : _p.Retry;
-        Expire(tick, i);
+        CancelUserOrders(tick, i);
         var (sell, buy) = RoutedOrders.Wanted(i, isUp, retry);
         var (userSell, userBuy) = User.Wanted(i, isUp, retry);
         var sales = Send(split, tick, i, isSell: true, sell, userSell);
         var purchases = Send(split, tick, i, isSell: false, buy, userBuy);
-        Book(tick, i, sales, purchases);
+        RecordSent(tick, i, sales, purchases);
         Regret[i] = Vec.Max(sales.Regret, purchases.Regret);
         RegretLoss[i] = sales.Loss + purchases.Loss * MergedVenues.Spot[i];
         VenueShare[i] = Vec.Max(sales.Share, purchases.Share);
         KktResidual[i] = Vec.Max(sales.Residual, purchases.Residual);
     }
 
-    /// <summary>Users whose orders have waited give them up.</summary>
-    private void Expire(in Tick tick, int i)
+    /// <summary>Cancels a share of the waiting user orders.</summary>
+    private void CancelUserOrders(in Tick tick, int i)
     {
         Vec sales = User.BacklogBase[i], purchases = User.BacklogQuote[i];
         if ((sales + purchases + UserCancelled[i] > 0).None)
@@ -259,8 +293,8 @@ public sealed class OptimalRouter : Component
         User.BacklogQuote[i] = purchases - UserCancelledQuote[i];
     }
 
-    /// <summary>Moves what was sent out of the backlogs, and tells how late it is.</summary>
-    private void Book(in Tick tick, int i, in Side sales, in Side purchases)
+    /// <summary>Removes the sent amounts from the backlogs and updates the waiting-time measures.</summary>
+    private void RecordSent(in Tick tick, int i, in SideResult sales, in SideResult purchases)
     {
         Vec oldBase = RoutedOrders.BacklogBase[i], oldQuote = RoutedOrders.BacklogQuote[i];
         RoutedOrders.Send(i, sales.Sent, purchases.Sent);
@@ -271,16 +305,16 @@ public sealed class OptimalRouter : Component
             return;
         }
 
-        // The longest waiting goes first, and takes its share of the time waited along.
+        // The backlog is sent before new orders, and its share of the accumulated waiting time is removed with it.
         var lateBase = Vec.Min(oldBase, sales.Sent);
         LateLiquidations[i] = lateBase * MergedVenues.Spot[i] + Vec.Min(oldQuote, purchases.Sent);
-        var kept = Vec.Where(oldBase > 0, Waited[i] * (1 - lateBase / oldBase));
-        Waited[i] = Vec.Where(rest > 0, kept + tick.Seconds * rest);
+        var carriedWait = Vec.Where(oldBase > 0, Waited[i] * (1 - lateBase / oldBase));
+        Waited[i] = Vec.Where(rest > 0, carriedWait + tick.Seconds * rest);
         Lateness[i] = Vec.Where(rest > 0, Waited[i] / rest);
     }
 
-    /// <summary>Sends the legs of one side, class by class, and rates them on the latest quotes.</summary>
-    private Side Send(in OptimalSplit split, in Tick tick, int i, bool isSell, Vec order, Vec users)
+    /// <summary>Sends the legs of one side, class by class, and evaluates them against the latest quotes.</summary>
+    private SideResult Send(in OptimalSplit split, in Tick tick, int i, bool isSell, Vec order, Vec users)
     {
         Vec sent = 0, userSent = 0, residual = 0, largest = 0, squares = 0;
         LaneList legs = isSell ? Sales.Order : Purchases.Order;
@@ -315,7 +349,7 @@ public sealed class OptimalRouter : Component
             squares += share * share;
         }
 
-        // Setting the venues leaves the amounts alone, so the same legs are rated on the latest quotes.
+        // Reloading the venues leaves the amounts unchanged, so the same legs are evaluated against the latest quotes.
         Venues.Tell(split, i, isSell, isLatest: true);
         var actual = split.TotalOut();
         split.Optimal(all);
@@ -323,45 +357,46 @@ public sealed class OptimalRouter : Component
         var loss = Vec.Max(best - actual, 0);
         var any = (all > 0) & (best > 0);
         Hhi[i] = Vec.Select(any, squares, Hhi[i]);
-        return new Side(sent, userSent, Vec.Where(any, loss / best), Vec.Where(any, loss),
+        return new SideResult(sent, userSent, Vec.Where(any, loss / best), Vec.Where(any, loss),
             Vec.Where(any, Vec.Min(largest, 1)), residual);
     }
 
     /// <summary>Adds the users' legs to those of liquidations in <see cref="OptimalSplit.Amounts"/>.</summary>
     private Vec SplitUsers(in OptimalSplit split, in Tick tick, int i, bool isSell, Vec sent, Vec users)
     {
-        Span<Vec> first = stackalloc Vec[split.Venues];
-        split.Amounts.CopyTo(first);
+        Span<Vec> liquidationLegs = stackalloc Vec[split.Venues];
+        split.Amounts.CopyTo(liquidationLegs);
 
-        // Water-filling both classes and taking off the first gives the second exactly what is best after it.
+        // The optimal split of both classes, less the liquidation legs, is the optimal split of the user orders.
         var together = _p.Policy is SplitRule.Optimal or SplitRule.CongestionAware;
         var order = together ? sent + users : users;
         Venues.Tell(split, i, isSell, Venues.IsFresh);
         var residual = RoutingPolicy.Split(split, tick, i, isSell, MergedVenues.Spot[i], order);
         for (var v = 0; v < split.Venues; v++)
         {
-            split.Amounts[v] += together ? 0 : first[v];
+            split.Amounts[v] += together ? 0 : liquidationLegs[v];
         }
 
         Limit(split, i, isSell, _p.UserSlippageLimit);
         var added = Vec.Zero;
         for (var v = 0; v < split.Venues; v++)
         {
-            split.Amounts[v] = Vec.Max(split.Amounts[v] - first[v], 0);
+            split.Amounts[v] = Vec.Max(split.Amounts[v] - liquidationLegs[v], 0);
             added += split.Amounts[v];
         }
 
         var scale = Vec.Where(users > 0, Vec.Select(added > users, users / added, 1));
         for (var v = 0; v < split.Venues; v++)
         {
-            split.Amounts[v] = split.Amounts[v] * scale + first[v];
+            split.Amounts[v] = split.Amounts[v] * scale + liquidationLegs[v];
         }
 
         return residual;
     }
 
-    /// <summary>Cuts the legs at the slippage limit: a venue holds them to the prices of now, on whatever quotes they
-    /// were split.</summary>
+    /// <summary>
+    /// Caps the legs at the slippage limit. The limit applies to current prices, even if the split used stale quotes.
+    /// </summary>
     private void Limit(in OptimalSplit split, int i, bool isSell, double limit)
     {
         if (!Venues.IsFresh)
@@ -374,18 +409,18 @@ public sealed class OptimalRouter : Component
 
     private void Publish(in Tick tick, int i, bool hasLadders)
     {
-        var none = MergedVenues.Publish(i, hasLadders);
-        IsUp[i] = (!none & (ChainIsUp[i] >= 0.5)).AsOne();
+        var allDown = MergedVenues.Publish(i, hasLadders);
+        IsUp[i] = (!allDown & (ChainIsUp[i] >= 0.5)).AsOne();
         var price = MergedVenues.Spot[i];
         RoutedOrders.Value(i, price);
         User.Value(i, price);
         WaitingTime[i] = Vec.Where(RoutedOrders.Backlog[i] > 1, tick.Seconds);
         Reserves[i] = Venues.Value(i, price);
         Executed[i] = RoutedOrders.Proceeds[i] + RoutedOrders.SpentQuote[i] + User.Proceeds[i] + User.SpentQuote[i];
-        var turned = Executed[i] * (1 - Slippage[i]) / (Reserves[i] * tick.Years);
-        CapitalEfficiency[i] = Vec.Where(Reserves[i] > 0, turned);
+        var turnover = Executed[i] * (1 - Slippage[i]) / (Reserves[i] * tick.Years);
+        CapitalEfficiency[i] = Vec.Where(Reserves[i] > 0, turnover);
     }
 
-    /// <summary>What one side of the orders came to.</summary>
-    private readonly record struct Side(Vec Sent, Vec UserSent, Vec Regret, Vec Loss, Vec Share, Vec Residual);
+    /// <summary>The routing result for the sell side or the buy side.</summary>
+    private readonly record struct SideResult(Vec Sent, Vec UserSent, Vec Regret, Vec Loss, Vec Share, Vec Residual);
 }

@@ -2,12 +2,16 @@ using ScenarioGrid.Models.Parts.Prices;
 
 namespace ScenarioGrid.Models.Oracles;
 
-/// <summary>One price out of several oracles: their median, or a first one with a second to fall back on.</summary>
+/// <summary>
+/// An oracle that combines several sources, either by their median or as a primary source with a fallback.
+/// </summary>
 /// <remarks>
-/// <para>A source is frozen when its price is older than freezeAge, broken when it reverts and is not frozen, else
-/// live. p is the price of the first source, q of the second; without a second one it counts as broken.</para>
+/// <para>
+/// A source is frozen if its price is older than freezeAge, broken if it reverts and is not frozen, and live otherwise.
+/// p is the price of the first source and q that of the second. A missing second source counts as broken.
+/// </para>
 /// <code>
-/// median     of the prices of the sources that are live (mean of the middle two), if there are sourcesMin
+/// median     of the live sources' prices (mean of the middle two); requires at least sourcesMin live sources
 /// fallback   p while live; else q while live and |q/p - 1| at most agreement; else frozen
 /// liquity    0 p works          broken  -> 1 (2 if q is broken)          frozen -> 3 (4 if q is broken)
 ///                               jumped  -> 0 if q agrees, 1 if not or q frozen, 2 if q is broken;  q broken -> 4
@@ -16,28 +20,35 @@ namespace ScenarioGrid.Models.Oracles;
 ///            3 q, p is frozen   p broken -> 1 (2);  p live: q broken -> 4, agree -> 0, not -> 1
 ///            4 p, q untrusted   p broken or jumped -> 2;  both live and agree -> 0
 /// jumped     (max - min)/max &gt; breakLimit of the last two prices of p;   agree: (max - min)/min at most agreement
-/// price      = that of the source used, else the last good one, which is not fresh but frozen
-/// reverts    where no source is used, except under Liquity's rule, which returns the last good price; and with a
+/// price      = price of the source in use, or else the last good price, which counts as frozen
+/// reverts    if no source is usable, except under Liquity's rule, which returns the last good price; and with a
 ///            gracePeriod, during an outage of the chain or a halt and for that long afterwards
-/// fresh      = a source is used, and the chain up and no halt for gracePeriod at least
+/// fresh      = a source is in use, and there has been no chain outage or halt for at least gracePeriod
 /// </code>
-/// <para>Sources are read as they were at the end of the last tick. Without a market, errors are told against the
-/// market price that the first source knows, its price exp(-error).</para>
-/// <para>Source: Liquity, PriceFeed.sol (five states, 4 h, 50 %, 5 %); the other two: own choice.</para>
+/// <para>
+/// Sources are read as of the end of the previous tick. Without a market, errors are measured against the market price
+/// that the first source implies, which is its price times exp(-error).
+/// </para>
+/// <para>
+/// Source: Liquity, PriceFeed.sol (five states, 4 h, 50 %, 5 %). The median and fallback rules are specific to
+/// ScenarioGrid.
+/// </para>
 /// </remarks>
 [Component("composite-oracle")]
 public sealed class CompositeOracle(CompositeOracle.Parameters p) : Component
 {
-    /// <summary>Where prices of sources that are not live are sorted to.</summary>
-    private const double Nowhere = 1e300;
+    /// <summary>Sentinel that sorts the prices of sources that are not live to the end.</summary>
+    private const double SortLast = 1e300;
 
-    /// <summary>How one price is made of several.</summary>
+    /// <summary>The rule for combining the sources into one price.</summary>
     public enum Rule
     {
         /// <summary>Median of the live sources.</summary>
         Median,
 
-        /// <summary>The first source, else the second where it does not deviate, else frozen.</summary>
+        /// <summary>
+        /// The first source if it is live, or else the second if the two agree. Otherwise the price is frozen.
+        /// </summary>
         Fallback,
 
         /// <summary>The state machine of Liquity's PriceFeed on the first two sources.</summary>
@@ -46,31 +57,37 @@ public sealed class CompositeOracle(CompositeOracle.Parameters p) : Component
 
     public sealed record Parameters
     {
-        /// <summary>What counts as false.</summary>
+        /// <summary>Definition of a false price.</summary>
         public OracleAnswerParameters Answer { get; init; } = new();
 
-        /// <summary>How one price is made of several.</summary>
+        /// <summary>Rule for combining the sources into one price.</summary>
         public Rule Rule { get; init; } = Rule.Median;
 
-        /// <summary>Live sources that a median needs; all, where there are fewer sources.</summary>
+        /// <summary>
+        /// Minimum number of live sources for a median. If there are fewer sources than this, all must be live.
+        /// </summary>
         [Bounds(1, 16, Whole = true)] public Quantity<Count> SourcesMin { get; init; } = new(2);
 
-        /// <summary>Age from which a source is frozen, 14,400 s (Liquity).</summary>
+        /// <summary>Price age above which a source counts as frozen. The default is Liquity's 14,400 s.</summary>
         [Bounds(1, 2_592_000)] public Quantity<Second> FreezeAge { get; init; } = new(14_400);
 
-        /// <summary>Change between two prices of the first source at which it is not believed, 50 %
-        /// (Liquity).</summary>
+        /// <summary>
+        /// Change between consecutive prices of the first source above which it is no longer trusted. The default is
+        /// Liquity's 50 %.
+        /// </summary>
         [Bounds(0.001, 1)] public Quantity<Fraction> BreakLimit { get; init; } = new(0.5);
 
-        /// <summary>Distance within which two sources agree, 5 % (Liquity).</summary>
+        /// <summary>Largest relative difference at which two sources agree. The default is Liquity's 5 %.</summary>
         [Bounds(0, 10)] public Quantity<Fraction> Agreement { get; init; } = new(0.05);
 
-        /// <summary>Time after an outage of the chain, or a halt, in which the price is not used (sequencer grace
-        /// period of rollups: 3600 s).</summary>
+        /// <summary>
+        /// Time after a chain outage or a halt during which the price cannot be used. Rollups use a sequencer grace
+        /// period of 3600 s.
+        /// </summary>
         [Bounds(0, 86_400)] public Quantity<Second> GracePeriod { get; init; } = new(0);
     }
 
-    /// <summary>What it answers.</summary>
+    /// <summary>Published price and its status.</summary>
     public OracleAnswer OracleAnswer { get; } = new(p.Answer);
 
     /// <summary>Prices of the sources.</summary>
@@ -82,28 +99,30 @@ public sealed class CompositeOracle(CompositeOracle.Parameters p) : Component
     /// <summary>Ages of the prices.</summary>
     public LaneList<Second> SourceAge { get; } = Lane.Inputs<Second>("sources.age");
 
-    /// <summary>ln of their prices over the market price.</summary>
+    /// <summary>Log of each source's price divided by the market price.</summary>
     public LaneList<Number> SourceError { get; } = Lane.Inputs<Number>("sources.error");
 
-    /// <summary>Market price; 0 without a market, where the first source tells how far off it is.</summary>
+    /// <summary>
+    /// Market price. It is 0 without a market, in which case it is inferred from the error of the first source.
+    /// </summary>
     public Lane<UsdPerToken> MarketPrice { get; } = Lane.Input<UsdPerToken>("market.price", absent: 0);
 
-    /// <summary>1 while the chain is up; 1 without a chain.</summary>
+    /// <summary>1 while the chain is up. Always 1 without a chain.</summary>
     public Lane<Fraction> ChainIsUp { get; } = Lane.Input<Fraction>("chain.isUp", absent: 1);
 
-    /// <summary>State of the machine, 0 to 4; 0 for the other rules.</summary>
+    /// <summary>State of Liquity's state machine, from 0 to 4. It is 0 under the other rules.</summary>
     [Bounds(0, 4)] public Lane<Count> Status { get; } = Lane.Output<Count>();
 
-    /// <summary>1 while the second source is used; share of time as a measure.</summary>
+    /// <summary>1 while the second source is in use. As a measure, the share of time.</summary>
     [Bounds(0, 1)] public Lane<Fraction> UsesFallback { get; } = Lane.Output<Fraction>(0, Over.Mean);
 
-    /// <summary>Last price of the first source.</summary>
+    /// <summary>Latest price of the first source.</summary>
     public Lane<UsdPerToken> LastFirst { get; } = Lane.State<UsdPerToken>(1);
 
-    /// <summary>The one before it.</summary>
+    /// <summary>Previous distinct price of the first source.</summary>
     public Lane<UsdPerToken> PreviousFirst { get; } = Lane.State<UsdPerToken>(1);
 
-    /// <summary>Seconds since the chain came up, or a halt ended.</summary>
+    /// <summary>Time since the last chain outage or halt ended.</summary>
     public Lane<Second> SinceUp { get; } = Lane.State<Second>();
 
     protected override void Start(in Tick tick, int i)
@@ -117,25 +136,28 @@ public sealed class CompositeOracle(CompositeOracle.Parameters p) : Component
     {
         var up = (ChainIsUp[i] >= 0.5) & OracleAnswer.IsOpen(i);
         SinceUp[i] = Vec.Where(up, SinceUp[i] + tick.Seconds);
-        var choice = p.Rule == Rule.Median ? Median(i, all: false)
-            : p.Rule == Rule.Fallback ? FallBack(i)
-            : Advance(i, up);
-        var takes = up & choice.IsGood;
-        var fresh = takes & (SinceUp[i] >= p.GracePeriod);
-        UsesFallback[i] = (takes & choice.IsSecond).AsOne();
-        var hasPrice = p.Rule == Rule.Liquity ? Every : choice.IsGood;
+        var selection = p.Rule switch
+        {
+            Rule.Median => Median(i, all: false),
+            Rule.Fallback => FallBack(i),
+            _ => FetchLiquityPrice(i, up),
+        };
+        var updates = up & selection.IsUsable;
+        var fresh = updates & (SinceUp[i] >= p.GracePeriod);
+        UsesFallback[i] = (updates & selection.IsSecond).AsOne();
+        var hasPrice = p.Rule == Rule.Liquity ? AllPaths : selection.IsUsable;
         var status = new OracleStatus
         {
-            Updates = takes,
+            Updates = updates,
             IsFresh = fresh,
             IsFrozen = up & !fresh,
             Reverts = !hasPrice | (SinceUp[i] < p.GracePeriod),
         };
-        OracleAnswer.Publish(tick, i, choice.Price, choice.Age, status, Fair(i));
+        OracleAnswer.Publish(tick, i, selection.Price, selection.Age, status, ReferencePrice(i));
     }
 
-    /// <summary>Market price, or what the first source takes for it.</summary>
-    private Vec Fair(int i)
+    /// <summary>Returns the market price or, without a market, the market price implied by the first source.</summary>
+    private Vec ReferencePrice(int i)
     {
         var market = MarketPrice[i];
         return (market > 0).All
@@ -143,9 +165,9 @@ public sealed class CompositeOracle(CompositeOracle.Parameters p) : Component
             : Vec.Select(market > 0, market, SourcePrice[0][i] * LaneMath.Exp(-SourceError[0][i]));
     }
 
-    private static Mask Every => !default(Mask);
+    private static Mask AllPaths => !default(Mask);
 
-    /// <summary>The second source, or the first where it stands alone.</summary>
+    /// <summary>Index of the second source, or of the first if there is only one.</summary>
     private int Second => Math.Min(1, SourcePrice.Count - 1);
 
     private Mask IsFrozen(int source, int i) => SourceAge[source][i] > p.FreezeAge;
@@ -154,22 +176,22 @@ public sealed class CompositeOracle(CompositeOracle.Parameters p) : Component
 
     private Mask IsLive(int source, int i) => SourceIsValid[source][i] >= 0.5 & !IsFrozen(source, i);
 
-    /// <summary>Median of the live sources, and the age of the oldest of them.</summary>
-    private Choice Median(int i, bool all)
+    /// <summary>Returns the median price of the live sources and the age of the oldest of them.</summary>
+    private Selection Median(int i, bool all)
     {
         Span<Vec> prices = stackalloc Vec[SourcePrice.Count];
         Vec live = 0, oldest = 0;
         for (var source = 0; source < prices.Length; source++)
         {
-            var counts = all ? Every : IsLive(source, i);
-            live += counts.AsOne();
-            oldest = Vec.Max(oldest, Vec.Where(counts, SourceAge[source][i]));
-            var carried = Vec.Select(counts, SourcePrice[source][i], Nowhere);
+            var isIncluded = all ? AllPaths : IsLive(source, i);
+            live += isIncluded.AsOne();
+            oldest = Vec.Max(oldest, Vec.Where(isIncluded, SourceAge[source][i]));
+            var carried = Vec.Select(isIncluded, SourcePrice[source][i], SortLast);
             for (var k = 0; k < source; k++)
             {
-                var here = prices[k];
-                prices[k] = Vec.Min(here, carried);
-                carried = Vec.Max(here, carried);
+                var current = prices[k];
+                prices[k] = Vec.Min(current, carried);
+                carried = Vec.Max(current, carried);
             }
 
             prices[source] = carried;
@@ -184,49 +206,51 @@ public sealed class CompositeOracle(CompositeOracle.Parameters p) : Component
         }
 
         var needed = Math.Min(p.SourcesMin, prices.Length);
-        return new Choice(0.5 * (lower + upper), oldest, live >= needed, default);
+        return new Selection(0.5 * (lower + upper), oldest, live >= needed, default);
     }
 
-    private Choice FallBack(int i)
+    private Selection FallBack(int i)
     {
         Vec first = SourcePrice[0][i], second = SourcePrice[Second][i];
-        var firstLives = IsLive(0, i);
-        var gap = Vec.Abs(second - first) <= p.Agreement * first;
-        var secondServes = !firstLives & gap & IsLive(Second, i);
-        return new Choice(
-            Vec.Select(secondServes, second, first),
-            Vec.Select(secondServes, SourceAge[Second][i], SourceAge[0][i]),
-            firstLives | secondServes, secondServes);
+        var firstIsLive = IsLive(0, i);
+        var agrees = Vec.Abs(second - first) <= p.Agreement * first;
+        var usesSecond = !firstIsLive & agrees & IsLive(Second, i);
+        return new Selection(
+            Vec.Select(usesSecond, second, first),
+            Vec.Select(usesSecond, SourceAge[Second][i], SourceAge[0][i]),
+            firstIsLive | usesSecond, usesSecond);
     }
 
-    /// <summary>One fetch of Liquity's price feed.</summary>
-    private Choice Advance(int i, Mask up)
+    /// <summary>Runs one call to fetchPrice of Liquity's price feed.</summary>
+    private Selection FetchLiquityPrice(int i, Mask up)
     {
         Vec first = SourcePrice[0][i], second = SourcePrice[Second][i];
-        var sees = new Sight
+        var sources = new SourceConditions
         {
             Broken = IsBroken(0, i),
             Frozen = IsFrozen(0, i),
             Jumped = Jumped(i, first, up),
-            SecondBroken = SourcePrice.Count < 2 ? Every : IsBroken(1, i),
+            SecondBroken = SourcePrice.Count < 2 ? AllPaths : IsBroken(1, i),
             SecondFrozen = SourcePrice.Count < 2 ? default : IsFrozen(1, i),
             Agree = Vec.Max(first, second) - Vec.Min(first, second) <= p.Agreement * Vec.Min(first, second),
         };
         var state = Status[i];
         var fetch = new Fetch(state);
-        fetch.Working(Vec.Equal(state, 0) & up, sees);
-        fetch.FirstUntrusted(Vec.Equal(state, 1) & up, sees);
-        fetch.BothUntrusted(Vec.Equal(state, 2) & up, sees);
-        fetch.FirstFrozen(Vec.Equal(state, 3) & up, sees);
-        fetch.SecondUntrusted(Vec.Equal(state, 4) & up, sees);
+        fetch.Working(Vec.Equal(state, 0) & up, sources);
+        fetch.FirstUntrusted(Vec.Equal(state, 1) & up, sources);
+        fetch.BothUntrusted(Vec.Equal(state, 2) & up, sources);
+        fetch.FirstFrozen(Vec.Equal(state, 3) & up, sources);
+        fetch.SecondUntrusted(Vec.Equal(state, 4) & up, sources);
         Status[i] = fetch.State;
-        return new Choice(
+        return new Selection(
             Vec.Select(fetch.TakesSecond, second, first),
             Vec.Select(fetch.TakesSecond, SourceAge[Second][i], SourceAge[0][i]),
             fetch.TakesFirst | fetch.TakesSecond, fetch.TakesSecond);
     }
 
-    /// <summary>Whether the last two prices of the first source are too far apart.</summary>
+    /// <summary>
+    /// Returns the paths on which the last two prices of the first source differ by more than the limit.
+    /// </summary>
     private Mask Jumped(int i, Vec first, Mask up)
     {
         var isNew = up & !Vec.Equal(first, LastFirst[i]);
@@ -236,11 +260,13 @@ public sealed class CompositeOracle(CompositeOracle.Parameters p) : Component
         return Vec.Min(LastFirst[i], previous) < (1 - p.BreakLimit) * Vec.Max(LastFirst[i], previous);
     }
 
-    /// <summary>The price taken, its age, whether there is one, and whether it is that of the second source.</summary>
-    private readonly record struct Choice(Vec Price, Vec Age, Mask IsGood, Mask IsSecond);
+    /// <summary>
+    /// The selected price, its age, whether it is usable, and whether it came from the second source.
+    /// </summary>
+    private readonly record struct Selection(Vec Price, Vec Age, Mask IsUsable, Mask IsSecond);
 
-    /// <summary>What a fetch sees of the sources.</summary>
-    private ref struct Sight
+    /// <summary>The condition of the two sources at the time of a fetch.</summary>
+    private ref struct SourceConditions
     {
         public Mask Broken, Frozen, Jumped, SecondBroken, SecondFrozen, Agree;
 
@@ -251,75 +277,75 @@ public sealed class CompositeOracle(CompositeOracle.Parameters p) : Component
         public readonly Mask BothLiveAndAgree => IsLive & SecondIsLive & Agree;
     }
 
-    /// <summary>One fetch: the state after it, and what is taken.</summary>
+    /// <summary>One transition of Liquity's state machine: the new state and the selected source.</summary>
     private ref struct Fetch(Vec state)
     {
         public Vec State = state;
 
         public Mask TakesFirst, TakesSecond;
 
-        public void Working(Mask here, in Sight sees)
+        public void Working(Mask paths, in SourceConditions sources)
         {
-            FirstFails(here, sees);
-            var jumped = here & sees.IsLive & sees.Jumped;
-            To(jumped & sees.SecondBroken, 2);
-            To(jumped & !sees.SecondBroken & !(sees.SecondIsLive & sees.Agree), 1);
-            TakesFirst |= jumped & sees.SecondIsLive & sees.Agree;
-            TakesSecond |= jumped & sees.SecondIsLive & !sees.Agree;
-            var works = here & sees.IsLive & !sees.Jumped;
-            To(works & sees.SecondBroken, 4);
+            FirstFails(paths, sources);
+            var jumped = paths & sources.IsLive & sources.Jumped;
+            MoveTo(jumped & sources.SecondBroken, 2);
+            MoveTo(jumped & !sources.SecondBroken & !(sources.SecondIsLive & sources.Agree), 1);
+            TakesFirst |= jumped & sources.SecondIsLive & sources.Agree;
+            TakesSecond |= jumped & sources.SecondIsLive & !sources.Agree;
+            var works = paths & sources.IsLive & !sources.Jumped;
+            MoveTo(works & sources.SecondBroken, 4);
             TakesFirst |= works;
         }
 
-        public void FirstUntrusted(Mask here, in Sight sees)
+        public void FirstUntrusted(Mask paths, in SourceConditions sources)
         {
-            Recover(here, sees);
-            var rest = here & !sees.BothLiveAndAgree;
-            To(rest & sees.SecondBroken, 2);
-            TakesSecond |= rest & sees.SecondIsLive;
+            Recover(paths, sources);
+            var rest = paths & !sources.BothLiveAndAgree;
+            MoveTo(rest & sources.SecondBroken, 2);
+            TakesSecond |= rest & sources.SecondIsLive;
         }
 
-        public void BothUntrusted(Mask here, in Sight sees) => Recover(here, sees);
+        public void BothUntrusted(Mask paths, in SourceConditions sources) => Recover(paths, sources);
 
-        public void FirstFrozen(Mask here, in Sight sees)
+        public void FirstFrozen(Mask paths, in SourceConditions sources)
         {
-            FirstFails(here, sees);
-            var live = here & sees.IsLive;
-            To(live & sees.SecondBroken, 4);
-            TakesFirst |= live & sees.SecondBroken;
-            Recover(live, sees);
-            To(live & sees.SecondIsLive & !sees.Agree, 1);
-            TakesSecond |= live & sees.SecondIsLive & !sees.Agree;
+            FirstFails(paths, sources);
+            var live = paths & sources.IsLive;
+            MoveTo(live & sources.SecondBroken, 4);
+            TakesFirst |= live & sources.SecondBroken;
+            Recover(live, sources);
+            MoveTo(live & sources.SecondIsLive & !sources.Agree, 1);
+            TakesSecond |= live & sources.SecondIsLive & !sources.Agree;
         }
 
-        public void SecondUntrusted(Mask here, in Sight sees)
+        public void SecondUntrusted(Mask paths, in SourceConditions sources)
         {
-            To(here & sees.Broken, 2);
-            var live = here & sees.IsLive;
-            Recover(live, sees);
-            var rest = live & !sees.BothLiveAndAgree;
-            To(rest & sees.Jumped, 2);
-            TakesFirst |= rest & !sees.Jumped;
+            MoveTo(paths & sources.Broken, 2);
+            var live = paths & sources.IsLive;
+            Recover(live, sources);
+            var rest = live & !sources.BothLiveAndAgree;
+            MoveTo(rest & sources.Jumped, 2);
+            TakesFirst |= rest & !sources.Jumped;
         }
 
-        /// <summary>The first source is broken or frozen: the second is taken where it is live.</summary>
-        private void FirstFails(Mask here, in Sight sees)
+        /// <summary>Handles a broken or frozen first source by using the second source if it is live.</summary>
+        private void FirstFails(Mask paths, in SourceConditions sources)
         {
-            var broken = here & sees.Broken;
-            To(broken & sees.SecondBroken, 2);
-            To(broken & !sees.SecondBroken, 1);
-            var frozen = here & sees.Frozen;
-            To(frozen & sees.SecondBroken, 4);
-            To(frozen & !sees.SecondBroken, 3);
-            TakesSecond |= (broken | frozen) & sees.SecondIsLive;
+            var broken = paths & sources.Broken;
+            MoveTo(broken & sources.SecondBroken, 2);
+            MoveTo(broken & !sources.SecondBroken, 1);
+            var frozen = paths & sources.Frozen;
+            MoveTo(frozen & sources.SecondBroken, 4);
+            MoveTo(frozen & !sources.SecondBroken, 3);
+            TakesSecond |= (broken | frozen) & sources.SecondIsLive;
         }
 
-        private void Recover(Mask here, in Sight sees)
+        private void Recover(Mask paths, in SourceConditions sources)
         {
-            To(here & sees.BothLiveAndAgree, 0);
-            TakesFirst |= here & sees.BothLiveAndAgree;
+            MoveTo(paths & sources.BothLiveAndAgree, 0);
+            TakesFirst |= paths & sources.BothLiveAndAgree;
         }
 
-        private void To(Mask which, double next) => State = Vec.Select(which, next, State);
+        private void MoveTo(Mask which, double next) => State = Vec.Select(which, next, State);
     }
 }

@@ -2,63 +2,72 @@ using ScenarioGrid.Models.Parts.Prices;
 
 namespace ScenarioGrid.Models.Oracles;
 
-/// <summary>Price of a principal token as its lenders reckon it: what it pays at maturity, less a discount for the time
-/// until then.</summary>
+/// <summary>
+/// An oracle that prices a principal token at its redemption value, discounted for the time to maturity.
+/// </summary>
 /// <remarks>
-/// <para>T years before maturity, with P the price of a feed, such as a <c>twap-oracle</c> of its pool, and W its
-/// window in years:</para>
+/// <para>
+/// Let T be the years to maturity, P the price of a feed (such as a <c>twap-oracle</c> on the token's pool) and W the
+/// feed's averaging window in years:
+/// </para>
 /// <code>
-/// implied = -ln(P / face) / (T + W/2)               mean over the window of the yield at which the pool stood
+/// implied = -ln(P / face) / (T + W/2)               mean implied yield of the pool over the window
 /// yield   = min(implied, yieldLimit)                set once every updateInterval
 /// linear    price = face (1 - yield T)              compound  price = face exp(-yield T)
-/// face    = what the token would be paid now; that of the start where isPegged
-/// valid, fresh = where the feed is; a linear discount needs no feed between two updates
+/// face    = current redemption value of the token, or its initial redemption value if isPegged
+/// valid, fresh = as for the feed; a linear discount does not need the feed between updates
 /// age     = age of the feed's price at the last update, plus the time since
 /// </code>
-/// <para>A discount that is seldom set, or has a low limit, does not see that yields jump, and liquidates nobody for
-/// it. Where the peg is trusted, nobody sees either that less stands behind the token.</para>
+/// <para>
+/// If the yield is updated rarely or has a low cap, the oracle misses a jump in yields and triggers no liquidations. If
+/// the peg is assumed, the oracle also misses a loss in the token's backing.
+/// </para>
 /// <para>Sources: Pendle, PtOracleLib (mean of ln yield over a window) and PendleSparkLinearDiscountOracle; Aave v3,
-/// PendlePriceCapAdapter (limit; unverified).</para>
+/// PendlePriceCapAdapter (for the cap; unverified).</para>
 /// </remarks>
 [Component("discount-oracle")]
 public sealed class DiscountOracle(DiscountOracle.Parameters p) : Component
 {
-    private const double YearsLeast = 1e-6;
+    private const double MinYears = 1e-6;
 
     private bool _isUpdate;
 
-    /// <summary>How the discount grows with the time that is left.</summary>
+    /// <summary>The relationship between the discount and the time to maturity.</summary>
     public enum Rule
     {
-        /// <summary>In proportion to it.</summary>
+        /// <summary>Proportional to the time to maturity.</summary>
         Linear,
 
-        /// <summary>As the price of a bond does.</summary>
+        /// <summary>Continuously compounded, as for a zero-coupon bond.</summary>
         Compound,
     }
 
     public sealed record Parameters
     {
-        /// <summary>What counts as false.</summary>
+        /// <summary>Definition of a false price.</summary>
         public OracleAnswerParameters Answer { get; init; } = new();
 
-        /// <summary>How the discount grows with the time that is left.</summary>
+        /// <summary>Relationship between the discount and the time to maturity.</summary>
         public Rule Discount { get; init; } = Rule.Linear;
 
-        /// <summary>Takes the asset at its price of the start, as lenders do who trust its peg.</summary>
+        /// <summary>
+        /// Whether the underlying asset is valued at its initial price, as by lenders who assume that its peg holds.
+        /// </summary>
         public bool IsPegged { get; init; }
 
-        /// <summary>Highest yield that the price follows (own assumption).</summary>
+        /// <summary>Cap on the yield used for discounting (assumed, not calibrated).</summary>
         [Bounds(0, 10)] public Quantity<PerYear> YieldLimit { get; init; } = new(0.3);
 
-        /// <summary>Time between two looks at the yield; the feed is read at every tick where that is longer.</summary>
+        /// <summary>
+        /// Time between updates of the yield. If a tick is longer than this, the yield is updated in every tick.
+        /// </summary>
         [Bounds(1, 315_360_000)] public Quantity<Second> UpdateInterval { get; init; } = new(3600);
     }
 
-    /// <summary>What it answers.</summary>
+    /// <summary>Published price and its status.</summary>
     public OracleAnswer OracleAnswer { get; } = new(p.Answer);
 
-    /// <summary>Price that the feed answers.</summary>
+    /// <summary>Price reported by the feed.</summary>
     public Lane<UsdPerToken> FeedPrice { get; } = Lane.Input<UsdPerToken>("feed.price");
 
     /// <summary>1 while the feed returns a price, 0 while a call to it reverts.</summary>
@@ -70,31 +79,31 @@ public sealed class DiscountOracle(DiscountOracle.Parameters p) : Component
     /// <summary>1 while the feed's price is up to date.</summary>
     public Lane<Fraction> FeedIsFresh { get; } = Lane.Input<Fraction>("feed.isFresh");
 
-    /// <summary>Time that the feed averages over; 0 for one that does not.</summary>
+    /// <summary>Averaging window of the feed, or 0 if it does not average.</summary>
     public Lane<Second> FeedWindow { get; } = Lane.Input<Second>("feed.window", absent: 0);
 
     /// <summary>Price of the token in the market.</summary>
     public Lane<UsdPerToken> MarketPrice { get; } = Lane.Input<UsdPerToken>("market.price");
 
-    /// <summary>What the token would be paid now.</summary>
+    /// <summary>Current redemption value of the token.</summary>
     public Lane<UsdPerToken> FaceValue { get; } = Lane.Input<UsdPerToken>("market.faceValue");
 
-    /// <summary>Time until then.</summary>
+    /// <summary>Time to maturity.</summary>
     public Lane<Second> TimeLeft { get; } = Lane.Input<Second>("market.timeLeft");
 
-    /// <summary>What it would have been paid at the start.</summary>
+    /// <summary>Initial redemption value of the token.</summary>
     public Lane<UsdPerToken> FaceStart { get; } = Lane.State<UsdPerToken>(1);
 
     /// <summary>Age of the price from which the yield was set.</summary>
     public Lane<Second> YieldAge { get; } = Lane.State<Second>();
 
-    /// <summary>Yield that the price is reckoned by.</summary>
+    /// <summary>Yield used for discounting.</summary>
     [Bounds(0)] public Lane<PerYear> Yield { get; } = Lane.Output<PerYear>(0, Over.Max);
 
     protected override void Start(in Tick tick, int i)
     {
         FaceStart[i] = FaceValue[i];
-        Yield[i] = Implied(i);
+        Yield[i] = ImpliedYield(i);
         OracleAnswer.Price[i] = Price(i);
     }
 
@@ -104,7 +113,7 @@ public sealed class DiscountOracle(DiscountOracle.Parameters p) : Component
     {
         var isFeedValid = FeedIsValid[i] > 0.5;
         var updates = isFeedValid & ((Vec)(_isUpdate ? 1 : 0) > 0) & OracleAnswer.IsOpen(i);
-        Yield[i] = Vec.Select(updates, Implied(i), Yield[i]);
+        Yield[i] = Vec.Select(updates, ImpliedYield(i), Yield[i]);
         YieldAge[i] = Vec.Select(updates, FeedAge[i], YieldAge[i] + tick.Seconds);
         var isLinear = (Vec)(p.Discount == Rule.Linear ? 1 : 0) > 0;
         var isValid = isLinear | isFeedValid;
@@ -117,10 +126,10 @@ public sealed class DiscountOracle(DiscountOracle.Parameters p) : Component
         OracleAnswer.Publish(tick, i, Price(i), YieldAge[i], status, MarketPrice[i]);
     }
 
-    private Vec Implied(int i)
+    private Vec ImpliedYield(int i)
     {
         var years = (TimeLeft[i] + 0.5 * FeedWindow[i]) / Tick.YearSeconds;
-        return Vec.Clamp(-LaneMath.Log(FeedPrice[i] / FaceValue[i]) / Vec.Max(years, YearsLeast), 0, p.YieldLimit);
+        return Vec.Clamp(-LaneMath.Log(FeedPrice[i] / FaceValue[i]) / Vec.Max(years, MinYears), 0, p.YieldLimit);
     }
 
     private Vec Price(int i)

@@ -2,20 +2,25 @@ using ScenarioGrid.Models.Parts.Prices;
 
 namespace ScenarioGrid.Models.Oracles;
 
-/// <summary>Exponential moving average of a venue's price, the oracle of a Curve pool.</summary>
+/// <summary>An exponential moving average of a venue's price, as used by the oracle of a Curve pool.</summary>
 /// <remarks>
-/// <para>Per path, with the venue's spot s at the end of the last tick, P0 the spot at the start, and a the weight of a
-/// tick of h seconds:</para>
+/// <para>
+/// Let s be the venue's spot price at the end of the previous tick, P0 the initial spot price, and a the weight of a
+/// tick of h seconds. A pool is touched when a transaction updates its oracle:
+/// </para>
 /// <code>
-/// z(t)  = z(t-1) + clip(ln(s/P0) - z(t-1), +-truncation * ln 1.0001 a block of 12 s)   where touched, else z(t-1)
+/// z(t)  = z(t-1) + clip(ln(s/P0) - z(t-1), +-truncation * ln 1.0001 per 12 s block)   if touched, else z(t-1)
 /// a     = 1 - 2^(-h/halfLife)                               time constant halfLife / ln 2
 /// e(t)  = e(t-1) + a (f - e(t-1))                           f = z (geometric) or exp(z) - 1 (arithmetic)
-/// price = P0 exp(e) or P0 (1 + e)                           while the chain is up and valid, else as it was
+/// price = P0 exp(e) or P0 (1 + e)                           while the chain is up and valid, else unchanged
 /// valid = |ln price/s| at most deviationLimit (an optional guard that Curve does not have)
 /// fresh = valid, chain up, and touched within staleAge
 /// </code>
-/// <para>Unlike a window, the average never forgets a price, and has no ring that could be too short. An untouched pool
-/// lets it drift to the last price. A tick touches the pool with probability 1 - exp(-h/touchInterval).</para>
+/// <para>
+/// Unlike a windowed average, this average retains some weight on every past price and needs no observation buffer. If
+/// the pool is not touched, the average converges to the last recorded price. The pool is touched in a tick with
+/// probability 1 - exp(-h/touchInterval).
+/// </para>
 /// <para>Source: Curve, stableswap-ng and tricrypto-ng (price_oracle, ma_time; arithmetic, half-life 600 s,
 /// unverified); Uniswap v4 truncated oracle for the limit.</para>
 /// </remarks>
@@ -26,38 +31,38 @@ public sealed class EmaOracle(EmaOracle.Parameters p) : Component
 
     private double _limit, _weight;
 
-    /// <summary>What is averaged.</summary>
+    /// <summary>The quantity that is averaged.</summary>
     public enum Average
     {
-        /// <summary>The price, as Curve does.</summary>
+        /// <summary>The price, as in Curve.</summary>
         Arithmetic,
 
-        /// <summary>ln price.</summary>
+        /// <summary>The log price.</summary>
         Geometric,
     }
 
     public sealed record Parameters
     {
-        /// <summary>What the pool records.</summary>
+        /// <summary>Rules by which the pool records its price.</summary>
         public PoolRecordParameters Record { get; init; } = new();
 
-        /// <summary>What counts as false.</summary>
+        /// <summary>Definition of a false price.</summary>
         public OracleAnswerParameters Answer { get; init; } = new();
 
-        /// <summary>What is averaged.</summary>
+        /// <summary>Quantity that is averaged: the price (arithmetic) or the log price (geometric).</summary>
         public Average Mean { get; init; } = Average.Arithmetic;
 
-        /// <summary>Time in which a price loses half of its weight, 600 s (Curve, unverified).</summary>
+        /// <summary>Half-life of the moving average. The default is Curve's 600 s (unverified).</summary>
         [Bounds(1, 86_400)] public Quantity<Second> HalfLife { get; init; } = new(600);
     }
 
-    /// <summary>What the pool records.</summary>
+    /// <summary>Price observations of the pool.</summary>
     public PoolRecord PoolRecord { get; } = new(p.Record);
 
-    /// <summary>What it answers.</summary>
+    /// <summary>Published price and its status.</summary>
     public OracleAnswer OracleAnswer { get; } = new(p.Answer);
 
-    /// <summary>The average, relative to the start.</summary>
+    /// <summary>Moving average, relative to the initial price.</summary>
     public Lane<Number> Mean { get; } = Lane.State<Number>();
 
     protected override void Start(in Tick tick, int i)
@@ -77,8 +82,8 @@ public sealed class EmaOracle(EmaOracle.Parameters p) : Component
     protected override void Step(in Tick tick, int i)
     {
         var touched = PoolRecord.Touch(tick, i);
-        var seen = LaneMath.Log(PoolRecord.VenueSpot[i] / PoolRecord.SpotStart[i]);
-        var z = PoolRecord.Record(i, seen, touched, _limit);
+        var observed = LaneMath.Log(PoolRecord.VenueSpot[i] / PoolRecord.SpotStart[i]);
+        var z = PoolRecord.Record(i, observed, touched, _limit);
         var f = p.Mean == Average.Geometric ? z : LaneMath.Expm1(z);
         Mean[i] += _weight * (f - Mean[i]);
         var mean = PoolRecord.SpotStart[i] * (p.Mean == Average.Geometric ? LaneMath.Exp(Mean[i]) : 1 + Mean[i]);
@@ -94,7 +99,9 @@ public sealed class EmaOracle(EmaOracle.Parameters p) : Component
         OracleAnswer.Publish(tick, i, mean, PoolRecord.Untouched[i], status, PoolRecord.Fair(i));
     }
 
-    /// <summary>Returns the largest move of the recorded log-price in a tick; infinite without truncation.</summary>
+    /// <summary>
+    /// Returns the largest move of the recorded log price in a tick. It is infinite without truncation.
+    /// </summary>
     private double MoveLimit(in Tick tick) =>
         p.Record.Truncation * PoolRecord.LogTick * Math.Max(1, tick.Seconds / 12);
 }

@@ -3,96 +3,110 @@ using ScenarioGrid.Models.Parts.Prices;
 
 namespace ScenarioGrid.Models.Oracles;
 
-/// <summary>Oracle that answers what somebody has asserted under a bond, once nobody has disputed it for a
-/// window.</summary>
+/// <summary>
+/// An optimistic oracle, which publishes a bonded price assertion once it has gone undisputed for a challenge window.
+/// </summary>
 /// <remarks>
 /// <para>Per path and tick of h seconds; W = window, M = market price:</para>
 /// <code>
-/// asserted = M, again as soon as the last assertion is settled
-/// price    = asserted, once it has stood for W:   W old then, and up to 2 W before the next
-/// false    = M m is asserted instead where that pays, m = falseMultiple
-/// prize    = (1 - min(m, 1/m)) of what the lenders can lend: the rest is left behind as collateral
-/// disputed = a false assertion must be refuted within W, in the blocks of the chain; what is disputed, rightly or not,
-///            is void, and somebody asserts anew
+/// asserted = M, asserted again as soon as the previous assertion is settled
+/// price    = asserted, once undisputed for W; its age is then W, and grows to 2 W before the next update
+/// false    = an attacker asserts M m instead if that is profitable, m = falseMultiple
+/// prize    = (1 - min(m, 1/m)) of the lenders' available liquidity; the rest is offset by the collateral posted
+/// disputed = a false assertion must be disputed on the chain within W; any disputed assertion, true or false, is void
+///            and is replaced by a new one
 /// fresh    = chain up and price younger than staleAge;  a stale price is still returned
 /// </code>
-/// <para>Short windows let false prices through while watchers sleep or builders censor; long ones let lenders value
-/// collateral at what it was worth hours ago.</para>
-/// <para>Shapes: every lane is [paths]. Whoever names no <c>lenders</c> has nothing that anybody would lie for. What a
-/// false price is worth, a <c>stale-price-borrow</c> has to take.</para>
-/// <para>Sources: UMA's optimistic oracle (two hours; unverified); disputes as their part says. Who was right, voters
-/// say days later: that moves bonds and not the price.</para>
+/// <para>
+/// A short window lets false prices through while watchers are offline or block builders censor disputes. A long window
+/// makes lenders value collateral at prices that are hours old.
+/// </para>
+/// <para>
+/// Every lane has one value per path. Without <c>lenders</c>, there is no incentive to assert a false price. The oracle
+/// only reports the value exposed. Add a <c>stale-price-borrow</c> attack to extract it.
+/// </para>
+/// <para>
+/// Sources: UMA's optimistic oracle (two hours; unverified), and the sources of the dispute model. Voters resolve a
+/// dispute days later, which affects the bonds but not the price.
+/// </para>
 /// </remarks>
 [Component("optimistic-oracle")]
 public sealed class OptimisticOracle(OptimisticOracle.Parameters p) : Component
 {
     private const int TickDraw = 0;
 
-    private readonly double _gain = 1 - Math.Min(p.FalseMultiple, 1 / p.FalseMultiple);
+    private readonly double _extractableShare = 1 - Math.Min(p.FalseMultiple, 1 / p.FalseMultiple);
 
     public sealed record Parameters
     {
-        /// <summary>False assertions, and who refutes them.</summary>
+        /// <summary>False assertions and the watchers who dispute them.</summary>
         public DisputesParameters Disputes { get; init; } = new()
         {
             Window = new(7200), Moves = new(1), ClockExtension = new(0), Bond = new(50_000),
             ChallengeBond = new(50_000), GriefBudget = new(500_000),
         };
 
-        /// <summary>What counts as false.</summary>
+        /// <summary>Definition of a false price.</summary>
         public OracleAnswerParameters Answer { get; init; } = new();
 
-        /// <summary>A false price over that of the market (own assumption).</summary>
+        /// <summary>Ratio of a falsely asserted price to the market price (assumed, not calibrated).</summary>
         [Bounds(0.01, 100)] public Quantity<Number> FalseMultiple { get; init; } = new(3);
 
-        /// <summary>Cost of a watcher: 30,000 USD a year (own assumption).</summary>
+        /// <summary>
+        /// Cost of running one watcher. The default is 30,000 USD per year (assumed, not calibrated).
+        /// </summary>
         [Bounds(0, 1)] public Quantity<UsdPerSecond> WatcherCost { get; init; } = new(30_000 / Tick.YearSeconds);
 
-        /// <summary>Age from which the price counts as stale in staleTime and in service levels (assumed). It stops no
-        /// protocol: set maxPriceAge on the lender or exchange for that.</summary>
+        /// <summary>
+        /// Age above which the price counts as stale in staleTime and in service levels (assumed). It does not stop any
+        /// protocol. To reject old prices, set maxPriceAge on the lender or exchange.
+        /// </summary>
         [Bounds(1, 31_536_000)] public Quantity<Second> StaleAge { get; init; } = new(86_400);
     }
 
-    /// <summary>False assertions, and who refutes them.</summary>
+    /// <summary>False assertions and the watchers who dispute them.</summary>
     public Disputes Disputes { get; } = new(p.Disputes, capitalCost: 0.05);
 
-    /// <summary>What it answers.</summary>
+    /// <summary>Published price and its status.</summary>
     public OracleAnswer OracleAnswer { get; } = new(p.Answer);
 
-    /// <summary>Price that honest people assert.</summary>
+    /// <summary>Market price, which honest proposers assert.</summary>
     public Lane<UsdPerToken> MarketPrice { get; } = Lane.Input<UsdPerToken>("market.price");
 
-    /// <summary>1 while the chain makes blocks.</summary>
+    /// <summary>1 while the chain produces blocks.</summary>
     public Lane<Fraction> ChainIsUp { get; } = Lane.Input<Fraction>("chain.isUp");
 
-    /// <summary>What each lender that uses the price can lend.</summary>
+    /// <summary>Available liquidity of each lender that uses the price.</summary>
     public LaneList<Usd> Lendable { get; } = Lane.Inputs<Usd>("lenders.lendable", absent: 0);
 
-    /// <summary>Price that was asserted last.</summary>
+    /// <summary>Most recently asserted price.</summary>
     public Lane<UsdPerToken> Asserted { get; } = Lane.State<UsdPerToken>(1);
 
-    /// <summary>Time for which it has stood.</summary>
+    /// <summary>Time for which the current assertion has gone undisputed.</summary>
     public Lane<Second> Standing { get; } = Lane.State<Second>();
 
-    /// <summary>1 from the first false price on that was answered.</summary>
-    [Called("a false price that nobody disputed", IsEvent = true)]
+    /// <summary>1 once a false price has been accepted.</summary>
+    [Called("an undisputed false price", IsEvent = true)]
     [Bounds(0, 1)] public Lane<Fraction> FalseAccepted { get; } = Lane.Output<Fraction>(0, Over.Final);
 
-    /// <summary>What a false price would take from the lenders.</summary>
+    /// <summary>Value that a false price would let an attacker extract from the lenders.</summary>
     [Called("value at stake")] [Bounds(0)]
     public Lane<Usd> Tvl { get; } = Lane.Output<Usd>(0, Over.Max);
 
-    /// <summary>Time until what is asserted now is answered.</summary>
+    /// <summary>Time from an assertion until its price is published.</summary>
     public Lane<Second> FinalityDelay { get; } = Lane.Output<Second>(p.Disputes.Window);
 
-    /// <summary>What could be taken from lenders when false prices were answered; thieves take it there.</summary>
+    /// <summary>
+    /// Value that could be extracted from lenders when false prices were accepted. The actual loss is recorded at the
+    /// lenders.
+    /// </summary>
     [Called("value exposed by false prices")] [Bounds(0)]
     public Lane<Usd> Stolen { get; } = Lane.Output<Usd>(0, Over.Final);
 
-    /// <summary>Assertions that were disputed.</summary>
+    /// <summary>Number of disputed assertions.</summary>
     [Bounds(0)] public Lane<Count> Disputed { get; } = Lane.Output<Count>(0, Over.Total);
 
-    /// <summary>Cost of those who watch in the tick.</summary>
+    /// <summary>Cost of running the watchers.</summary>
     [Bounds(0)] public Lane<Usd> WatchingCost { get; } = Lane.Output<Usd>(0, Over.Total);
 
     protected override void Start(in Tick tick, int i) => OracleAnswer.Price[i] = Asserted[i] = MarketPrice[i];
@@ -106,28 +120,28 @@ public sealed class OptimisticOracle(OptimisticOracle.Parameters p) : Component
         Tvl[i] = 0;
         for (var lender = 0; lender < Lendable.Count; lender++)
         {
-            Tvl[i] += _gain * Lendable[lender][i];
+            Tvl[i] += _extractableShare * Lendable[lender][i];
         }
 
         var draws = tick.Words(TickDraw, i);
         Disputes.Open(tick, i, draws.Uniform0, Tvl[i], 0);
         Asserted[i] = Vec.Select(Disputes.FalseClaims[i] > 0, MarketPrice[i] * p.FalseMultiple, Asserted[i]);
-        var isLie = Disputes.ClaimIsLive[i] > 0;
+        var isFalse = Disputes.ClaimIsLive[i] > 0;
         Disputes.Grief(i, draws.Uniform1, running);
-        var won = Disputes.Play(tick, i, up);
+        var falseClaimSettles = Disputes.Play(tick, i, up);
         Disputes.Publish(i);
 
-        var disputed = (Disputes.IsGriefed[i] > 0) | (isLie & !won & (Disputes.ClaimIsLive[i] <= 0));
-        Standing[i] += Vec.Where(!isLie, running);
-        var settles = won | (!isLie & !disputed & (Standing[i] >= p.Disputes.Window));
+        var disputed = (Disputes.IsGriefed[i] > 0) | (isFalse & !falseClaimSettles & (Disputes.ClaimIsLive[i] <= 0));
+        Standing[i] += Vec.Where(!isFalse, running);
+        var settles = falseClaimSettles | (!isFalse & !disputed & (Standing[i] >= p.Disputes.Window));
         var status = new OracleStatus { Updates = settles, IsFresh = up & (OracleAnswer.Age[i] <= p.StaleAge) };
         OracleAnswer.Publish(tick, i, Asserted[i], p.Disputes.Window, status, MarketPrice[i]);
-        FalseAccepted[i] = Vec.Select(won, 1, FalseAccepted[i]);
-        Stolen[i] += Vec.Where(won, Tvl[i]);
+        FalseAccepted[i] = Vec.Select(falseClaimSettles, 1, FalseAccepted[i]);
+        Stolen[i] += Vec.Where(falseClaimSettles, Tvl[i]);
         Disputed[i] = disputed.AsOne();
         WatchingCost[i] = p.Disputes.Watchers * p.WatcherCost * tick.Seconds;
 
-        // Whoever comes next asserts the price of now.
+        // The next proposer asserts the current market price.
         Asserted[i] = Vec.Select(settles | disputed, MarketPrice[i], Asserted[i]);
         Standing[i] = Vec.Where(!(settles | disputed), Standing[i]);
     }

@@ -3,48 +3,59 @@ using ScenarioGrid.Models.Parts.Trading;
 
 namespace ScenarioGrid.Models.Oracles;
 
-/// <summary>Implied volatility that makers of options quote: a smile that follows the variance of the market, published
-/// at an interval.</summary>
+/// <summary>
+/// The implied volatility surface that option market makers quote. The smile follows the market's variance and is
+/// published at a fixed interval.
+/// </summary>
 /// <remarks>
 /// <code>
-/// varianceNow, varianceLater = (1 + premium) those of the market at the last publication
+/// varianceNow, varianceLater = (1 + premium) times the market's values at the last publication
 /// varianceAdded              = (1 + premium) varianceNow of the market (stress^2 - 1)
 /// </code>
-/// <para>What a shock adds fades after shockTime: a volatility of 1.8 times the usual for half a day must not reprice
-/// an option of a month as if it stayed. Expiries and strikes follow by <see cref="Smile"/>. In between nothing moves,
-/// whatever the market does: that is what takers of a stale quote live on.</para>
-/// <para>Source: Gatheral and Jacquier, "Arbitrage-free SVI volatility surfaces" (2014): no butterfly arbitrage while
-/// curvature (1 + |skew|) is at most 2 and decay at most 1/2. The default smile is within 2.6 points of that of
-/// heston-market, 2 to 90 days from expiry and two deviations from the money (own calculation).</para>
+/// <para>
+/// The variance that a shock adds decays with time constant shockTime. For example, half a day at 1.8 times the usual
+/// volatility must not reprice a one-month option as if that level were permanent. <see cref="Smile"/> gives the
+/// volatility for each expiry and strike. Between publications the surface is constant regardless of the market, which
+/// is what arbitrageurs of stale quotes exploit.
+/// </para>
+/// <para>
+/// Source: Gatheral and Jacquier, "Arbitrage-free SVI volatility surfaces" (2014). There is no butterfly arbitrage if
+/// curvature (1 + |skew|) is at most 2 and decay is at most 1/2. The default smile is within 2.6 volatility points of
+/// that of heston-market, for expiries of 2 to 90 days and strikes within two standard deviations of the money
+/// (calculated for ScenarioGrid).
+/// </para>
 /// </remarks>
 [Component("option-surface")]
 public sealed class OptionSurface(OptionSurface.Parameters p) : Component
 {
-    private const double Month = 30.0 / 365;
+    private const double MonthInYears = 30.0 / 365;
 
     private bool _isDue;
 
     public sealed record Parameters : IChecked
     {
-        /// <summary>What buyers of options pay above the expected variance (own assumption).</summary>
+        /// <summary>
+        /// Variance risk premium: the share by which implied variance exceeds expected variance (assumed, not
+        /// calibrated).
+        /// </summary>
         [Bounds(-0.9, 5)] public Quantity<Fraction> Premium { get; init; } = new(0.1);
 
         /// <summary>Time between two publications.</summary>
         [Bounds(1, 31_536_000)] public Quantity<Second> Interval { get; init; } = new(300);
 
-        /// <summary>Mean time that makers expect a shock to the volatility to last (own assumption).</summary>
+        /// <summary>Mean duration that market makers expect for a volatility shock (assumed, not calibrated).</summary>
         [Bounds(60, 31_536_000)] public Quantity<Second> ShockTime { get; init; } = new(86_400);
 
-        /// <summary>Tilt of the smile: below 0 puts are dearer than calls.</summary>
+        /// <summary>Skew of the smile. A negative value makes puts more expensive than calls.</summary>
         [Bounds(-0.99, 0.99)] public Quantity<Number> Skew { get; init; } = new(-0.37);
 
-        /// <summary>Bend of the smile; 0 quotes one volatility for all strikes.</summary>
+        /// <summary>Curvature of the smile. Use 0 for the same volatility at all strikes.</summary>
         [Bounds(0, 2)] public Quantity<Number> Curvature { get; init; } = new(0.65);
 
-        /// <summary>How the bend falls with the variance until expiry.</summary>
+        /// <summary>Exponent with which the curvature decays as the total variance to expiry grows.</summary>
         [Bounds(0.01, 0.5)] public Quantity<Number> Decay { get; init; } = new(0.09);
 
-        /// <summary>Gas of a publication: 20 words of storage (own assumption).</summary>
+        /// <summary>Gas used by one publication, assuming that it writes 20 storage words.</summary>
         [Bounds(0, 100e6)] public Quantity<Gas> PublicationGas { get; init; } = new(400_000);
 
         /// <inheritdoc/>
@@ -59,49 +70,49 @@ public sealed class OptionSurface(OptionSurface.Parameters p) : Component
         }
     }
 
-    /// <summary>Variance per year of the market.</summary>
+    /// <summary>Current annualised variance of the market.</summary>
     public Lane<PerYear> MarketNow { get; } = Lane.Input<PerYear>("market.varianceNow");
 
-    /// <summary>Variance per year that it returns to.</summary>
+    /// <summary>Long-run annualised variance of the market.</summary>
     public Lane<PerYear> MarketLater { get; } = Lane.Input<PerYear>("market.varianceLater");
 
-    /// <summary>Speed of that return.</summary>
+    /// <summary>Mean-reversion speed of the market's variance.</summary>
     public Lane<PerYear> MarketReturn { get; } = Lane.Input<PerYear>("market.varianceReturn");
 
-    /// <summary>Multiple of the volatility by shocks.</summary>
+    /// <summary>Multiplier that shocks apply to the market's volatility.</summary>
     public Lane<Number> MarketStress { get; } = Lane.Input<Number>("market.volatilityStress");
 
-    /// <summary>What a publication costs.</summary>
+    /// <summary>Gas cost of a publication.</summary>
     public GasBill GasBill { get; } = new();
 
-    /// <summary>1 while the chain makes blocks.</summary>
+    /// <summary>1 while the chain produces blocks.</summary>
     public Lane<Fraction> ChainIsUp { get; } = Lane.Input<Fraction>("chain.isUp", absent: 1);
 
-    /// <summary>From 0.5 on nothing is published.</summary>
+    /// <summary>Publication halt. The surface is not updated while it is 0.5 or above.</summary>
     public Lane<Fraction> Halted { get; } = Lane.Dial<Fraction>(0);
 
-    /// <summary>Variance per year of the next hours.</summary>
+    /// <summary>Annualised implied variance over the next few hours.</summary>
     [Bounds(1e-6, 1e6)] public Lane<PerYear> VarianceNow { get; } = Lane.Output<PerYear>();
 
-    /// <summary>Variance per year that it returns to.</summary>
+    /// <summary>Long-run annualised implied variance.</summary>
     [Bounds(1e-6, 1e6)] public Lane<PerYear> VarianceLater { get; } = Lane.Output<PerYear>();
 
-    /// <summary>Speed of that return.</summary>
+    /// <summary>Mean-reversion speed of the implied variance.</summary>
     [Bounds(1e-3, 1e7)] public Lane<PerYear> VarianceReturn { get; } = Lane.Output<PerYear>();
 
-    /// <summary>Variance per year that a shock adds.</summary>
+    /// <summary>Annualised variance that a shock adds.</summary>
     [Bounds(0, 1e6)] public Lane<PerYear> VarianceAdded { get; } = Lane.Output<PerYear>();
 
-    /// <summary>Speed at which makers expect the shock to fade.</summary>
+    /// <summary>Rate at which market makers expect the shock to decay.</summary>
     [Bounds(1e-3, 1e6)] public Lane<PerYear> ShockFading { get; } = Lane.Output<PerYear>();
 
-    /// <summary>Tilt of the smile.</summary>
+    /// <summary>Skew of the smile.</summary>
     [Bounds(-0.99, 0.99)] public Lane<Number> Skew { get; } = Lane.Output<Number>(p.Skew.Value);
 
-    /// <summary>Bend of the smile.</summary>
+    /// <summary>Curvature of the smile.</summary>
     [Bounds(0, 2)] public Lane<Number> Curvature { get; } = Lane.Output<Number>(p.Curvature.Value);
 
-    /// <summary>How the bend falls with the variance.</summary>
+    /// <summary>Exponent with which the curvature decays as the total variance grows.</summary>
     [Bounds(0.01, 0.5)] public Lane<Number> Decay { get; } = Lane.Output<Number>(p.Decay.Value);
 
     /// <summary>Implied volatility at the money, 30 days from expiry.</summary>
@@ -129,16 +140,16 @@ public sealed class OptionSurface(OptionSurface.Parameters p) : Component
 
     private void Publish(int i, Mask isOpen)
     {
-        void Tell(Lane lane, Vec value, double least) =>
-            lane[i] = Vec.Select(isOpen, Vec.Clamp(value, least, 1e6), lane[i]);
+        void Update(Lane lane, Vec value, double min) =>
+            lane[i] = Vec.Select(isOpen, Vec.Clamp(value, min, 1e6), lane[i]);
 
-        Vec paid = 1 + p.Premium, stress = MarketStress[i];
-        Tell(VarianceNow, paid * MarketNow[i], 1e-6);
-        Tell(VarianceLater, paid * MarketLater[i], 1e-6);
-        Tell(VarianceReturn, MarketReturn[i], 1e-3);
-        Tell(VarianceAdded, paid * MarketNow[i] * (stress * stress - 1), 0);
+        Vec premiumFactor = 1 + p.Premium, stress = MarketStress[i];
+        Update(VarianceNow, premiumFactor * MarketNow[i], 1e-6);
+        Update(VarianceLater, premiumFactor * MarketLater[i], 1e-6);
+        Update(VarianceReturn, MarketReturn[i], 1e-3);
+        Update(VarianceAdded, premiumFactor * MarketNow[i] * (stress * stress - 1), 0);
         ShockFading[i] = Tick.YearSeconds / p.ShockTime;
         MonthVolatility[i] = Vec.Sqrt(Smile.AtTheMoney(
-            VarianceNow[i], VarianceLater[i], VarianceReturn[i], VarianceAdded[i], ShockFading[i], Month) / Month);
+            VarianceNow[i], VarianceLater[i], VarianceReturn[i], VarianceAdded[i], ShockFading[i], MonthInYears) / MonthInYears);
     }
 }

@@ -6,112 +6,132 @@ using ScenarioGrid.Models.Parts.Trading;
 
 namespace ScenarioGrid.Models.Oracles;
 
-/// <summary>Feed of many nodes whose median is pushed to the chain when it has moved, or when its heartbeat is due: the
-/// oracle of Chainlink, with the delay of Maker's security module as an option.</summary>
+/// <summary>
+/// A Chainlink-style price feed. The median of many nodes is pushed to the chain when it deviates far enough or when
+/// the heartbeat is due. It can also model the delay of Maker's Oracle Security Module (OSM).
+/// </summary>
 /// <remarks>
 /// <para>Per path and tick of h seconds, market price P, node j of M:</para>
 /// <code>
-/// seen_j   = ln P with probability 1 - exp(-h/nodeDelay), else as it was
-/// vote_j   = seen_j + bias_j + nodeNoise Z           bias_j ~ N(0, nodeBias) once a path; Z standard normal
-///            ln P + byzantineShift of a byzantine node, which is always up
-/// m        = vote number floor(n/2) of the n that are up, counted from 0 in rising order;  n at least quorum M
+/// seen_j   = ln P with probability 1 - exp(-h/nodeDelay), else unchanged
+/// vote_j   = seen_j + bias_j + nodeNoise Z           bias_j ~ N(0, nodeBias), drawn once per path; Z standard normal
+///            ln P + byzantineShift for a Byzantine node, which is always up
+/// m        = vote at zero-based rank floor(n/2) among the n nodes that are up;  n must be at least quorum M
 /// report   = clip(exp m, minAnswer, maxAnswer)
 /// sent     when |report/last sent - 1| &gt; deviation, or heartbeat seconds after the last one; one at a time
-/// lands    after latency + congestionShare * chain delay; not while the chain is down or its gas above gasPriceMax
-/// halted   nothing is sent, lands or is paid for, and the security module stands still
-/// price    = last landed;  with osmDelay the one that had landed at the full osmDelay before the last full one
-/// reverts  with a gracePeriod only: during an outage of the chain or a halt, and for that long afterwards
-/// fresh    = chain up, no halt, no revert, and the last landed at most staleAge old;  a stale price is still returned
+/// included after latency + congestionShare * chain delay; paused while the chain is down or gas is above gasPriceMax
+/// halted   nothing is sent, included or paid for, and the security module does not update
+/// price    = last included report;  with osmDelay, the report that was current at the second-last multiple of osmDelay
+/// reverts  only with a gracePeriod: during a chain outage or a halt, and for gracePeriod afterwards
+/// fresh    = chain up, no halt, no revert, last included report at most staleAge old;  a stale price is still returned
 /// </code>
-/// <para>Nodes fail and come back as two-state chains that are up nodeAvailability of the time, in outages of
-/// nodeOutage on average. Fewer than half of the nodes that vote, whatever they say, keep the median among honest
-/// votes.</para>
-/// <para>Driftless pushes by deviation alone are (deviation/volatility)^2 apart in the mean.</para>
-/// <para>Sources: Chainlink ETH/USD on mainnet (heartbeat 3600 s, 31 nodes; deviation unverified), offchain reporting
-/// (median, quorum 2/3); Maker OSM (3600 s); LUNA 2022 for the least answer; nodes: own model.</para>
+/// <para>
+/// Each node is a two-state Markov chain. It is up for the share nodeAvailability of the time, and its outages last
+/// nodeOutage on average. If fewer than half of the voting nodes are Byzantine, the median stays within the range of
+/// the honest votes.
+/// </para>
+/// <para>Without drift, the mean time between deviation-triggered pushes is (deviation/volatility)^2.</para>
+/// <para>
+/// Sources: Chainlink ETH/USD on mainnet (heartbeat 3600 s, 31 nodes; deviation unverified), offchain reporting
+/// (median, quorum 2/3); Maker OSM (3600 s); LUNA 2022 for the minimum answer. The node model is specific to
+/// ScenarioGrid.
+/// </para>
 /// </remarks>
 [Component("push-feed")]
 public sealed class PushFeed(PushFeed.Parameters p) : Component
 {
-    private const int NodesMax = 63, UpDraw = NodesMax, BiasDraw = 0;
+    private const int MaxNodes = 63, UpDraw = MaxNodes, BiasDraw = 0;
 
-    /// <summary>Where votes of nodes that are down are sorted to.</summary>
-    private const double Nowhere = 1e9;
+    /// <summary>Sentinel that sorts the votes of offline nodes to the end.</summary>
+    private const double SortLast = 1e9;
 
     private readonly int[] _order = SortingNetwork.Of((int)p.Nodes);
-    private double _refresh, _fail, _recover, _staleAge;
-    private bool _isHop;
+    private double _refreshProbability, _failureProbability, _recoveryProbability, _staleAge;
+    private bool _isOsmUpdate;
 
     public sealed record Parameters : IChecked
     {
-        /// <summary>What counts as false.</summary>
+        /// <summary>Definition of a false price.</summary>
         public OracleAnswerParameters Answer { get; init; } = new();
 
-        /// <summary>Nodes, 31 (Chainlink ETH/USD).</summary>
-        [Bounds(1, NodesMax, Whole = true)] public Quantity<Count> Nodes { get; init; } = new(31);
+        /// <summary>Number of nodes. The default is 31, as for Chainlink ETH/USD.</summary>
+        [Bounds(1, MaxNodes, Whole = true)] public Quantity<Count> Nodes { get; init; } = new(31);
 
-        /// <summary>Share of the nodes that must be up for a report, 2/3 (offchain reporting).</summary>
+        /// <summary>
+        /// Share of the nodes that must be up to produce a report. The default is 2/3, as in Chainlink's offchain
+        /// reporting.
+        /// </summary>
         [Bounds(0, 1)] public Quantity<Fraction> Quorum { get; init; } = new(2.0 / 3);
 
-        /// <summary>Standard deviation of the lasting bias of a node in ln price (own assumption).</summary>
+        /// <summary>Standard deviation of a node's persistent bias, in log price (assumed, not calibrated).</summary>
         [Bounds(0, 0.5)] public Quantity<Number> NodeBias { get; init; } = new(0.0003);
 
-        /// <summary>Standard deviation of the error of one vote in ln price (own assumption).</summary>
+        /// <summary>Standard deviation of the error of a single vote, in log price (assumed, not calibrated).</summary>
         [Bounds(0, 0.5)] public Quantity<Number> NodeNoise { get; init; } = new(0.0003);
 
-        /// <summary>Mean age of the price a node has seen (own assumption).</summary>
+        /// <summary>Mean age of the price that a node has observed (assumed, not calibrated).</summary>
         [Bounds(0, 3600)] public Quantity<Second> NodeDelay { get; init; } = new(6);
 
-        /// <summary>Share of the time that a node is up (own assumption).</summary>
+        /// <summary>Share of the time that a node is up (assumed, not calibrated).</summary>
         [Bounds(0.01, 1)] public Quantity<Fraction> NodeAvailability { get; init; } = new(0.99);
 
-        /// <summary>Mean length of an outage of a node (own assumption).</summary>
+        /// <summary>Mean duration of a node outage (assumed, not calibrated).</summary>
         [Bounds(1, 2_592_000)] public Quantity<Second> NodeOutage { get; init; } = new(3600);
 
-        /// <summary>Nodes that say what an attacker wants.</summary>
-        [Bounds(0, NodesMax, Whole = true)] public Quantity<Count> ByzantineNodes { get; init; } = new(0);
+        /// <summary>Number of nodes that an attacker controls.</summary>
+        [Bounds(0, MaxNodes, Whole = true)] public Quantity<Count> ByzantineNodes { get; init; } = new(0);
 
-        /// <summary>Distance of their votes from ln of the market price.</summary>
+        /// <summary>Offset of the Byzantine nodes' votes from the log market price.</summary>
         [Bounds(-5, 5)] public Quantity<Number> ByzantineShift { get; init; } = new(0.5);
 
-        /// <summary>Relative move of the report that makes a push, 0.5 % (mainnet; 0.05 to 0.25 % on
-        /// rollups).</summary>
+        /// <summary>
+        /// Deviation threshold: the relative price move that triggers a push. It is 0.5 % on mainnet and 0.05 to 0.25 %
+        /// on rollups.
+        /// </summary>
         [Bounds(0, 1)] public Quantity<Fraction> Deviation { get; init; } = new(0.005);
 
-        /// <summary>Longest time between two pushes, 3600 s (ETH/USD; 86,400 s for USDC/USD).</summary>
+        /// <summary>Maximum time between pushes. It is 3600 s for ETH/USD and 86,400 s for USDC/USD.</summary>
         [Bounds(1, 604_800)] public Quantity<Second> Heartbeat { get; init; } = new(3600);
 
-        /// <summary>Time from the report to its inclusion on a calm chain, 40 s.</summary>
+        /// <summary>Time from a report to its inclusion on an uncongested chain.</summary>
         [Bounds(0, 86_400)] public Quantity<Second> Latency { get; init; } = new(40);
 
-        /// <summary>Share of the chain's delay of a standard bid that a push also waits: 0 for nodes that outbid all,
-        /// above 1 for a gas policy that lags (own assumption).</summary>
+        /// <summary>
+        /// Extra delay of a push, as a multiple of the chain's delay for a standard gas bid. Use 0 for nodes that
+        /// outbid all other transactions, or more than 1 for gas bids that lag the market (assumed, not calibrated).
+        /// </summary>
         [Bounds(0, 100)] public Quantity<Number> CongestionShare { get; init; } = new(1);
 
-        /// <summary>Gas price above which nodes do not push; none is no limit.</summary>
+        /// <summary>Gas price above which nodes do not push. Use none for no limit.</summary>
         [Bounds(0, 1e6, AllowsNone = true)]
         public Quantity<Gwei> GasPriceMax { get; init; } = new(Quantity.None);
 
-        /// <summary>Gas of a push (unverified).</summary>
+        /// <summary>Gas used by one push (unverified).</summary>
         [Bounds(0, 1e8)] public Quantity<Gas> PushGas { get; init; } = new(300_000);
 
         /// <summary>Lowest price that the feed reports (LUNA: 0.10 USD).</summary>
         [Bounds(0, 1e9)] public Quantity<UsdPerToken> MinAnswer { get; init; } = new(0);
 
-        /// <summary>Highest price that the feed reports; none is no limit.</summary>
+        /// <summary>Highest price that the feed reports. Use none for no limit.</summary>
         [Bounds(1e-9, 1e12, AllowsNone = true)]
         public Quantity<UsdPerToken> MaxAnswer { get; init; } = new(Quantity.None);
 
-        /// <summary>Age from which the price counts as stale in staleTime and in service levels, 14,400 s (Liquity).
-        /// It stops no protocol: set maxPriceAge on the lender or exchange for that.</summary>
+        /// <summary>
+        /// Age above which the price counts as stale in staleTime and in service levels. The default is Liquity's
+        /// 14,400 s. It does not stop any protocol. To reject old prices, set maxPriceAge on the lender or exchange.
+        /// </summary>
         [Bounds(1, 2_592_000)] public Quantity<Second> StaleAge { get; init; } = new(14_400);
 
-        /// <summary>Delay of a security module that takes the price over at full multiples of it; 0 is none (Maker:
-        /// 3600 s).</summary>
+        /// <summary>
+        /// Delay of an Oracle Security Module, which reads the feed at every multiple of this interval and publishes
+        /// that price one interval later. Maker uses 3600 s. Use 0 for no module.
+        /// </summary>
         [Bounds(0, 86_400)] public Quantity<Second> OsmDelay { get; init; } = new(0);
 
-        /// <summary>Time after an outage of the chain, or a halt, in which the price is not used (sequencer grace
-        /// period of rollups: 3600 s).</summary>
+        /// <summary>
+        /// Time after a chain outage or a halt during which the price cannot be used. Rollups use a sequencer grace
+        /// period of 3600 s.
+        /// </summary>
         [Bounds(0, 86_400)] public Quantity<Second> GracePeriod { get; init; } = new(0);
 
         /// <inheritdoc/>
@@ -131,79 +151,79 @@ public sealed class PushFeed(PushFeed.Parameters p) : Component
         }
     }
 
-    /// <summary>Where its nodes run and look up prices.</summary>
+    /// <summary>Infrastructure on which the nodes run and from which they fetch prices.</summary>
     public Hosting Hosting { get; } = new();
 
-    /// <summary>What it answers.</summary>
+    /// <summary>Published price and its status.</summary>
     public OracleAnswer OracleAnswer { get; } = new(p.Answer);
 
-    /// <summary>What a push costs.</summary>
+    /// <summary>Gas cost of a push.</summary>
     public GasBill GasBill { get; } = new();
 
     /// <summary>Market price.</summary>
     public Lane<UsdPerToken> MarketPrice { get; } = Lane.Input<UsdPerToken>("market.price");
 
-    /// <summary>1 while the chain is up; 1 without a chain.</summary>
+    /// <summary>1 while the chain is up. Always 1 without a chain.</summary>
     public Lane<Fraction> ChainIsUp { get; } = Lane.Input<Fraction>("chain.isUp", absent: 1);
 
-    /// <summary>Expected delay of a standard bid; 0 without a chain.</summary>
+    /// <summary>Expected inclusion delay of a standard gas bid, or 0 without a chain.</summary>
     public Lane<Second> ChainDelay { get; } = Lane.Input<Second>("chain.delay", absent: 0);
 
-    /// <summary>ln of the price a node has seen, over that of the start.</summary>
+    /// <summary>Log of the price that each node last observed, relative to the initial price.</summary>
     public Lane<Number> Seen { get; } = Lane.State<Number>(rows: (int)p.Nodes);
 
-    /// <summary>Lasting bias of a node.</summary>
+    /// <summary>Persistent bias of each node.</summary>
     public Lane<Number> Bias { get; } = Lane.State<Number>(rows: (int)p.Nodes);
 
     /// <summary>1 while a node is up.</summary>
     public Lane<Fraction> NodeIsUp { get; } = Lane.State<Fraction>(1, (int)p.Nodes);
 
-    /// <summary>Market price at the start.</summary>
+    /// <summary>Initial market price.</summary>
     public Lane<UsdPerToken> PriceStart { get; } = Lane.State<UsdPerToken>(1);
 
     /// <summary>Last report sent.</summary>
     public Lane<UsdPerToken> Sent { get; } = Lane.State<UsdPerToken>(1);
 
-    /// <summary>Seconds since it was sent.</summary>
+    /// <summary>Time since the last report was sent.</summary>
     public Lane<Second> SinceSent { get; } = Lane.State<Second>();
 
-    /// <summary>1 while it is on its way.</summary>
+    /// <summary>1 while a report is awaiting inclusion.</summary>
     public Lane<Fraction> InFlight { get; } = Lane.State<Fraction>();
 
-    /// <summary>Seconds that its way still takes.</summary>
+    /// <summary>Time remaining until the pending report is included.</summary>
     public Lane<Second> Left { get; } = Lane.State<Second>();
 
-    /// <summary>Last report landed.</summary>
+    /// <summary>Last report included on the chain.</summary>
     public Lane<UsdPerToken> Landed { get; } = Lane.State<UsdPerToken>(1);
 
-    /// <summary>Seconds since it was made.</summary>
+    /// <summary>Age of the last included report.</summary>
     public Lane<Second> LandedAge { get; } = Lane.State<Second>();
 
-    /// <summary>Price that the security module shows.</summary>
+    /// <summary>Current price of the security module.</summary>
     public Lane<UsdPerToken> Shown { get; } = Lane.State<UsdPerToken>(1);
 
-    /// <summary>Price that it shows next.</summary>
+    /// <summary>Next price of the security module.</summary>
     public Lane<UsdPerToken> Next { get; } = Lane.State<UsdPerToken>(1);
 
-    /// <summary>Seconds since the price was made that the security module shows.</summary>
+    /// <summary>Age of the security module's current price.</summary>
     public Lane<Second> ShownAge { get; } = Lane.State<Second>();
 
-    /// <summary>Seconds since the price was made that it shows next.</summary>
+    /// <summary>Age of the security module's next price.</summary>
     public Lane<Second> NextAge { get; } = Lane.State<Second>();
 
-    /// <summary>1 while the module has to take over a price.</summary>
+    /// <summary>1 while an update of the security module is due.</summary>
     public Lane<Fraction> IsDue { get; } = Lane.State<Fraction>();
 
-    /// <summary>Seconds since the chain came up, or a halt ended.</summary>
+    /// <summary>Time since the last chain outage or halt ended.</summary>
     public Lane<Second> SinceUp { get; } = Lane.State<Second>();
 
-    /// <summary>Pushes landed.</summary>
+    /// <summary>Number of pushes included on the chain.</summary>
     [Bounds(0)] public Lane<Count> Pushes { get; } = Lane.Output<Count>(0, Over.Total);
 
     /// <summary>Gas paid for pushes.</summary>
     [Bounds(0)] public Lane<Usd> PushCost { get; } = Lane.Output<Usd>(0, Over.Total);
 
-    /// <summary>1 while too few nodes are up for a report; share of time as a measure.</summary>
+    /// <summary>1 while too few nodes are up to produce a report. As a measure, the share of time.</summary>
     [Bounds(0, 1)] public Lane<Fraction> WithoutQuorum { get; } = Lane.Output<Fraction>(0, Over.Mean);
 
     protected override void Start(in Tick tick, int i)
@@ -219,14 +239,14 @@ public sealed class PushFeed(PushFeed.Parameters p) : Component
 
     protected override void Begin(in Tick tick)
     {
-        _refresh = p.NodeDelay > 0 ? -LaneMath.Expm1(-tick.Seconds / p.NodeDelay) : 1;
+        _refreshProbability = p.NodeDelay > 0 ? -LaneMath.Expm1(-tick.Seconds / p.NodeDelay) : 1;
 
-        // Two states with the rates 1/outage up and (1 - a)/(a outage) down, which together are 1/(a outage).
+        // With availability a, the recovery rate 1/outage and the failure rate (1 - a)/(a outage) sum to 1/(a outage).
         var mixed = -LaneMath.Expm1(-tick.Seconds / (p.NodeAvailability * p.NodeOutage));
-        (_fail, _recover) = ((1 - p.NodeAvailability) * mixed, p.NodeAvailability * mixed);
-        _isHop = p.OsmDelay > 0 && tick.Ends(p.OsmDelay);
+        (_failureProbability, _recoveryProbability) = ((1 - p.NodeAvailability) * mixed, p.NodeAvailability * mixed);
+        _isOsmUpdate = p.OsmDelay > 0 && tick.Ends(p.OsmDelay);
 
-        // Within a tick longer than the heartbeat prices land that nobody sees one by one.
+        // A tick longer than the heartbeat contains pushes that are not simulated, so allow one extra tick of age.
         _staleAge = p.StaleAge + (tick.Seconds > p.Heartbeat ? tick.Seconds : 0);
     }
 
@@ -240,10 +260,10 @@ public sealed class PushFeed(PushFeed.Parameters p) : Component
         var isOpen = OracleAnswer.IsOpen(i);
         var isUp = isOpen & (ChainIsUp[i] >= 0.5);
         Push(tick, i, report, hasQuorum & isOpen, isUp);
-        Reply(tick, i, isUp);
+        PublishAnswer(tick, i, isUp);
     }
 
-    /// <summary>Median of the nodes that are up, clipped.</summary>
+    /// <summary>Returns the median vote of the nodes that are up, clamped to the minimum and maximum answers.</summary>
     [SkipLocalsInit]
     private Vec Report(in Tick tick, int i, out Vec voters)
     {
@@ -261,15 +281,15 @@ public sealed class PushFeed(PushFeed.Parameters p) : Component
             }
 
             var words = tick.Words(j, i);
-            var own = Vec.Select(words.Coarse2 < _refresh, fair, Seen[j, i]);
-            Seen[j, i] = own;
-            var isUp = Vec.Select(NodeIsUp[j, i] > 0.5, 1.0 - _fail, _recover) > words.Coarse3;
+            var observed = Vec.Select(words.Coarse2 < _refreshProbability, fair, Seen[j, i]);
+            Seen[j, i] = observed;
+            var isUp = Vec.Select(NodeIsUp[j, i] > 0.5, 1.0 - _failureProbability, _recoveryProbability) > words.Coarse3;
             NodeIsUp[j, i] = isUp.AsOne();
             voters += isUp.AsOne();
             var noise = p.NodeNoise > 0
                 ? p.NodeNoise * Gaussian.Inverse(words.Uniform0)
                 : 0;
-            votes[j] = Vec.Select(isUp, own + Bias[j, i] + noise, Nowhere);
+            votes[j] = Vec.Select(isUp, observed + Bias[j, i] + noise, SortLast);
         }
 
         SortingNetwork.Sort(votes, _order);
@@ -285,45 +305,45 @@ public sealed class PushFeed(PushFeed.Parameters p) : Component
         return Vec.Min(report, p.MaxAnswer);
     }
 
-    private void Push(in Tick tick, int i, Vec report, Mask canSend, Mask moves)
+    private void Push(in Tick tick, int i, Vec report, Mask canSend, Mask canInclude)
     {
         if (!p.GasPriceMax.IsNone)
         {
-            moves &= GasBill.GasPrice[i] <= p.GasPriceMax;
+            canInclude &= GasBill.GasPrice[i] <= p.GasPriceMax;
         }
 
         var since = SinceSent[i] + tick.Seconds;
-        var flying = InFlight[i] > 0.5;
+        var inFlight = InFlight[i] > 0.5;
         var moved = (report > Sent[i] * (1 + p.Deviation)) | (report < Sent[i] * (1 - p.Deviation));
-        var sends = canSend & !flying & (moved | (since >= p.Heartbeat));
+        var sends = canSend & !inFlight & (moved | (since >= p.Heartbeat));
         var wait = p.Latency + p.CongestionShare * ChainDelay[i];
-        var rest = Vec.Select(sends, wait, Left[i] - Vec.Where(moves, tick.Seconds));
+        var remaining = Vec.Select(sends, wait, Left[i] - Vec.Where(canInclude, tick.Seconds));
         var value = Vec.Select(sends, report, Sent[i]);
         since = Vec.Select(sends, 0, since);
-        flying |= sends;
-        var lands = flying & moves & (rest <= 0);
+        inFlight |= sends;
+        var isIncluded = inFlight & canInclude & (remaining <= 0);
         Sent[i] = value;
         SinceSent[i] = since;
-        Left[i] = Vec.Max(rest, 0);
-        InFlight[i] = (flying & !lands).AsOne();
-        Landed[i] = Vec.Select(lands, value, Landed[i]);
-        LandedAge[i] = Vec.Select(lands, since, LandedAge[i] + tick.Seconds);
-        Pushes[i] = lands.AsOne();
-        PushCost[i] = Vec.Where(lands, GasBill.Of(i, p.PushGas));
+        Left[i] = Vec.Max(remaining, 0);
+        InFlight[i] = (inFlight & !isIncluded).AsOne();
+        Landed[i] = Vec.Select(isIncluded, value, Landed[i]);
+        LandedAge[i] = Vec.Select(isIncluded, since, LandedAge[i] + tick.Seconds);
+        Pushes[i] = isIncluded.AsOne();
+        PushCost[i] = Vec.Where(isIncluded, GasBill.Of(i, p.PushGas));
     }
 
-    private void Reply(in Tick tick, int i, Mask up)
+    private void PublishAnswer(in Tick tick, int i, Mask up)
     {
         var (answer, age) = (Landed[i], LandedAge[i]);
         if (p.OsmDelay > 0)
         {
-            var due = _isHop ? new Vec(1.0) : IsDue[i];
-            var takes = (due > 0.5) & up;
-            Shown[i] = Vec.Select(takes, Next[i], Shown[i]);
-            Next[i] = Vec.Select(takes, answer, Next[i]);
-            IsDue[i] = Vec.Select(takes, 0, due);
-            ShownAge[i] = Vec.Select(takes, NextAge[i], ShownAge[i]) + tick.Seconds;
-            NextAge[i] = Vec.Select(takes, age, NextAge[i] + tick.Seconds);
+            var due = _isOsmUpdate ? new Vec(1.0) : IsDue[i];
+            var osmUpdates = (due > 0.5) & up;
+            Shown[i] = Vec.Select(osmUpdates, Next[i], Shown[i]);
+            Next[i] = Vec.Select(osmUpdates, answer, Next[i]);
+            IsDue[i] = Vec.Select(osmUpdates, 0, due);
+            ShownAge[i] = Vec.Select(osmUpdates, NextAge[i], ShownAge[i]) + tick.Seconds;
+            NextAge[i] = Vec.Select(osmUpdates, age, NextAge[i] + tick.Seconds);
             (answer, age) = (Shown[i], ShownAge[i]);
         }
 

@@ -3,27 +3,42 @@ using ScenarioGrid.Models.Formulas.Probability;
 
 namespace ScenarioGrid.Models.Parts.Prices;
 
-/// <summary>What the process of an asset does to its price in a year of calm times.</summary>
-/// <param name="Variance">Its variance, jumps included.</param>
-/// <param name="Growth">What the expected price gains by convexity and jumps, and so the log-price must lose; 0 for a
-/// process that takes it back itself.</param>
-/// <param name="Start">Variance at the start, where it is another.</param>
-/// <param name="Return">Speed at which the variance returns, where the process has one.</param>
+/// <summary>Annualised risk figures of an asset's own price process in calm markets.</summary>
+/// <param name="Variance">Variance, including jumps.</param>
+/// <param name="Growth">
+/// Growth of the expected price from convexity and jumps, which is subtracted from the log drift. It is 0 if the
+/// process applies this compensation itself.
+/// </param>
+/// <param name="Start">Initial variance, if it differs from <paramref name="Variance"/>.</param>
+/// <param name="Return">Mean-reversion speed of the variance, if the process has one.</param>
 public readonly record struct OwnRisk(double Variance, double Growth = 0, double? Start = null, double? Return = null);
 
-/// <summary>What every market has, whatever its price process: start, systemic jumps, feedback, memory.</summary>
+/// <summary>The inputs from which a price process starts a tick.</summary>
+/// <param name="X">Log price, with the drift and the compensation added.</param>
+/// <param name="V">Volatility multiplier of shocks.</param>
+/// <param name="Z">Correlated standard normal draw.</param>
+public readonly record struct PriceStepInputs(Vec X, Vec V, Vec Z);
+
+/// <summary>
+/// Parameters that all markets share: initial price, systemic jumps, price impact and the half-life of realised
+/// volatility.
+/// </summary>
 public sealed record MarketParameters : PartParameters, IChecked
 {
-    /// <summary>Price at the start, in dollars per token.</summary>
+    /// <summary>Initial price, in dollars per token.</summary>
     [Bounds(1e-9, 1e9)] public Quantity<UsdPerToken> Spot { get; init; } = new(2000);
 
-    /// <summary>Growth of the expected price per year; 0 is a martingale.</summary>
+    /// <summary>Annual growth rate of the expected price. At 0, the price is a martingale.</summary>
     [Bounds(-10, 10)] public Quantity<PerYear> Drift { get; init; } = new(0);
 
-    /// <summary>Expected systemic jumps per year; markets with the same value jump at the same ticks.</summary>
+    /// <summary>
+    /// Expected number of systemic jumps per year. Markets with the same value jump in the same ticks.
+    /// </summary>
     [Bounds(0, 1000)] public Quantity<PerYear> SystemicIntensity { get; init; } = new(0);
 
-    /// <summary>How much of the log of a systemic jump this market takes; negative for a haven.</summary>
+    /// <summary>
+    /// Sensitivity (beta) of this market's log price to a systemic jump. It is negative for a safe-haven asset.
+    /// </summary>
     [Bounds(-3, 3)] public Quantity<Number> SystemicLoading { get; init; } = new(1);
 
     /// <summary>Mean of the log of a systemic jump.</summary>
@@ -32,20 +47,26 @@ public sealed record MarketParameters : PartParameters, IChecked
     /// <summary>Standard deviation of the log of a systemic jump.</summary>
     [Bounds(0, 1)] public Quantity<Number> SystemicVolatility { get; init; } = new(0.08);
 
-    /// <summary>Time in which an old return loses half of its weight in the realised volatility.</summary>
+    /// <summary>Half-life of the weight of past returns in the realised volatility.</summary>
     [Bounds(1, 31_536_000)] public Quantity<Second> VolatilityHalfLife { get; init; } = new(3600);
 
-    /// <summary>Share of price discovery on chain: 0 for an infinitely liquid outside market, 0.25 for majors in
-    /// stress, 1 for a long-tail token.</summary>
+    /// <summary>
+    /// Share of price discovery that happens on chain. Use 0 for an infinitely liquid external market, 0.25 for major
+    /// tokens under stress, and 1 for a long-tail token.
+    /// </summary>
     [Bounds(0, 1)] public Quantity<Fraction> Feedback { get; init; } = new(0);
 
-    /// <summary>Permanent impact of buying one daily volume, in daily standard deviations: 0.314 times the fourth root
-    /// of the days in which the whole supply is traded. Default: 24 days, ETH (law of equities, Almgren et al.
-    /// 2005).</summary>
+    /// <summary>
+    /// Permanent price impact of buying one day's volume, in daily standard deviations. It equals 0.314 times the
+    /// fourth root of the number of days needed to turn over the whole supply (estimated for equities by Almgren et
+    /// al., 2005). The default corresponds to 24 days, as for ETH.
+    /// </summary>
     [Bounds(0, 100)] public Quantity<Number> Impact { get; init; } = new(0.695);
 
-    /// <summary>Dollars traded a day in the whole market; must be given where there is feedback (ETH about 10 billion,
-    /// unverified).</summary>
+    /// <summary>
+    /// Daily dollar volume of the whole market. It is required if feedback is above 0. ETH trades about 10 billion USD
+    /// per day (unverified).
+    /// </summary>
     [Bounds(0, 1e13)] public Quantity<Usd> DailyVolume { get; init; }
 
     /// <inheritdoc/>
@@ -53,79 +74,91 @@ public sealed record MarketParameters : PartParameters, IChecked
     {
         if (Feedback > 0 && DailyVolume <= 0)
         {
-            yield return ("dailyVolume", "dailyVolume is missing; with feedback above 0 trades move the price by their "
-                + "share of it, so give what is traded a day in the whole market, such as 20M USD");
+            yield return ("dailyVolume", "dailyVolume is missing; it is needed to compute price impact when feedback "
+                + "is above 0, so set it to the daily volume of the whole market, such as 20M USD");
         }
     }
 }
 
-/// <summary>The price of every market: all but the asset's own process.</summary>
+/// <summary>The price logic that all markets share, which is everything except the asset's own price process.</summary>
 /// <remarks>
-/// <para>Per path, over a tick of D years, with v the volatility dial, w the correlation dial, x the log of the price
-/// over the spot:</para>
+/// <para>
+/// The equations apply per path, for a tick of D years. v is the volatility multiplier, w the correlation stress, and x
+/// the log of the price divided by the initial price:
+/// </para>
 /// <code>
 /// Z  = sqrt(1-w) Zown + sqrt(w) Zshared             correlation (1-w) rho + w 11'
 /// Ns ~ Poisson(lambdaS v^2 D),  Js = Ns mS + sqrt(Ns) dS Z''     Ns and Js are the same for all markets
-/// x += mu D - v^2 (c + lambdaS kS) D                c: what the process gains by convexity and jumps
+/// x += mu D - v^2 (c + lambdaS kS) D                c: compensation for the process's convexity and jumps
 /// x  = move(x, Z) + psi g v sigmaDay netFlow / dailyVolume
 /// x += beta Js,                                     kS = exp(beta mS + beta^2 dS^2/2) - 1
-/// s' = s 2^(-D/1 h) + whipsaw noise(D) Z            swings, half of which is taken back within the hour
+/// s' = s 2^(-D/1 h) + whipsaw noise(D) Z            transient swings with a half-life of one hour
 /// price = spot exp(x + logShift + s)
 /// variance' = L variance + (1-L) r^2/D,   r = change of the log of the price,   L = 2^(-D/halfLife)
 /// </code>
-/// <para>Own jumps come at times that all markets share, the more of them the higher their intensity, and their sizes
-/// have the correlation of the diffusions: so returns have the correlation that is asked for.</para>
-/// <para>The volatility dial runs the clock v^2 times as fast: all of the variance, jumps included, grows by v^2, and
-/// the expected price still grows at mu. sigmaDay is the calm standard deviation of a day from all sources of
-/// risk.</para>
-/// <para>The whipsaw dial adds to the volatility of the price from tick to tick, not to where it stands days later: at
-/// 400 % swings have a deviation of 3.6 %, and the expected price is 0.07 % higher.</para>
-/// <para>Shapes: every lane is [paths]. Assumes that systemic jumps differ in size only by their loadings, and
-/// that on-chain flow moves the price for good and in proportion (no decay, no concavity).</para>
+/// <para>
+/// The assets' own jumps occur at times that all markets share, and a market with a higher intensity jumps at more of
+/// them. Jump sizes have the same correlation as the diffusions, so returns have the requested correlation.
+/// </para>
+/// <para>
+/// The volatility multiplier is a time change by the factor v^2. The total variance, including jumps, is multiplied by
+/// v^2, while the expected price still grows at the rate mu. sigmaDay is the daily standard deviation from all sources
+/// of risk in calm markets.
+/// </para>
+/// <para>
+/// The whipsaw stress adds tick-to-tick volatility without changing the distribution of the price days later. At 400 %,
+/// the swings have a standard deviation of 3.6 %, and the expected price is 0.07 % higher.
+/// </para>
+/// <para>
+/// Every lane has one value per path. The model assumes that systemic jumps differ between markets only by their
+/// loadings, and that on-chain flow has a permanent, linear price impact (no decay and no concavity).
+/// </para>
 /// <para>Source of the impact: Almgren, Thum, Hauptmann and Li, "Direct estimation of equity market impact"
 /// (2005).</para>
 /// </remarks>
-/// <param name="p">What all markets share.</param>
-/// <param name="factors">Normals that the process needs in a tick.</param>
+/// <param name="p">Parameters that all markets share.</param>
+/// <param name="factors">Number of normal draws that the process needs per tick.</param>
 public sealed class MarketPrice(MarketParameters p, int factors = 1) : Part
 {
-    // Shared draws are common to all components of a scenario: these numbers belong to the markets.
+    // Shared draws are common to all components of a scenario. These identifiers are reserved for the markets.
     private const int SharedFactor = 8001, SystemicCount = 8002, SystemicSize = 8003;
     private const double SwingHalfLife = 3600;
 
-    // The price stays within e^-100 and e^100 of the spot, so that no parameter can make it 0 or infinite.
+    // The price stays between e^-100 and e^100 times its initial value, so that no parameter can make it 0 or infinite.
     private const double LogRange = 100;
 
     private readonly double _systemicGrowth = p.SystemicIntensity
         * new NormalJumps(p.SystemicLoading * p.SystemicMean, p.SystemicLoading * p.SystemicVolatility).Growth;
 
-    private double _seconds, _systemic, _drift, _compensation, _impact, _memory, _fresh, _swingKept, _swingRoot;
+    private double _seconds, _systemic, _drift, _compensation, _impact, _varianceDecay, _returnWeight, _swingDecay, _swingScale;
 
-    /// <summary>This tick's normals, correlated with the other markets by the campaign.</summary>
+    /// <summary>This tick's normal draws, with the correlation to other markets that the campaign specifies.</summary>
     public Lane<Number> Normal { get; } = Lane.Factor(factors);
 
-    /// <summary>Net on-chain buying of the last tick, in dollars; selling is negative.</summary>
+    /// <summary>Net on-chain purchases in the previous tick, in dollars. Net sales are negative.</summary>
     public Lane<Usd> NetFlow { get; } = Lane.Inbox<Usd>();
 
-    /// <summary>Shift of the log-price by shocks; taken back when the shock is taken back.</summary>
+    /// <summary>Shift that shocks apply to the log price. It is reversed when the shock is reversed.</summary>
     public Lane<Number> LogShift { get; } = Lane.Dial<Number>(0);
 
-    /// <summary>Multiple of the volatility, jumps included.</summary>
+    /// <summary>Multiplier that shocks apply to the volatility, including jumps.</summary>
     public Lane<Number> VolatilityMultiple { get; } = Lane.Dial<Number>(1);
 
-    /// <summary>Volatility that swings add to the market's own; the price takes them back within hours.</summary>
+    /// <summary>Extra volatility from transient price swings, which revert within hours.</summary>
     public Lane<Volatility> Whipsaw { get; } = Lane.Dial<Volatility>(0);
 
-    /// <summary>Weight of the all-ones matrix in the correlation of the diffusions; limited to [0, 1].</summary>
+    /// <summary>Weight of the all-ones matrix in the correlation of the diffusions, clamped to [0, 1].</summary>
     public Lane<Fraction> CorrelationStress { get; } = Lane.Dial<Fraction>(0);
 
-    /// <summary>Log of the price over the spot at the start, without the shift.</summary>
+    /// <summary>Log of the price divided by the initial price, excluding shifts and swings.</summary>
     public Lane<Number> LogPrice { get; } = Lane.State<Number>();
 
-    /// <summary>Log of what swings make of the price.</summary>
+    /// <summary>Contribution of transient swings to the log price.</summary>
     public Lane<Number> Swing { get; } = Lane.State<Number>();
 
-    /// <summary>Log of the price over the spot at the start, with shift and swings, at the last tick.</summary>
+    /// <summary>
+    /// Log of the price divided by the initial price in the previous tick, including shifts and swings.
+    /// </summary>
     public Lane<Number> LogShifted { get; } = Lane.State<Number>();
 
     /// <summary>Realised variance per year.</summary>
@@ -137,87 +170,99 @@ public sealed class MarketPrice(MarketParameters p, int factors = 1) : Part
     /// <summary>Price of the token in dollars.</summary>
     [Bounds(0)] public Lane<UsdPerToken> Price { get; } = Lane.Output<UsdPerToken>(0, Over.Final);
 
-    /// <summary>Realised volatility, exponentially weighted; mean over the ticks as a measure.</summary>
+    /// <summary>Exponentially weighted realised volatility. As a measure, the average over time.</summary>
     [Bounds(0)] public Lane<Volatility> Volatility { get; } = Lane.Output<Volatility>(0, Over.Mean);
 
-    /// <summary>Fall of the price from its peak so far, as a share of the peak; the largest as a measure.</summary>
+    /// <summary>
+    /// Fall of the price from its running peak, as a share of that peak. As a measure, the maximum over time.
+    /// </summary>
     [Bounds(0, 1)] public Lane<Fraction> Drawdown { get; } = Lane.Output<Fraction>(0, Over.Max);
 
-    /// <summary>Multiple of the liquidity that venues of this market find; 1 where the process knows no
-    /// regimes.</summary>
+    /// <summary>
+    /// Multiplier for the liquidity of this market's venues. It is 1 if the price process has no regimes.
+    /// </summary>
     [Bounds(0.001, 100)] public Lane<Number> LiquidityScale { get; } = Lane.Output<Number>(1);
 
-    /// <summary>Multiple of the demand for blocks that comes with this market; 1 where the process knows no
-    /// regimes.</summary>
+    /// <summary>Multiplier for the demand for block space. It is 1 if the price process has no regimes.</summary>
     [Bounds(0.001, 1000)] public Lane<Number> DemandScale { get; } = Lane.Output<Number>(1);
 
-    /// <summary>Share of price discovery on chain: what the market takes over of a move that venues make.</summary>
+    /// <summary>
+    /// Share of price discovery that happens on chain, which is the share of a price move at the venues that carries
+    /// over to the market.
+    /// </summary>
     [Bounds(0, 1)] public Lane<Fraction> OnChainShare { get; } = Lane.Output<Fraction>(p.Feedback.Value);
 
-    /// <summary>Variance per year of the moment, jumps included, without what shocks add: what makers of options
-    /// expect of the next hours.</summary>
+    /// <summary>
+    /// Current annualised variance, including jumps and excluding shocks. Option market makers use it as their forecast
+    /// for the next few hours.
+    /// </summary>
     [Bounds(0)] public Lane<PerYear> VarianceNow { get; } = Lane.Output<PerYear>();
 
-    /// <summary>Variance per year that it returns to.</summary>
+    /// <summary>Long-run annualised variance.</summary>
     [Bounds(0)] public Lane<PerYear> VarianceLater { get; } = Lane.Output<PerYear>();
 
-    /// <summary>Speed of that return.</summary>
+    /// <summary>Mean-reversion speed of the variance.</summary>
     [Bounds(0)] public Lane<PerYear> VarianceReturn { get; } = Lane.Output<PerYear>();
 
-    /// <summary>Multiple of the volatility by shocks.</summary>
+    /// <summary>Volatility multiplier that shocks currently apply.</summary>
     [Bounds(0)] public Lane<Number> VolatilityStress { get; } = Lane.Output<Number>(1);
 
     /// <summary>Variance per year that systemic jumps add.</summary>
     public double SystemicVariance { get; } = p.SystemicIntensity * (p.SystemicLoading * p.SystemicLoading)
         * new NormalJumps(p.SystemicMean, p.SystemicVolatility).Variance;
 
-    /// <summary>Starts at the spot, or so far from it in the log.</summary>
-    public void Start(int i, in OwnRisk own, double logPrice = 0)
+    /// <summary>Sets the price to its initial value, optionally offset by <paramref name="logPrice"/>.</summary>
+    public void Start(int i, in OwnRisk risk, double logPrice = 0)
     {
         Price[i] = Peak[i] = p.Spot * LaneMath.Exp(logPrice);
         LogPrice[i] = LogShifted[i] = logPrice;
-        Variance[i] = VarianceNow[i] = (own.Start ?? own.Variance) + SystemicVariance;
+        Variance[i] = VarianceNow[i] = (risk.Start ?? risk.Variance) + SystemicVariance;
         Volatility[i] = Vec.Sqrt(Variance[i]);
-        VarianceLater[i] = own.Variance + SystemicVariance;
+        VarianceLater[i] = risk.Variance + SystemicVariance;
 
-        // Without a speed of its own, the variance returns as fast as it fades from the realised one.
-        VarianceReturn[i] = own.Return ?? LaneMath.Log(2) * Tick.YearSeconds / p.VolatilityHalfLife;
+        // If the process has no mean-reversion speed, use the decay rate of the realised variance.
+        VarianceReturn[i] = risk.Return ?? LaneMath.Log(2) * Tick.YearSeconds / p.VolatilityHalfLife;
     }
 
-    public void Begin(in Tick tick, in OwnRisk own)
+    public void Begin(in Tick tick, in OwnRisk risk)
     {
-        _compensation = -(own.Growth + _systemicGrowth) * tick.Years;
+        _compensation = -(risk.Growth + _systemicGrowth) * tick.Years;
         _impact = p.Feedback > 0
-            ? p.Feedback * p.Impact * Math.Sqrt((own.Variance + SystemicVariance) / 365) / p.DailyVolume : 0;
+            ? p.Feedback * p.Impact * Math.Sqrt((risk.Variance + SystemicVariance) / 365) / p.DailyVolume : 0;
         if (_seconds == tick.Seconds)
         {
             return;
         }
 
         (_seconds, _systemic, _drift) = (tick.Seconds, p.SystemicIntensity * tick.Years, p.Drift * tick.Years);
-        _memory = LaneMath.Exp(-LaneMath.Log(2) * tick.Seconds / p.VolatilityHalfLife);
-        _fresh = (1 - _memory) / tick.Years;
+        _varianceDecay = LaneMath.Exp(-LaneMath.Log(2) * tick.Seconds / p.VolatilityHalfLife);
+        _returnWeight = (1 - _varianceDecay) / tick.Years;
         var rate = LaneMath.Log(2) / SwingHalfLife;
-        _swingKept = LaneMath.Exp(-rate * tick.Seconds);
-        _swingRoot = Math.Sqrt(-LaneMath.Expm1(-2 * rate * tick.Seconds) / (2 * rate * Tick.YearSeconds));
+        _swingDecay = LaneMath.Exp(-rate * tick.Seconds);
+        _swingScale = Math.Sqrt(-LaneMath.Expm1(-2 * rate * tick.Seconds) / (2 * rate * Tick.YearSeconds));
     }
 
-    /// <summary>What a process starts its tick from: x with drift and compensation added, v and Z.</summary>
+    /// <summary>Returns the inputs from which the price process starts this tick.</summary>
     [MethodImpl(MethodImplOptions.AggressiveInlining)]
-    public (Vec X, Vec V, Vec Z) Before(in Tick tick, int i) => Before(tick, i, CorrelationStress[i]);
+    public PriceStepInputs Before(in Tick tick, int i) => Before(tick, i, CorrelationStress[i]);
 
-    /// <summary>The same with another weight of full correlation than the dial's.</summary>
+    /// <summary>
+    /// Returns the inputs from which the price process starts this tick, using the given correlation stress.
+    /// </summary>
     [MethodImpl(MethodImplOptions.AggressiveInlining)]
-    public (Vec X, Vec V, Vec Z) Before(in Tick tick, int i, Vec stress)
+    public PriceStepInputs Before(in Tick tick, int i, Vec stress)
     {
         Vec v = VolatilityMultiple[i], w = Vec.Clamp(stress, 0, 1);
         var z = (w > 0).Any
             ? Vec.Sqrt(1 - w) * Normal[i] + Vec.Sqrt(w) * tick.SharedNormal(SharedFactor, i)
             : Normal[i];
-        return (LogPrice[i] + _drift + v * v * _compensation, v, z);
+        return new PriceStepInputs(LogPrice[i] + _drift + v * v * _compensation, v, z);
     }
 
-    /// <summary>Makes the price of x as the process left it, and of the Z that it was given.</summary>
+    /// <summary>
+    /// Adds price impact, systemic jumps, shifts and swings to the process's log price x, and publishes the price. z is
+    /// the normal draw that the process used.
+    /// </summary>
     public void Publish(in Tick tick, int i, Vec x, Vec z)
     {
         var v = VolatilityStress[i] = VolatilityMultiple[i];
@@ -227,17 +272,17 @@ public sealed class MarketPrice(MarketParameters p, int factors = 1) : Part
             x += p.SystemicLoading * SystemicJump(tick, i, _systemic * (v * v));
         }
 
-        var swing = Swing[i] = _swingKept * Swing[i] + _swingRoot * Whipsaw[i] * z;
+        var swing = Swing[i] = _swingDecay * Swing[i] + _swingScale * Whipsaw[i] * z;
         var y = Vec.Clamp(x + LogShift[i] + swing, -LogRange, LogRange);
         var r = y - LogShifted[i];
-        var variance = _memory * Variance[i] + _fresh * r * r;
+        var variance = _varianceDecay * Variance[i] + _returnWeight * r * r;
         var price = p.Spot * LaneMath.Exp(y);
         var peak = Vec.Max(Peak[i], price);
         (LogPrice[i], LogShifted[i], Variance[i], Peak[i]) = (x, y, variance, peak);
         (Price[i], Volatility[i], Drawdown[i]) = (price, Vec.Sqrt(variance), 1 - price / peak);
     }
 
-    /// <summary>Sum of the logs of this tick's systemic jumps, before the loading.</summary>
+    /// <summary>Returns the sum of this tick's systemic log jumps, before the loading is applied.</summary>
     private Vec SystemicJump(in Tick tick, int i, Vec mean)
     {
         var uniform = tick.SharedUniform(SystemicCount, i);

@@ -3,8 +3,10 @@ namespace ScenarioGrid.Models.Parts.Prices;
 /// <summary>Parameters of <see cref="OracleAnswer"/>.</summary>
 public sealed record OracleAnswerParameters : PartParameters
 {
-    /// <summary>Distance in ln price from the market above which a valid price counts as false, 5 % (Liquity's limit
-    /// between two oracles).</summary>
+    /// <summary>
+    /// Absolute log deviation from the market price above which a valid price counts as false. The default of 5 % is
+    /// Liquity's limit on the difference between two oracles.
+    /// </summary>
     [Bounds(0.0001, 10)] public Quantity<Number> FalseLimit { get; init; } = new(0.05);
 }
 
@@ -28,26 +30,28 @@ public readonly record struct OracleStatus
 /// <remarks>
 /// <para>An old price is still valid. Each contract decides which age it accepts (<see cref="PriceCheck"/>).</para>
 /// <code>
-/// error      = ln(price / market)                  market is the reference price, the venue's spot without one
+/// error      = ln(price / market)                  without a market, the venue's spot price is the reference
 /// valid      = a call to the oracle returns a price and does not revert
 /// stale      = not up to date, for any reason: no new price, a chain that is down, a halt, a guard
 /// frozen     = the part of that time in which a guard of the oracle itself rejected the price
 /// false      = valid, and |error| above falseLimit
 /// </code>
-/// <para>Source: own choice of the measures.</para>
+/// <para>Source: the measures are defined for ScenarioGrid.</para>
 /// </remarks>
 public sealed class OracleAnswer(OracleAnswerParameters p) : Part
 {
-    /// <summary>From 0.5 on, the oracle stops updating and keeps returning its last price.</summary>
+    /// <summary>Oracle halt. At 0.5 or above, the oracle stops updating and keeps returning its last price.</summary>
     public Lane<Fraction> Halted { get; } = Lane.Dial<Fraction>(0);
 
-    /// <summary>Price that the oracle answers.</summary>
+    /// <summary>Price that the oracle reports.</summary>
     [Bounds(0)] public Lane<UsdPerToken> Price { get; } = Lane.Output<UsdPerToken>(1, Over.Final);
 
     /// <summary>1 while the oracle returns a price of any age, 0 while a call to it reverts.</summary>
     [Bounds(0, 1)] public Lane<Fraction> IsValid { get; } = Lane.Output<Fraction>(1);
 
-    /// <summary>1 while the price is up to date, 0 while it is stale or frozen. It stops no contract.</summary>
+    /// <summary>
+    /// 1 while the price is up to date, 0 while it is stale or frozen. It does not stop any contract.
+    /// </summary>
     [Bounds(0, 1)] public Lane<Fraction> IsFresh { get; } = Lane.Output<Fraction>(1);
 
     /// <summary>Consecutive ticks in which the price has been further than falseLimit from the market.</summary>
@@ -61,48 +65,50 @@ public sealed class OracleAnswer(OracleAnswerParameters p) : Part
     /// <summary>1 while a shock or a guardian has halted the oracle.</summary>
     [Bounds(0, 1)] public Lane<Fraction> IsHalted { get; } = Lane.Output<Fraction>();
 
-    /// <summary>Age of what the price rests on.</summary>
+    /// <summary>Age of the data on which the price is based.</summary>
     [Bounds(0)] public Lane<Second> Age { get; } = Lane.Output<Second>(0, Over.Max);
 
-    /// <summary>ln of the price over the market price (over the spot where no market is named).</summary>
+    /// <summary>
+    /// Log of the oracle price divided by the market price, or by the venue's spot price if there is no market.
+    /// </summary>
     public Lane<Number> Error { get; } = Lane.Output<Number>();
 
-    /// <summary>Distance of ln price from the market, mean over time.</summary>
+    /// <summary>Absolute log deviation from the market price, averaged over time.</summary>
     [Called("oracle lag")]
     public Lane<Fraction> Lag { get; } = Lane.Output<Fraction>(0, Over.Mean);
 
-    /// <summary>Largest distance of ln price from the market.</summary>
+    /// <summary>Largest absolute log deviation from the market price.</summary>
     [Called("largest oracle lag")]
     public Lane<Fraction> LagMax { get; } = Lane.Output<Fraction>(0, Over.Max);
 
     /// <summary>Time in which the price is not up to date.</summary>
     public Lane<Second> StaleTime { get; } = Lane.Output<Second>(0, Over.Total);
 
-    /// <summary>Time in which a guard of the oracle refused the price.</summary>
+    /// <summary>Time during which a guard of the oracle rejected the price.</summary>
     public Lane<Second> FrozenTime { get; } = Lane.Output<Second>(0, Over.Total);
 
     /// <summary>Share of time with a valid price that is further from the market than falseLimit.</summary>
     [Called("share of time with a false price")]
     [Bounds(0, 1)] public Lane<Fraction> FalseShare { get; } = Lane.Output<Fraction>(0, Over.Mean);
 
-    /// <summary>Where nobody has halted the oracle.</summary>
+    /// <summary>Returns the paths on which the oracle is not halted.</summary>
     public Mask IsOpen(int i) => Halted[i] < 0.5;
 
     /// <summary>Publishes the new price where the oracle updates, and keeps the previous one elsewhere.</summary>
     /// <param name="tick">The tick.</param>
     /// <param name="i">Vector of paths.</param>
     /// <param name="price">The price.</param>
-    /// <param name="age">Age of what it rests on.</param>
+    /// <param name="age">Age of the data on which the price is based.</param>
     /// <param name="status">State of the oracle in this tick.</param>
     /// <param name="fair">Reference price, positive.</param>
     public void Publish(in Tick tick, int i, Vec price, Vec age, in OracleStatus status, Vec fair)
     {
-        var answers = IsOpen(i);
-        Price[i] = Vec.Select(status.Updates & answers, price, Price[i]);
-        Age[i] = Vec.Select(status.Updates & answers, age, Age[i] + tick.Seconds);
+        var isActive = IsOpen(i);
+        Price[i] = Vec.Select(status.Updates & isActive, price, Price[i]);
+        Age[i] = Vec.Select(status.Updates & isActive, age, Age[i] + tick.Seconds);
         IsValid[i] = (!status.Reverts).AsOne();
-        IsFresh[i] = (status.IsFresh & answers).AsOne();
-        IsHalted[i] = (!answers).AsOne();
+        IsFresh[i] = (status.IsFresh & isActive).AsOne();
+        IsHalted[i] = (!isActive).AsOne();
         Error[i] = LaneMath.Log(Price[i] / fair);
         Lag[i] = LagMax[i] = Vec.Abs(Error[i]);
         StaleTime[i] = (1 - IsFresh[i]) * tick.Seconds;

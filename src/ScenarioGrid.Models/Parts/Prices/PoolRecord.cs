@@ -1,107 +1,130 @@
 namespace ScenarioGrid.Models.Parts.Prices;
 
-/// <summary>How an oracle averages the prices of its venue, as it tells those who would move it.</summary>
+/// <summary>
+/// The way in which an oracle averages a venue's prices. It is published so that attack models can plan a manipulation.
+/// </summary>
 public enum Averaging
 {
     /// <summary>Mean of the price over a window.</summary>
     Arithmetic,
 
-    /// <summary>Mean of ln price over a window.</summary>
+    /// <summary>Mean of the log price over a window.</summary>
     Geometric,
 
-    /// <summary>Median of the prices of a window.</summary>
+    /// <summary>Median of the prices in a window.</summary>
     Median,
 
-    /// <summary>Exponential mean of ln price; its window is the time constant.</summary>
+    /// <summary>Exponential moving average of the log price. Its window is the time constant.</summary>
     ExponentialGeometric,
 
-    /// <summary>Exponential mean of the price; its window is the time constant.</summary>
+    /// <summary>Exponential moving average of the price. Its window is the time constant.</summary>
     ExponentialArithmetic,
 }
 
 /// <summary>Parameters of <see cref="PoolRecord"/>.</summary>
 public sealed record PoolRecordParameters : PartParameters
 {
-    /// <summary>Maximum number of ticks of 1.0001 that the recorded price moves in a block (v4 hook: 9116); none is no
-    /// limit.</summary>
+    /// <summary>
+    /// Maximum move of the recorded price per block, in price ticks of 1.0001. Uniswap v4's truncated oracle hook uses
+    /// 9116. Use none for no limit.
+    /// </summary>
     [Bounds(1, 100_000, AllowsNone = true)]
     public Quantity<Count> Truncation { get; init; } = new(Quantity.None);
 
-    /// <summary>Mean time between two touches of the pool; 0 is a touch every tick.</summary>
+    /// <summary>
+    /// Mean time between touches, which are transactions that update the pool's oracle. Use 0 for a touch in every
+    /// tick.
+    /// </summary>
     [Bounds(0, 86_400)] public Quantity<Second> TouchInterval { get; init; } = new(0);
 
-    /// <summary>Time without a touch after which the price counts as stale in staleTime and in service levels,
-    /// 14,400 s (Liquity). It stops no protocol: set maxPriceAge on the lender or exchange for that.</summary>
+    /// <summary>
+    /// Time without a touch after which the price counts as stale in staleTime and in service levels. The default is
+    /// Liquity's 14,400 s. It does not stop any protocol. To reject old prices, set maxPriceAge on the lender or
+    /// exchange.
+    /// </summary>
     [Bounds(1, 2_592_000)] public Quantity<Second> StaleAge { get; init; } = new(14_400);
 
-    /// <summary>Distance |ln mean/spot| above which the price is frozen; none is no limit.</summary>
+    /// <summary>Deviation |ln mean/spot| above which the price is frozen. Use none for no limit.</summary>
     [Bounds(0.0001, 10, AllowsNone = true)]
     public Quantity<Number> DeviationLimit { get; init; } = new(Quantity.None);
 }
 
-/// <summary>What a venue records of its spot for an oracle that averages it, and what that tells those who would move
-/// it.</summary>
+/// <summary>
+/// The spot price observations that a pool records for an averaging oracle, and the oracle settings that attack models
+/// read.
+/// </summary>
 /// <remarks>
 /// <code>
-/// z(t)    = z(t-1) + clip(seen - z(t-1), +-limit)       where touched, else z(t-1);  seen = ln(spot/spot at the start)
+/// z(t)    = z(t-1) + clip(observed - z(t-1), +-limit)   if touched, else z(t-1);  observed = ln(spot/initial spot)
 /// touched = chain up, with probability 1 - exp(-h/touchInterval) in a tick of h seconds
 /// </code>
-/// <para>Source: Uniswap v2 and v3 (the first touch of a block records), Uniswap v4 truncated oracle (the
-/// limit).</para>
+/// <para>
+/// Source: Uniswap v2 and v3, where the first transaction (touch) in a block records the price, and the Uniswap v4
+/// truncated oracle for the limit.
+/// </para>
 /// </remarks>
 public sealed class PoolRecord(PoolRecordParameters p) : Part
 {
-    /// <summary>ln of a tick, 1.0001.</summary>
+    /// <summary>Natural logarithm of one price tick, 1.0001.</summary>
     public const double LogTick = 9.999500033330834e-5;
 
     private const double BlockSeconds = 12;
 
-    private double _chance, _deviation;
+    private double _touchProbability, _maxPriceRatio;
 
-    /// <summary>Spot of the venue at the end of the last tick.</summary>
+    /// <summary>Spot price of the venue at the end of the previous tick.</summary>
     public Lane<UsdPerToken> VenueSpot { get; } = Lane.Input<UsdPerToken>("venue.spot");
 
-    /// <summary>Price of the venue's market; 0 where it names none.</summary>
+    /// <summary>Price of the venue's market, or 0 if it has none.</summary>
     public Lane<UsdPerToken> MarketPrice { get; } = Lane.Input<UsdPerToken>("venue/market.price", absent: 0);
 
-    /// <summary>1 while the chain is up; 1 without a chain.</summary>
+    /// <summary>1 while the chain is up. Always 1 without a chain.</summary>
     public Lane<Fraction> ChainIsUp { get; } = Lane.Input<Fraction>("chain.isUp", absent: 1);
 
-    /// <summary>Recorded ln spot/start, or ticks above that of the start.</summary>
+    /// <summary>Recorded price relative to the initial spot price, as a log ratio or in price ticks.</summary>
     public Lane<Number> Recorded { get; } = Lane.State<Number>();
 
-    /// <summary>Seconds since the pool was touched.</summary>
+    /// <summary>Time since the pool was last touched.</summary>
     public Lane<Second> Untouched { get; } = Lane.State<Second>();
 
-    /// <summary>Spot at the start.</summary>
+    /// <summary>Initial spot price.</summary>
     public Lane<UsdPerToken> SpotStart { get; } = Lane.State<UsdPerToken>(1);
 
-    /// <summary>Window or time constant of the mean, for those who attack it.</summary>
+    /// <summary>Window or time constant of the average, published for attack models.</summary>
     public Lane<Second> Window { get; } = Lane.Output<Second>();
 
-    /// <summary>How it averages, for those who attack it: the number of an <see cref="Prices.Averaging"/>.</summary>
+    /// <summary>
+    /// Type of average, published for attack models as the numeric value of an <see cref="Prices.Averaging"/>.
+    /// </summary>
     [Bounds(0, 4)] public Lane<Count> Averaging { get; } = Lane.Output<Count>();
 
-    /// <summary>Largest move of the recorded log-price in a tick. Lanes are finite, so it is 0 where truncation is
-    /// none; a truncation of 0 is rejected.</summary>
+    /// <summary>
+    /// Largest move of the recorded log price in a tick. Lanes must be finite, so 0 stands for no truncation. An actual
+    /// truncation of 0 is not allowed.
+    /// </summary>
     [Bounds(0)] public Lane<Number> MoveLimit { get; } = Lane.Output<Number>();
 
-    /// <summary>Ticks of 1.0001 that the record moves at most in a tick of the clock; may be infinite.</summary>
+    /// <summary>
+    /// Returns the largest move of the recorded price in one simulation tick, in price ticks of 1.0001. It may be
+    /// infinite.
+    /// </summary>
     public double LimitOf(in Tick tick) => p.Truncation * Math.Max(1, tick.Seconds / BlockSeconds);
 
-    /// <summary>Blocks with a touch per second while the chain is up: blocks are of 12 s, or a tick where that is
-    /// shorter.</summary>
+    /// <summary>
+    /// Returns the number of touched blocks per second while the chain is up. A block lasts 12 s, or one tick if that
+    /// is shorter.
+    /// </summary>
     public double TouchRate(in Tick tick)
     {
         var block = Math.Min(tick.Seconds, BlockSeconds);
         return TouchChance(block) / block;
     }
 
-    /// <summary>Probability that the pool is touched in some time.</summary>
+    /// <summary>Returns the probability that the pool is touched within the given time.</summary>
     public double TouchChance(double seconds) =>
         p.TouchInterval > 0 ? -LaneMath.Expm1(-seconds / p.TouchInterval) : 1;
 
-    /// <summary>Starts from the spot, and tells attackers what they need.</summary>
+    /// <summary>Stores the initial spot price and publishes the oracle's settings.</summary>
     public void Start(int i, double window, Averaging averaging, double moveLimit)
     {
         SpotStart[i] = VenueSpot[i];
@@ -110,30 +133,32 @@ public sealed class PoolRecord(PoolRecordParameters p) : Part
         MoveLimit[i] = p.Truncation.IsNone ? 0 : moveLimit;
     }
 
-    /// <summary>Works out what is the same on every path.</summary>
+    /// <summary>Computes the values that all paths share in this tick.</summary>
     public void Begin(in Tick tick)
     {
-        _chance = TouchChance(tick.Seconds);
-        _deviation = LaneMath.Exp(p.DeviationLimit);
+        _touchProbability = TouchChance(tick.Seconds);
+        _maxPriceRatio = LaneMath.Exp(p.DeviationLimit);
     }
 
-    /// <summary>Where the pool is touched in this tick.</summary>
+    /// <summary>Draws and returns the paths on which the pool is touched in this tick.</summary>
     public Mask Touch(in Tick tick, int i)
     {
         var touched = ChainIsUp[i] >= 0.5;
-        if (_chance < 1)
+        if (_touchProbability < 1)
         {
-            touched &= tick.Uniform(0, i) < _chance;
+            touched &= tick.Uniform(0, i) < _touchProbability;
         }
 
         Untouched[i] = Vec.Select(touched, 0, Untouched[i] + tick.Seconds);
         return touched;
     }
 
-    /// <summary>Records what is seen where the pool is touched, within the limit.</summary>
-    public Vec Record(int i, Vec seen, Mask touched, double limit)
+    /// <summary>
+    /// Moves the recorded price towards the observed price, by at most the limit, on the touched paths.
+    /// </summary>
+    public Vec Record(int i, Vec observed, Mask touched, double limit)
     {
-        Recorded[i] += Vec.Where(touched, Vec.Clamp(seen - Recorded[i], -limit, limit));
+        Recorded[i] += Vec.Where(touched, Vec.Clamp(observed - Recorded[i], -limit, limit));
         return Recorded[i];
     }
 
@@ -143,9 +168,9 @@ public sealed class PoolRecord(PoolRecordParameters p) : Part
     /// <summary>Returns the paths on which the pool was touched within staleAge.</summary>
     public Mask IsRecent(int i) => Untouched[i] <= p.StaleAge;
 
-    /// <summary>Where a mean is no further from the spot than the guard allows.</summary>
-    public Mask IsNear(int i, Vec mean) => (mean <= VenueSpot[i] * _deviation) & (mean * _deviation >= VenueSpot[i]);
+    /// <summary>Returns the paths on which the average is within the deviation limit of the spot price.</summary>
+    public Mask IsNear(int i, Vec mean) => (mean <= VenueSpot[i] * _maxPriceRatio) & (mean * _maxPriceRatio >= VenueSpot[i]);
 
-    /// <summary>The market's price; without a market the spot.</summary>
+    /// <summary>Returns the market price, or the spot price if there is no market.</summary>
     public Vec Fair(int i) => Vec.Select(MarketPrice[i] > 0, MarketPrice[i], VenueSpot[i]);
 }

@@ -3,10 +3,12 @@ namespace ScenarioGrid.Models.Parts.Prices;
 /// <summary>Parameters of <see cref="PriceCheck"/>.</summary>
 public sealed record PriceCheckParameters : PartParameters
 {
-    /// <summary>Age of the oracle price above which the contract rejects it; none accepts a price of any age. Aave v3,
+    /// <summary>
+    /// Age of the oracle price above which the contract rejects it. Use none to accept a price of any age. Aave v3,
     /// Compound v3, Maker and Liquity v1 keep operating on the last price. GMX v2 (5 minutes) and Derive (3 minutes)
     /// reject old prices, but read feeds that are signed every few seconds. A limit below the heartbeat of the feed
-    /// closes the protocol between updates.</summary>
+    /// closes the protocol between updates.
+    /// </summary>
     [Bounds(1, 31_536_000, AllowsNone = true)]
     public Quantity<Second> MaxPriceAge { get; init; } = new(Quantity.None);
 }
@@ -16,8 +18,10 @@ public sealed record PriceCheckParameters : PartParameters
 /// <code>
 /// accepted = the oracle does not revert, and age &lt;= max(maxPriceAge, 2 ticks)
 /// </code>
-/// <para>A simulated update is sent in one tick and lands in the next, so a healthy feed is up to two ticks old. A
-/// shorter limit would close the protocol only because the tick is long.</para>
+/// <para>
+/// A simulated update is sent in one tick and included in the next, so a healthy feed is up to two ticks old. A shorter
+/// limit would close the protocol only because the tick is long.
+/// </para>
 /// <para>Source: AaveOracle.getAssetPrice, Comet.getPrice, Maker's Spotter.poke and Liquity's PriceFeed.fetchPrice,
 /// none of which reverts on an old price.</para>
 /// </remarks>

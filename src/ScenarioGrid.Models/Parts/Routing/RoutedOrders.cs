@@ -2,8 +2,9 @@ using ScenarioGrid.Models.Parts.Trading;
 
 namespace ScenarioGrid.Models.Parts.Routing;
 
-/// <summary>Orders that a router was given to send, and keeps until venues have taken them: those of liquidations, or
-/// those of users.</summary>
+/// <summary>
+/// One class of a router's orders (liquidations or user orders), which the router holds until venues have filled them.
+/// </summary>
 public sealed class RoutedOrders : Part
 {
     /// <summary>Base to sell.</summary>
@@ -12,13 +13,13 @@ public sealed class RoutedOrders : Part
     /// <summary>Quote to spend on base.</summary>
     [Enters("usd")] public Lane<Usd> Buy { get; } = Lane.Inbox<Usd>();
 
-    /// <summary>Base that waits for its next try.</summary>
+    /// <summary>Base waiting to be retried.</summary>
     [Holds("base")] [Bounds(0)] public Lane<Token> BacklogBase { get; } = Lane.Output<Token>();
 
-    /// <summary>Quote that waits for its next try.</summary>
+    /// <summary>Quote waiting to be retried.</summary>
     [Holds("usd")] [Bounds(0)] public Lane<Usd> BacklogQuote { get; } = Lane.Output<Usd>();
 
-    /// <summary>Largest value that waited unfilled.</summary>
+    /// <summary>Largest value of unfilled orders in the backlog.</summary>
     public Lane<Usd> Backlog { get; } = Lane.Output<Usd>(0, Over.Max);
 
     /// <summary>Base sent to venues in this tick.</summary>
@@ -27,23 +28,23 @@ public sealed class RoutedOrders : Part
     /// <summary>Quote sent to venues in this tick.</summary>
     [Holds("usd")] public Lane<Usd> FlyingQuote { get; } = Lane.State<Usd>();
 
-    /// <summary>Base that venues took in the last tick.</summary>
+    /// <summary>Base that venues filled in the previous tick.</summary>
     [Leaves("base")] public Lane<Token> SoldBase { get; } = Lane.Output<Token>();
 
-    /// <summary>Quote paid out for it.</summary>
+    /// <summary>Quote received for the base that was sold.</summary>
     public Lane<Usd> Proceeds { get; } = Lane.Output<Usd>();
 
-    /// <summary>Quote that venues took in the last tick.</summary>
+    /// <summary>Quote that venues filled in the previous tick.</summary>
     [Leaves("usd")] public Lane<Usd> SpentQuote { get; } = Lane.Output<Usd>();
 
-    /// <summary>Base paid out for it.</summary>
+    /// <summary>Base received for the quote that was spent.</summary>
     public Lane<Token> BoughtBase { get; } = Lane.Output<Token>();
 
-    /// <summary>What is to be sent: all that is new, and of the backlog a share.</summary>
+    /// <summary>Returns the amounts to send: all new orders plus the retried share of the backlog.</summary>
     public (Vec Sell, Vec Buy) Wanted(int i, Mask isUp, Vec retry) =>
         (Vec.Where(isUp, Sell[i] + retry * BacklogBase[i]), Vec.Where(isUp, Buy[i] + retry * BacklogQuote[i]));
 
-    /// <summary>Moves what was sent out of the backlog.</summary>
+    /// <summary>Adds the new orders to the backlog and removes the amounts that were sent.</summary>
     public void Send(int i, Vec sold, Vec spent)
     {
         (FlyingBase[i], FlyingQuote[i]) = (sold, spent);
@@ -51,7 +52,7 @@ public sealed class RoutedOrders : Part
         BacklogQuote[i] = Vec.Max(BacklogQuote[i] + Buy[i] - spent, 0);
     }
 
-    /// <summary>Books what the venues took; the rest goes back to the backlog.</summary>
+    /// <summary>Records the venues' fills and returns the unfilled amounts to the backlog.</summary>
     public void Settle(int i, Fill sold, Fill bought)
     {
         BacklogBase[i] += Vec.Max(FlyingBase[i] - sold.In, 0);
@@ -60,6 +61,6 @@ public sealed class RoutedOrders : Part
         (SpentQuote[i], BoughtBase[i]) = (bought.In, bought.Out);
     }
 
-    /// <summary>Tells what waits, at a price.</summary>
+    /// <summary>Publishes the value of the backlog at the given price.</summary>
     public void Value(int i, Vec price) => Backlog[i] = BacklogBase[i] * price + BacklogQuote[i];
 }

@@ -2,61 +2,66 @@ using ScenarioGrid.Models.Formulas.Pricing;
 
 namespace ScenarioGrid.Models.Parts.Routing;
 
-/// <summary>How an order is split.</summary>
+/// <summary>The rule for splitting an order across venues.</summary>
 public enum SplitRule
 {
-    /// <summary>Water-filling: all venues used end at one marginal price.</summary>
+    /// <summary>Water-filling: all venues that are used end at the same marginal price.</summary>
     Optimal,
 
     /// <summary>In proportion to the input reserves.</summary>
     ProRata,
 
-    /// <summary>The same to every venue.</summary>
+    /// <summary>An equal amount to every venue.</summary>
     Uniform,
 
-    /// <summary>All to the best price before the trade.</summary>
+    /// <summary>The whole order to the venue with the best pre-trade price.</summary>
     BestPrice,
 
-    /// <summary>All to the best quote for the whole order.</summary>
+    /// <summary>The whole order to the venue with the best quote for that size.</summary>
     BestQuote,
 
-    /// <summary>All to the best quote of a few venues drawn at random.</summary>
+    /// <summary>The whole order to the best quote among a few randomly sampled venues.</summary>
     PowerOfD,
 
-    /// <summary>Equal slices, each to the venue that pays most for it.</summary>
+    /// <summary>Equal slices, each sent to the venue that pays the most for it.</summary>
     Greedy,
 
-    /// <summary>All to the first venue that is up.</summary>
+    /// <summary>The whole order to the first venue that is up.</summary>
     Single,
 
-    /// <summary>All to one venue after the other, of those up.</summary>
+    /// <summary>Each order to the next venue that is up, in rotation.</summary>
     RoundRobin,
 
-    /// <summary>In proportion to what each venue takes until its price has moved by 100 bps.</summary>
+    /// <summary>In proportion to each venue's depth at 100 bps.</summary>
     DepthWeighted,
 
-    /// <summary>Water-filling on prices net of what the delay and the gas of each venue cost.</summary>
+    /// <summary>Water-filling on prices net of each venue's delay cost and gas cost.</summary>
     CongestionAware,
 
-    /// <summary>By client: each stays with the venue that its name hashes to, up to the bounded load.</summary>
+    /// <summary>
+    /// Consistent hashing with bounded loads: each client stays with the venue that it hashes to, up to that venue's
+    /// load bound.
+    /// </summary>
     Sticky,
 }
 
-/// <summary>Rules of thumb that an order is split by instead of the optimum.</summary>
+/// <summary>Heuristic alternatives to the optimal split of an order.</summary>
 public static class SplitRules
 {
-    /// <summary>In proportion to the input reserves.</summary>
+    /// <summary>Splits the order in proportion to the input reserves.</summary>
     public static void ProRata(this in OptimalSplit split, Vec order)
     {
-        var total = Reserves(split);
+        var total = TotalReserves(split);
         for (var v = 0; v < split.Venues; v++)
         {
             split.Amounts[v] = Vec.Where(split.Usable[v] > 0, order * (split.ReserveIn[v] / total));
         }
     }
 
-    /// <summary>In proportion to the input that brings the marginal price of each venue down to 1/root^2 of what it is:
-    /// a root of 1/sqrt(0.99) for the depth until the price is down by 100 basis points.</summary>
+    /// <summary>
+    /// Splits the order in proportion to the input that lowers each venue's marginal price to 1/root^2 of its current
+    /// value. A root of 1/sqrt(0.99) gives the depth at 100 bps.
+    /// </summary>
     public static void DepthWeighted(this in OptimalSplit split, Vec order, double root)
     {
         var total = Vec.Zero;
@@ -72,43 +77,49 @@ public static class SplitRules
         }
     }
 
-    /// <summary>All to one usable venue after the other; the turn is the number of orders before this one.</summary>
+    /// <summary>
+    /// Sends the whole order to the next usable venue in rotation. <paramref name="turn"/> is the number of earlier
+    /// orders.
+    /// </summary>
     public static void Turn(this in OptimalSplit split, Vec order, Vec turn)
     {
         var count = Among.Total(split.Usable);
-        var left = turn - count * Vec.Floor(turn / Vec.Max(count, 1));
+        var remaining = turn - count * Vec.Floor(turn / Vec.Max(count, 1));
         for (var v = 0; v < split.Venues; v++)
         {
-            split.Amounts[v] = Vec.Where((split.Usable[v] > 0) & Vec.Equal(left, 0), order);
-            left -= split.Usable[v];
+            split.Amounts[v] = Vec.Where((split.Usable[v] > 0) & Vec.Equal(remaining, 0), order);
+            remaining -= split.Usable[v];
         }
     }
 
-    /// <summary>Equal shares of clients who stay with their home, the venue from 0 on that each hashes to, as
-    /// consistent hashing with bounded loads places them: beyond ceil(bound * clients * share of the input reserves),
-    /// for a bound of at least 1, they go over to the next.</summary>
+    /// <summary>
+    /// Splits the order equally among clients and assigns them to venues by consistent hashing with bounded loads.
+    /// <paramref name="homes"/> holds the zero-based venue that each client hashes to. A venue takes at most ceil(bound
+    /// * clients * its share of the input reserves) clients, for a bound of at least 1. Further clients move to the
+    /// next venue.
+    /// </summary>
     public static void Sticky(this in OptimalSplit split, Vec order, ReadOnlySpan<Vec> homes, double bound)
     {
-        Span<Vec> most = stackalloc Vec[split.Venues];
-        var total = Reserves(split);
+        Span<Vec> maxClients = stackalloc Vec[split.Venues];
+        var total = TotalReserves(split);
         for (var v = 0; v < split.Venues; v++)
         {
             // ceil(x) is -floor(-x).
-            most[v] = -Vec.Floor(-(bound * homes.Length) * (split.Usable[v] * split.ReserveIn[v] / total));
+            maxClients[v] = -Vec.Floor(-(bound * homes.Length) * (split.Usable[v] * split.ReserveIn[v] / total));
         }
 
         split.Amounts.Clear();
         foreach (var home in homes)
         {
-            var waits = new Vec(1.0);
+            var unassigned = new Vec(1.0);
             for (var step = 0; step < 2 * split.Venues; step++)
             {
-                // Once around from the home: venues before it come in the second half.
+                // Visit each venue once, starting at the home venue. Venues before it are reached in the second pass.
                 var v = step % split.Venues;
                 var reached = step < split.Venues ? home <= v : home > v;
-                var takes = reached & (waits > 0) & (split.Amounts[v] < most[v]);
+                var takes = reached & (unassigned > 0) & (split.Amounts[v] < maxClients[v]);
                 split.Amounts[v] += takes.AsOne();
-                waits -= takes.AsOne();
+                unassigned -= takes.AsOne();
             }
         }
 
@@ -119,7 +130,7 @@ public static class SplitRules
         }
     }
 
-    /// <summary>The same to every usable venue.</summary>
+    /// <summary>Sends an equal amount to every usable venue.</summary>
     public static void Uniform(this in OptimalSplit split, Vec order)
     {
         var count = Among.Total(split.Usable);
@@ -129,7 +140,9 @@ public static class SplitRules
         }
     }
 
-    /// <summary>All to the venue with the best marginal price before the trade; the first of equals.</summary>
+    /// <summary>
+    /// Sends the whole order to the venue with the best pre-trade marginal price. The first venue wins a tie.
+    /// </summary>
     public static void BestPrice(this in OptimalSplit split, Vec order)
     {
         for (var v = 0; v < split.Venues; v++)
@@ -140,7 +153,7 @@ public static class SplitRules
         AllToHighest(split, order);
     }
 
-    /// <summary>All to the venue that pays most for the whole order; the first of equals.</summary>
+    /// <summary>Sends the whole order to the venue that pays the most for it. The first venue wins a tie.</summary>
     public static void BestQuote(this in OptimalSplit split, Vec order)
     {
         for (var v = 0; v < split.Venues; v++)
@@ -151,18 +164,20 @@ public static class SplitRules
         AllToHighest(split, order);
     }
 
-    /// <summary>All to the best quote of d venues drawn without replacement from the usable ones, by one uniform in (0,
-    /// 1) per venue.</summary>
+    /// <summary>
+    /// Samples d usable venues without replacement and sends the whole order to the best quote among them. It needs one
+    /// uniform number in (0, 1) per venue.
+    /// </summary>
     public static void PowerOf(this in OptimalSplit split, Vec order, int d, ReadOnlySpan<Vec> uniforms)
     {
-        var left = Among.Total(split.Usable);
+        var remaining = Among.Total(split.Usable);
 
-        // Venue after venue is taken with probability still needed / still left: every subset is equally likely.
-        var needed = Vec.Min(d, left);
+        // Selection sampling: taking each venue with probability needed / remaining makes every subset equally likely.
+        var needed = Vec.Min(d, remaining);
         for (var v = 0; v < split.Venues; v++)
         {
-            var taken = Vec.Where(uniforms[v] * left < needed, split.Usable[v]);
-            left -= split.Usable[v];
+            var taken = Vec.Where(uniforms[v] * remaining < needed, split.Usable[v]);
+            remaining -= split.Usable[v];
             needed -= taken;
             split.Amounts[v] = Vec.Where(taken > 0, split.Out(v, order));
         }
@@ -170,7 +185,10 @@ public static class SplitRules
         AllToHighest(split, order);
     }
 
-    /// <summary>Equal slices, each to the venue that pays most for it on top of what it has.</summary>
+    /// <summary>
+    /// Cuts the order into equal slices and sends each to the venue that pays the most for it, given the earlier
+    /// slices.
+    /// </summary>
     public static void Greedy(this in OptimalSplit split, Vec order, int slices)
     {
         split.Amounts.Clear();
@@ -190,8 +208,8 @@ public static class SplitRules
         }
     }
 
-    /// <summary>Input reserves of the usable venues.</summary>
-    private static Vec Reserves(in OptimalSplit split)
+    /// <summary>Returns the total input reserves of the usable venues.</summary>
+    private static Vec TotalReserves(in OptimalSplit split)
     {
         var total = Vec.Zero;
         for (var v = 0; v < split.Venues; v++)
@@ -202,8 +220,10 @@ public static class SplitRules
         return total;
     }
 
-    /// <summary>All to the venue with the highest number in <see cref="OptimalSplit.Amounts"/>; the first of
-    /// equals.</summary>
+    /// <summary>
+    /// Sends the whole order to the venue with the highest value in <see cref="OptimalSplit.Amounts"/>. The first venue
+    /// wins a tie.
+    /// </summary>
     private static void AllToHighest(in OptimalSplit split, Vec order)
     {
         var best = new Among.Largest();

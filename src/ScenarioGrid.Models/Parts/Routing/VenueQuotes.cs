@@ -2,10 +2,10 @@ using ScenarioGrid.Models.Formulas.Pricing;
 
 namespace ScenarioGrid.Models.Parts.Routing;
 
-/// <summary>Venues as a router knows them: as they are, or as they were when it last asked.</summary>
+/// <summary>A router's view of its venues: either their current state or their quotes at the last refresh.</summary>
 public sealed class VenueQuotes(RoutingParameters p) : Part
 {
-    /// <summary>Most venues that can be compared.</summary>
+    /// <summary>Maximum number of venues.</summary>
     public const int VenuesMax = 16;
 
     private const int Bins = LiquidityLadder.Bins, QuotesPerVenue = 1 + 2 * Bins;
@@ -21,20 +21,19 @@ public sealed class VenueQuotes(RoutingParameters p) : Part
     /// <summary>Fee of each venue.</summary>
     public LaneList<Fraction> Fee { get; } = Lane.Inputs<Fraction>("venues.fee");
 
-    /// <summary>1 for each venue that trades.</summary>
+    /// <summary>1 for each venue that is trading.</summary>
     public LaneList<Fraction> IsUp { get; } = Lane.Inputs<Fraction>("venues.isUp");
 
     /// <summary>Marginal price of each venue.</summary>
     public LaneList<UsdPerToken> Spot { get; } = Lane.Inputs<UsdPerToken>("venues.spot");
 
-    /// <summary>1 for each venue that is told by its ladder, 0 for constant product.</summary>
+    /// <summary>1 for each venue whose depth is given by a ladder, 0 for a constant-product pool.</summary>
     public LaneList<Number> Curve { get; } = Lane.Inputs<Number>("venues.curve");
 
-    /// <summary>Base, net of fee, that lowers the price of each ladder venue to the points of the long
-    /// ladder.</summary>
+    /// <summary>Base, net of the fee, that lowers each venue's price to each point of its depth ladder.</summary>
     public LaneList<Token> SellDepths { get; } = Lane.Inputs<Token>("venues.sellDepths", rows: LiquidityLadder.Points);
 
-    /// <summary>Quote, net of fee, that raises the price of each ladder venue as far.</summary>
+    /// <summary>Quote, net of the fee, that raises each venue's price to each point of its depth ladder.</summary>
     public LaneList<Usd> BuyDepths { get; } = Lane.Inputs<Usd>("venues.buyDepths", rows: LiquidityLadder.Points);
 
     /// <summary>Market price of each venue.</summary>
@@ -49,17 +48,17 @@ public sealed class VenueQuotes(RoutingParameters p) : Part
     /// <summary>Quote reserves at the last refresh of the quotes.</summary>
     public Lane<Usd> QuotedQuote { get; } = Lane.State<Usd>(rows: p.QuoteInterval > 0 ? VenuesMax : 1);
 
-    /// <summary>Spot and depths of ladder venues at the last refresh of the quotes.</summary>
+    /// <summary>Spot prices and depth ladders at the last refresh of the quotes.</summary>
     public Lane<Number> QuotedLadder { get; } =
         Lane.State<Number>(rows: p.QuoteInterval > 0 ? VenuesMax * QuotesPerVenue : 1);
 
     /// <summary>Number of venues.</summary>
     public int Count => Base.Count;
 
-    /// <summary>True when a venue is a ladder on any path: then there is something to read of it.</summary>
+    /// <summary>True if any venue has a depth ladder on any path.</summary>
     public bool HasLadders { get; private set; }
 
-    /// <summary>True when the quotes are those of now.</summary>
+    /// <summary>True if the quotes are refreshed in every tick.</summary>
     public bool IsFresh { get; private set; }
 
     public void Begin(in Tick tick)
@@ -78,7 +77,7 @@ public sealed class VenueQuotes(RoutingParameters p) : Part
         HasLadders = (largest >= 0.5).Any;
     }
 
-    /// <summary>Asks the venues anew when it is time.</summary>
+    /// <summary>Refreshes the quotes if a refresh is due.</summary>
     public void Refresh(int i)
     {
         for (var v = 0; _refreshes && v < Count; v++)
@@ -93,8 +92,10 @@ public sealed class VenueQuotes(RoutingParameters p) : Part
         }
     }
 
-    /// <summary>Tells a split what the venues pay: by the latest quotes, those of now, or by the last that were asked
-    /// for.</summary>
+    /// <summary>
+    /// Loads the venues into a split. It uses their current state if <paramref name="isLatest"/> is true, and the
+    /// quotes of the last refresh otherwise.
+    /// </summary>
     public void Tell(in OptimalSplit split, int i, bool isSell, bool isLatest)
     {
         for (var v = 0; v < split.Venues; v++)
@@ -106,18 +107,18 @@ public sealed class VenueQuotes(RoutingParameters p) : Part
             var isLadder = Curve[v][i] >= 0.5;
             if (HasLadders && isLadder.Any)
             {
-                TellLadder(split, v, i, isSell, isLatest, isLadder & usable);
+                LoadLadder(split, v, i, isSell, isLatest, isLadder & usable);
             }
 
             if (!p.Capacity.IsNone)
             {
-                var most = p.Capacity * Vec.Clamp(Inclusion[v][i], 0, 1);
-                split.SetLimit(v, isSell ? most / Vec.Max(Spot[v][i], 1e-12) : most);
+                var maxValue = p.Capacity * Vec.Clamp(Inclusion[v][i], 0, 1);
+                split.SetLimit(v, isSell ? maxValue / Vec.Max(Spot[v][i], 1e-12) : maxValue);
             }
         }
     }
 
-    /// <summary>Value of all reserves at a price.</summary>
+    /// <summary>Returns the value of all reserves at the given price.</summary>
     public Vec Value(int i, Vec price)
     {
         var value = Vec.Zero;
@@ -129,23 +130,29 @@ public sealed class VenueQuotes(RoutingParameters p) : Part
         return value;
     }
 
-    /// <summary>One side of a venue that is told by its ladder.</summary>
+    /// <summary>Returns the depth ladder for one side of a venue.</summary>
     public LiquidityLadder Ladder(Span<Vec> memory, int v, int i, bool isSell, bool isLatest = true)
     {
+        if (isLatest)
+        {
+            Lane depths = isSell ? SellDepths[v] : BuyDepths[v];
+            return new LiquidityLadder(memory, isSell, Vec.Max(Spot[v][i], 1e-12), depths, i, 0);
+        }
+
         var first = v * QuotesPerVenue;
-        var spot = isLatest ? Spot[v][i] : QuotedLadder[first, i];
-        Lane depths = !isLatest ? QuotedLadder : isSell ? SellDepths[v] : BuyDepths[v];
-        var row = isLatest ? 0 : first + (isSell ? 1 : 1 + Bins);
-        return new LiquidityLadder(memory, isSell, Vec.Max(spot, 1e-12), depths, i, row);
+        var row = first + (isSell ? 1 : 1 + Bins);
+        return new LiquidityLadder(memory, isSell, Vec.Max(QuotedLadder[first, i], 1e-12), QuotedLadder, i, row);
     }
 
-    private void TellLadder(in OptimalSplit split, int v, int i, bool isSell, bool isLatest, Mask isUsed)
+    private void LoadLadder(in OptimalSplit split, int v, int i, bool isSell, bool isLatest, Mask isUsed)
     {
         var ladder = Ladder(stackalloc Vec[LiquidityLadder.MemorySize], v, i, isSell, isLatest);
         split.SetLadder(v, ladder, 1 - Fee[v][i], isUsed);
     }
 
-    /// <summary>Paths on which the venue is no ladder keep what they had: what a path knows is its own.</summary>
+    /// <summary>
+    /// Stores a venue's ladder. Paths without a ladder keep their old values, so that paths stay independent.
+    /// </summary>
     private void RefreshLadder(int v, int i, Mask isLadder)
     {
         var first = v * QuotesPerVenue;
