@@ -149,7 +149,8 @@ public sealed class OptionSurface(OptionSurface.Parameters p) : Component
         Update(VarianceReturn, MarketReturn[i], 1e-3);
         Update(VarianceAdded, premiumFactor * MarketNow[i] * (stress * stress - 1), 0);
         ShockFading[i] = Tick.YearSeconds / p.ShockTime;
-        MonthVolatility[i] = Vec.Sqrt(Smile.AtTheMoney(
-            VarianceNow[i], VarianceLater[i], VarianceReturn[i], VarianceAdded[i], ShockFading[i], MonthInYears) / MonthInYears);
+        var totalVariance = Smile.AtTheMoney(
+            VarianceNow[i], VarianceLater[i], VarianceReturn[i], VarianceAdded[i], ShockFading[i], MonthInYears);
+        MonthVolatility[i] = Vec.Sqrt(totalVariance / MonthInYears);
     }
 }

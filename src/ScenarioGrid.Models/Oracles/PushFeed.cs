@@ -283,7 +283,8 @@ public sealed class PushFeed(PushFeed.Parameters p) : Component
             var words = tick.Words(j, i);
             var observed = Vec.Select(words.Coarse2 < _refreshProbability, fair, Seen[j, i]);
             Seen[j, i] = observed;
-            var isUp = Vec.Select(NodeIsUp[j, i] > 0.5, 1.0 - _failureProbability, _recoveryProbability) > words.Coarse3;
+            var upProbability = Vec.Select(NodeIsUp[j, i] > 0.5, 1.0 - _failureProbability, _recoveryProbability);
+            var isUp = upProbability > words.Coarse3;
             NodeIsUp[j, i] = isUp.AsOne();
             voters += isUp.AsOne();
             var noise = p.NodeNoise > 0

@@ -115,8 +115,9 @@ public sealed class TwapOracle(TwapOracle.Parameters p) : Component
             }
             else if (RowCount(this) > MaxRows)
             {
+                var rows = RowCount(this);
                 yield return ("cadence", FormattableString.Invariant(
-                    $"is {Cadence.Value} s, which keeps {RowCount(this)} observations in a window of {Window.Value} s; ")
+                    $"is {Cadence.Value} s, which keeps {rows} observations in a window of {Window.Value} s; ")
                     + FormattableString.Invariant(
                         $"at most {MaxRows} are kept, so it must be {Window / (MaxRows - 2)} s or more"));
             }

@@ -261,7 +261,8 @@ public sealed class VenueRoute(VenueRoute.Parameters p) : Component
         var intermediate = Vec.Zero;
         if ((order > 0).Any)
         {
-            var (net, value) = FillWithinLimit(first.Sells, order * firstGamma, second.Sells.Capacity / (rate * secondGamma));
+            var maxOutput = second.Sells.Capacity / (rate * secondGamma);
+            var (net, value) = FillWithinLimit(first.Sells, order * firstGamma, maxOutput);
             order = Vec.Select(net < order * firstGamma, net / firstGamma, order);
             intermediate = value * rate;
             legs = new SaleLegs(net, value, intermediate * secondGamma, second.Sells.Out(intermediate * secondGamma));
@@ -306,7 +307,8 @@ public sealed class VenueRoute(VenueRoute.Parameters p) : Component
         // The first venue values its quote at the current price of the intermediate coin.
         var owed = Vec.Where(isOpen, Vec.Max(-SpareCoins[i], 0)) * FirstSales.Spot[i] / firstGamma;
         FirstPurchases.Order[i] = (intermediate + owed) * (MiddlePrice[i] / rate);
-        SecondPurchases.Order[i] = order + Vec.Where(isOpen, Vec.Max(-SpareMiddle[i], 0)) * SecondSales.Spot[i] / secondGamma;
+        var intermediateOwed = Vec.Where(isOpen, Vec.Max(-SpareMiddle[i], 0));
+        SecondPurchases.Order[i] = order + intermediateOwed * SecondSales.Spot[i] / secondGamma;
         SpentQuote[i] = order;
         BoughtBase[i] = paid;
         BuyFill[i] = OrderFill.Share(order, Buy[i]);
@@ -329,7 +331,8 @@ public sealed class VenueRoute(VenueRoute.Parameters p) : Component
     }
 
     /// <summary>Publishes the route's depths, net of all fees, including those charged after the first hop.</summary>
-    private void PublishDepths(bool isSell, int i, in LiquidityLadder from, in LiquidityLadder to, Vec exchange, Vec net)
+    private void PublishDepths(
+        bool isSell, int i, in LiquidityLadder from, in LiquidityLadder to, Vec exchange, Vec net)
     {
         Span<Vec> inputs = stackalloc Vec[LiquidityLadder.Points];
         var roots = isSell ? LiquidityLadder.SellRoots : LiquidityLadder.BuyRoots;
@@ -372,7 +375,8 @@ public sealed class VenueRoute(VenueRoute.Parameters p) : Component
                 var root = Sells.RootAfter(sold);
                 var linearEstimate = reversed * root * root;
                 var ladderAmount = Vec.Max(sold - LadderRoute.InputFor(Sells, paid - reversed), 0);
-                returned = Vec.Select(linearEstimate < SmallTradeShare * Sells.Filled[^1], linearEstimate, ladderAmount);
+                var isSmall = linearEstimate < SmallTradeShare * Sells.Filled[^1];
+                returned = Vec.Select(isSmall, linearEstimate, ladderAmount);
             }
 
             return Vec.Where(reversed > 0, returned) + Buys.Out(value - reversed);

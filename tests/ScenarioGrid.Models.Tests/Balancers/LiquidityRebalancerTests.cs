@@ -8,129 +8,136 @@ namespace ScenarioGrid.Models.Tests.Balancers;
 
 public class LiquidityRebalancerTests
 {
-    private static readonly Parameters Prompt = new()
+    private static readonly Parameters Immediate = new()
     {
         Target = LiquidityRebalancer.Rule.Equal, Speed = new(1e6), Cost = new(0), Band = new(0.2), Delay = new(0),
         OutflowLimit = new(0.9), LeastShare = new(0),
     };
 
     [Fact]
-    public void Every_dollar_is_in_a_venue_on_the_way_or_paid() =>
-        Gen.Select(Gen.Double[1e4, 1e7].Array[3], Gen.Double[0, 0.1], Gen.Double[0, 500], Gen.Double[0, 1e6],
-            Gen.Enum<LiquidityRebalancer.Rule>(), Gen.Bool.Array[60]).Sample((start, cost, delay, speed, rule, up) =>
+    public void Every_dollar_is_in_a_venue_or_in_transit_or_paid_as_a_cost()
+    {
+        var initialValues = Gen.Double[1e4, 1e7].Array[3];
+        var rules = Gen.Enum<LiquidityRebalancer.Rule>();
+        var cases = Gen.Select(
+            initialValues, Gen.Double[0, 0.1], Gen.Double[0, 500], Gen.Double[0, 1e6], rules, Gen.Bool.Array[60]);
+        cases.Sample((start, cost, delay, speed, rule, up) =>
         {
-            var world = new World(Prompt with
+            var fixture = new Fixture(Immediate with
             {
                 Target = rule, Cost = new(cost), Delay = new(delay), DelayMax = new(600), Speed = new(speed),
             }, start);
             var paid = 0.0;
             for (var tick = 0; tick < 60; tick++)
             {
-                world.Up[1] = up[tick];
-                world.Step();
-                paid += world[world.Rebalancer.MovingCost];
-                var flight = world[world.Rebalancer.InFlight];
-                Assert.True(world.Values.All(v => v >= 0) && flight >= 0);
+                fixture.Up[1] = up[tick];
+                fixture.Step();
+                paid += fixture[fixture.Rebalancer.MovingCost];
+                var flight = fixture[fixture.Rebalancer.InFlight];
+                Assert.True(fixture.Values.All(v => v >= 0) && flight >= 0);
             }
 
-            // Flows of the last tick are told in the next one.
-            world.Step(settleOnly: true);
-            paid += world[world.Rebalancer.MovingCost];
-            Assert.Equal(start.Sum(), world.Values.Sum() + paid + world[world.Rebalancer.InFlight], 1e-9 * start.Sum());
+            // The flows of the last tick are recorded in the next one.
+            fixture.Step(settleOnly: true);
+            paid += fixture[fixture.Rebalancer.MovingCost];
+            var total = fixture.Values.Sum() + paid + fixture[fixture.Rebalancer.InFlight];
+            Assert.Equal(start.Sum(), total, 1e-9 * start.Sum());
         }, iter: 200);
-
-    [Fact]
-    public void Equal_ends_equal()
-    {
-        var world = new World(Prompt, 9e6, 2e6, 1e6);
-        world.Step(400);
-        Assert.All(world.Values, v => Assert.Equal(4e6, v, 4e6 * 0.03));
-        Assert.InRange(world[world.Rebalancer.Imbalance], 0, 0.03);
     }
 
-    // Row A29: liquidity in proportion to demand.
     [Fact]
-    public void Demand_ends_in_proportion_to_demand()
+    public void The_equal_target_converges_to_equal_values()
     {
-        var world = new World(Prompt with { Target = LiquidityRebalancer.Rule.Demand }, 25e6, 25e6, 25e6, 25e6);
-        world.Demand = [5e5, 3e5, 1e5, 1e5];
-        world.Step(400);
-        var best = LiquidityPlacement.Optimal(world.Demand, 100e6);
-        Assert.All(world.Values.Zip(best), p => Assert.Equal(p.Second, p.First, 0.03 * p.Second));
+        var fixture = new Fixture(Immediate, 9e6, 2e6, 1e6);
+        fixture.Step(400);
+        Assert.All(fixture.Values, v => Assert.Equal(4e6, v, 4e6 * 0.03));
+        Assert.InRange(fixture[fixture.Rebalancer.Imbalance], 0, 0.03);
+    }
+
+    // Reference case A29: the optimal liquidity is proportional to demand.
+    [Fact]
+    public void The_demand_target_converges_to_values_proportional_to_demand()
+    {
+        var fixture = new Fixture(Immediate with { Target = LiquidityRebalancer.Rule.Demand }, 25e6, 25e6, 25e6, 25e6);
+        fixture.Demand = [5e5, 3e5, 1e5, 1e5];
+        fixture.Step(400);
+        var best = LiquidityPlacement.Optimal(fixture.Demand, 100e6);
+        Assert.All(fixture.Values.Zip(best), p => Assert.Equal(p.Second, p.First, 0.03 * p.Second));
     }
 
     [Fact]
     public void Demand_that_follows_liquidity_empties_no_venue()
     {
-        // Orders prefer the deepest venue: without a least share it would end with everything.
-        var world = new World(Prompt with { Target = LiquidityRebalancer.Rule.Demand, LeastShare = new(0.2) },
+        // Orders prefer the deepest venue. Without a minimum share, it would end up with all the liquidity.
+        var fixture = new Fixture(Immediate with { Target = LiquidityRebalancer.Rule.Demand, LeastShare = new(0.2) },
             60e6, 30e6, 20e6);
         for (var tick = 0; tick < 5000; tick++)
         {
-            world.Demand = [.. world.Values.Select(v => v * v / 1e9)];
-            world.Step();
+            fixture.Demand = [.. fixture.Values.Select(v => v * v / 1e9)];
+            fixture.Step();
         }
 
-        Assert.All(world.Values, v => Assert.True(v > 0.9 * 0.2 * 110e6 / 3, $"{v} USD are left"));
+        Assert.All(fixture.Values, v => Assert.True(v > 0.9 * 0.2 * 110e6 / 3, $"{v} USD are left"));
     }
 
     [Fact]
-    public void Root_mean_square_counts_bursts()
+    public void The_root_mean_square_target_favours_bursty_demand()
     {
-        // The same mean, one venue in bursts of every fourth tick: its root mean square is twice as high.
-        var world = new World(Prompt with
+        // Both venues have the same mean demand. The second gets it all in every fourth tick, which doubles its root
+        // mean square.
+        var fixture = new Fixture(Immediate with
             { Target = LiquidityRebalancer.Rule.RootMeanSquare, DemandMemory = new(36_000), Band = new(0.02) },
             5e7, 5e7);
         for (var tick = 0; tick < 4000; tick++)
         {
-            world.Demand = [1e5, tick % 4 == 0 ? 4e5 : 0];
-            world.Step();
+            fixture.Demand = [1e5, tick % 4 == 0 ? 4e5 : 0];
+            fixture.Step();
         }
 
-        Assert.Equal(2, world.Values[1] / world.Values[0], 0.1);
+        Assert.Equal(2, fixture.Values[1] / fixture.Values[0], 0.1);
     }
 
     [Fact]
     public void Nothing_moves_inside_the_band()
     {
-        var world = new World(Prompt, 1.19e6, 0.81e6);
-        world.Step(100);
-        Assert.Equal([1.19e6, 0.81e6], world.Values);
-        world = new World(Prompt, 1.21e6, 0.79e6);
-        world.Step(100);
-        Assert.Equal(1e6, world.Values[0], 2.1e4);
+        var fixture = new Fixture(Immediate, 1.19e6, 0.81e6);
+        fixture.Step(100);
+        Assert.Equal([1.19e6, 0.81e6], fixture.Values);
+        fixture = new Fixture(Immediate, 1.21e6, 0.79e6);
+        fixture.Step(100);
+        Assert.Equal(1e6, fixture.Values[0], 2.1e4);
     }
 
     [Fact]
-    public void Liquidity_is_away_for_the_delay()
+    public void Liquidity_stays_in_transit_for_the_delay()
     {
-        var world = new World(Prompt with { Delay = new(120), DelayMax = new(564) }, 3e6, 1e6);
-        world.Rebalancer.BridgeDelay.Span.Fill(60);
-        world.Step();
-        var taken = 3e6 - world.Values[0];
+        var fixture = new Fixture(Immediate with { Delay = new(120), DelayMax = new(564) }, 3e6, 1e6);
+        fixture.Rebalancer.BridgeDelay.Span.Fill(60);
+        fixture.Step();
+        var taken = 3e6 - fixture.Values[0];
         Assert.True(taken > 0);
         var ticks = 0;
-        while (world.Values[1] < 1.0001e6)
+        while (fixture.Values[1] < 1.0001e6)
         {
-            world.Step();
+            fixture.Step();
             ticks++;
-            Assert.True(world[world.Rebalancer.InFlight] >= taken * 0.999);
+            Assert.True(fixture[fixture.Rebalancer.InFlight] >= taken * 0.999);
         }
 
-        // Told a tick after it left, 180 s on the way, and taken in by the venue in the tick that it arrives.
+        // The withdrawal is recorded one tick later, is in transit for 180 s, and is deposited in the tick of arrival.
         Assert.Equal(1 + 180 / 12, ticks);
     }
 
     [Fact]
-    public void Moving_costs_its_share()
+    public void The_transfer_cost_is_proportional_to_the_value_moved()
     {
-        var world = new World(Prompt with { Cost = new(0.01) }, 3e6, 1e6);
+        var fixture = new Fixture(Immediate with { Cost = new(0.01) }, 3e6, 1e6);
         var (taken, cost) = (0.0, 0.0);
         for (var tick = 0; tick < 300; tick++)
         {
-            world.Step();
-            taken += world[world.Rebalancer.Taken];
-            cost += world[world.Rebalancer.MovingCost];
+            fixture.Step();
+            taken += fixture[fixture.Rebalancer.Taken];
+            cost += fixture[fixture.Rebalancer.MovingCost];
         }
 
         Assert.Equal(0.01 * taken, cost, 1e-6);
@@ -138,59 +145,60 @@ public class LiquidityRebalancerTests
     }
 
     [Fact]
-    public void Liquidity_moves_only_where_it_pays_over_the_horizon()
+    public void Liquidity_moves_only_if_the_savings_cover_the_cost_within_the_horizon()
     {
-        // Two venues of 1e6 and 3e6 with 1e5 of demand a tick each: equal saves 2 f^2 (1/1e6 + 1/3e6 - 1/2e6 - 1/2e6)
-        // = 6666.7 USD a tick; moving 1e6 at 5 % costs 50,000: it pays beyond 7.5 ticks.
+        // Two venues hold 1e6 and 3e6, and each has a demand f of 1e5 per tick. Equalising them saves 2 f^2 (1/1e6 +
+        // 1/3e6 - 1/2e6 - 1/2e6) = 6666.7 USD per tick. Moving 1e6 at 5 % costs 50,000 USD, so the payback period is
+        // 7.5 ticks.
         foreach (var (horizon, moves) in new[] { (80, false), (100, true) })
         {
-            var world = new World(Prompt with
+            var fixture = new Fixture(Immediate with
             {
                 Cost = new(0.05), Horizon = new(horizon), DemandMemory = new(1),
             }, 1e6, 3e6)
             {
                 Demand = [1e5, 1e5],
             };
-            world.Step(5);
-            Assert.Equal(moves, world.Values[1] < 3e6);
+            fixture.Step(5);
+            Assert.Equal(moves, fixture.Values[1] < 3e6);
         }
     }
 
     [Fact]
-    public void Venues_that_are_down_are_left_alone()
+    public void Venues_that_are_down_are_not_rebalanced()
     {
-        var world = new World(Prompt, 9e6, 2e6, 1e6);
-        world.Up[0] = false;
-        world.Step(300);
-        Assert.Equal(9e6, world.Values[0]);
-        Assert.Equal(1.5e6, world.Values[1], 1e5);
+        var fixture = new Fixture(Immediate, 9e6, 2e6, 1e6);
+        fixture.Up[0] = false;
+        fixture.Step(300);
+        Assert.Equal(9e6, fixture.Values[0]);
+        Assert.Equal(1.5e6, fixture.Values[1], 1e5);
     }
 
     [Fact]
-    public void A_delay_beyond_the_longest_is_refused() =>
-        Assert.Equal("delay", (Prompt with { Delay = new(100), DelayMax = new(50) }).Check().Single().Parameter);
+    public void A_delay_above_the_maximum_is_rejected() =>
+        Assert.Equal("delay", (Immediate with { Delay = new(100), DelayMax = new(50) }).Check().Single().Parameter);
 
     [Fact]
-    public void A_fixed_key_gives_a_fixed_result()
+    public void A_fixed_seed_gives_the_pinned_result()
     {
-        var world = new World(new() { LeastShare = new(0) }, 4e6, 2e6, 1e6) { Demand = [1e5, 3e5, 2e5] };
-        world.Step(500);
-        Assert.Equal([1701697.1380318273, 3146408.3532239543, 2019106.8023811015], world.Values);
+        var fixture = new Fixture(new() { LeastShare = new(0) }, 4e6, 2e6, 1e6) { Demand = [1e5, 3e5, 2e5] };
+        fixture.Step(500);
+        Assert.Equal([1701697.1380318273, 3146408.3532239543, 2019106.8023811015], fixture.Values);
     }
 
-    /// <summary>Venues that take and give what they are asked for.</summary>
-    private sealed class World
+    /// <summary>A rebalancer with stub venues that execute the requested deposits and withdrawals.</summary>
+    private sealed class Fixture
     {
         private readonly Harness _harness;
 
-        public World(Parameters parameters, params double[] values)
+        public Fixture(Parameters parameters, params double[] values)
         {
             Rebalancer = new LiquidityRebalancer(parameters);
             _harness = new Harness(Rebalancer, lists: values.Length);
             Values = [.. values];
             Up = [.. values.Select(_ => true)];
             Demand = [.. values.Select(_ => 0.0)];
-            Show();
+            PublishVenues();
             _harness.Start();
         }
 
@@ -208,7 +216,7 @@ public class LiquidityRebalancerTests
 
         public void Step(bool settleOnly = false)
         {
-            Show();
+            PublishVenues();
             _harness.Step();
             for (var v = 0; v < Values.Length; v++)
             {
@@ -218,7 +226,7 @@ public class LiquidityRebalancerTests
             }
         }
 
-        private void Show()
+        private void PublishVenues()
         {
             for (var v = 0; v < Values.Length; v++)
             {

@@ -7,9 +7,9 @@ namespace ScenarioGrid.Models.Tests.Balancers;
 
 public class OptimalRouterTests
 {
-    // The case A27.
+    // Reference case A27.
     [Fact]
-    public void Legs_are_those_of_the_computed_case()
+    public void The_legs_match_the_reference_case()
     {
         var (router, harness) = Make(Free);
         harness.Set(router.RoutedOrders.Sell, 50).Step();
@@ -25,7 +25,7 @@ public class OptimalRouterTests
     [InlineData(SplitRule.BestQuote, 94965.94751631185)]
     [InlineData(SplitRule.BestPrice, 91567.70028189506)]
     [InlineData(SplitRule.Greedy, 96838.61289256907)]
-    public void Regret_is_what_the_policy_loses_against_the_optimum(SplitRule policy, double paid)
+    public void Regret_is_the_loss_of_a_policy_relative_to_the_optimum(SplitRule policy, double paid)
     {
         var (router, harness) = Make(Free with { Policy = policy });
         harness.Set(router.RoutedOrders.Sell, 50).Step();
@@ -34,7 +34,7 @@ public class OptimalRouterTests
     }
 
     [Fact]
-    public void Costs_of_the_venues_are_what_the_order_lost_against_the_spot()
+    public void Venue_costs_sum_to_the_shortfall_against_the_spot_price()
     {
         var (router, harness) = Make(Free);
         harness.Set(router.RoutedOrders.Sell, 50).Step().Set(router.RoutedOrders.Sell, 0);
@@ -61,7 +61,7 @@ public class OptimalRouterTests
     }
 
     [Fact]
-    public void A_venue_that_is_down_gets_nothing_and_does_not_count()
+    public void A_venue_that_is_down_gets_no_orders_and_is_excluded_from_the_reserves()
     {
         var (router, harness) = Make(Free);
         harness.Set(router.Venues.IsUp[0], 0).Set(router.RoutedOrders.Sell, 50).Set(router.RoutedOrders.Buy, 1000)
@@ -76,9 +76,9 @@ public class OptimalRouterTests
         Assert.Equal(0, Value(router.RoutedOrders.FlyingBase));
     }
 
-    // Systems row 2 (d): over pools without fee at one price the split is that of one merged pool.
+    // Pools with no fee and the same price behave like one merged pool.
     [Fact]
-    public void Pools_at_one_price_act_as_one()
+    public void Pools_at_the_same_price_act_as_one_pool()
     {
         var (router, harness) = Make(Free, (1000, 2e6, 0), (250, 5e5, 0), (50, 1e5, 0));
         harness.Set(router.RoutedOrders.Sell, 130).Step();
@@ -91,7 +91,7 @@ public class OptimalRouterTests
     }
 
     [Fact]
-    public void Slippage_and_prices_are_those_of_the_fills()
+    public void Slippage_and_average_prices_are_computed_from_the_fills()
     {
         var (router, harness) = Make(Free);
         harness.Set(router.RoutedOrders.Sell, 50).Step().Set(router.RoutedOrders.Sell, 0);
@@ -121,7 +121,7 @@ public class OptimalRouterTests
             });
 
     [Fact]
-    public void Liquidations_come_before_users()
+    public void Liquidations_have_priority_over_user_orders()
     {
         foreach (var policy in Rules)
         {
@@ -145,7 +145,7 @@ public class OptimalRouterTests
     }
 
     [Fact]
-    public void Users_stop_at_their_own_limit()
+    public void User_orders_stop_at_their_own_slippage_limit()
     {
         var (router, harness) = Make(Free with { UserSlippageLimit = new(0.005) });
         harness.Set(router.User.Sell, 200).Step();
@@ -166,7 +166,7 @@ public class OptimalRouterTests
     }
 
     [Fact]
-    public void What_waits_is_late_by_as_long_as_it_has_waited()
+    public void Lateness_is_the_time_that_the_backlog_has_waited()
     {
         var (router, harness) = Make(Free with { Capacity = new(20_000), Policy = SplitRule.Single });
         harness.Set(router.Venues.Spot[0], 2000).Set(router.Venues.Inclusion[0], 1).Set(router.RoutedOrders.Sell, 30)
@@ -188,7 +188,7 @@ public class OptimalRouterTests
     }
 
     [Fact]
-    public void The_backlog_is_tried_with_the_chance_given()
+    public void The_backlog_is_retried_with_the_configured_probability()
     {
         const int Paths = 4096;
         var (router, harness) = Make(Free with { RetryChance = new(0.3) }, Paths, Three);
@@ -218,7 +218,7 @@ public class OptimalRouterTests
     }
 
     [Fact]
-    public void No_single_venue_pays_more_than_all_together() =>
+    public void No_single_venue_pays_more_than_the_optimal_split() =>
         Gen.Select(Gen.Double[0.1, 300], Gen.Double[1, 60]).Sample((order, depth) =>
         {
             double Loss(SplitRule policy)
@@ -236,7 +236,7 @@ public class OptimalRouterTests
     [Theory]
     [InlineData(SplitRule.Optimal)]
     [InlineData(SplitRule.ProRata)]
-    public void The_slippage_limit_holds_at_the_prices_of_now_however_old_the_quotes(SplitRule policy)
+    public void The_slippage_limit_applies_to_current_prices_even_with_stale_quotes(SplitRule policy)
     {
         var (router, harness) = Make(new() { QuoteInterval = new(600), SlippageLimit = new(0.05), Policy = policy });
         harness.Set(router.RoutedOrders.Sell, 1).Step();
@@ -260,23 +260,23 @@ public class OptimalRouterTests
     }
 
     [Fact]
-    public void Users_give_up_orders_that_wait_and_liquidations_stay()
+    public void Waiting_user_orders_are_cancelled_but_liquidations_are_not()
     {
         var (router, harness) = Make(new() { UserPatience = new(120) });
         harness.Set(router.ChainIsUp, 0).Set(router.User.Sell, 10).Set(router.User.Buy, 2e4)
             .Set(router.RoutedOrders.Sell, 5).Step();
         harness.Set(router.User.Sell, 0).Set(router.User.Buy, 0).Set(router.RoutedOrders.Sell, 0);
-        var (given, ticks) = (0.0, 10);
-        harness.Step(ticks, _ => given += Value(router.UserCancelled));
-        given += Value(router.UserCancelled);
+        var (cancelled, ticks) = (0.0, 10);
+        harness.Step(ticks, _ => cancelled += Value(router.UserCancelled));
+        cancelled += Value(router.UserCancelled);
         Assert.Equal(10 * Math.Exp(-ticks * 12 / 120.0), Value(router.User.BacklogBase), 1e-9);
         Assert.Equal(2e4 * Math.Exp(-ticks * 12 / 120.0), Value(router.User.BacklogQuote), 1e-6);
-        Assert.Equal((10 * Value(router.MergedVenues.Spot) + 2e4) * (1 - Math.Exp(-1)), given, 1e-3);
+        Assert.Equal((10 * Value(router.MergedVenues.Spot) + 2e4) * (1 - Math.Exp(-1)), cancelled, 1e-3);
         Assert.Equal(5, Value(router.RoutedOrders.BacklogBase));
     }
 
     [Fact]
-    public void Purchases_slip_as_sales_do()
+    public void Purchases_count_towards_slippage()
     {
         var (router, harness) = Make(Free);
         harness.Set(router.RoutedOrders.Buy, 3e5).Step();
@@ -292,7 +292,7 @@ public class OptimalRouterTests
     }
 
     [Fact]
-    public void A_fixed_key_gives_a_fixed_result()
+    public void A_fixed_seed_gives_the_pinned_result()
     {
         var (router, harness) = Make(Free with { Policy = SplitRule.PowerOfD });
         var sent = Enumerable.Range(0, 12).Select(_ =>

@@ -7,7 +7,7 @@ using Parameters = ScenarioGrid.Models.Balancers.OptimalRouter.Parameters;
 
 namespace ScenarioGrid.Models.Tests.Balancers;
 
-/// <summary>A router between pools that take what a test says.</summary>
+/// <summary>Helpers for testing a router against stub pools whose fills the test controls.</summary>
 internal static class RouterRig
 {
     internal static readonly (double Base, double Quote, double Fee)[] Three =
@@ -38,17 +38,19 @@ internal static class RouterRig
         return (router, harness.Set(router.ChainIsUp, 1).Start());
     }
 
-    /// <summary>Makes a venue a ladder: the pool of its reserves, but of so much depth at 100 bps times that of the
-    /// base.</summary>
+    /// <summary>
+    /// Gives a venue the depth ladder of a constant-product pool with base reserve x times the multiple. A multiple of
+    /// 0 is treated as 1.
+    /// </summary>
     internal static void SetLadder(OptimalRouter router, Harness harness, int v, double x, double multiple)
     {
         var venues = router.Venues;
         var price = Value(venues.Quote[v]) / Value(venues.Base[v]);
         var size = x * (multiple == 0 ? 1 : multiple);
-        for (var knot = 0; knot < LiquidityLadder.Bins; knot++)
+        for (var point = 0; point < LiquidityLadder.Bins; point++)
         {
-            harness.Set(venues.SellDepths[v], knot, size * (LiquidityLadder.SellRoots[knot] - 1));
-            harness.Set(venues.BuyDepths[v], knot, size * price * (LiquidityLadder.BuyRoots[knot] - 1));
+            harness.Set(venues.SellDepths[v], point, size * (LiquidityLadder.SellRoots[point] - 1));
+            harness.Set(venues.BuyDepths[v], point, size * price * (LiquidityLadder.BuyRoots[point] - 1));
         }
 
         for (var other = 0; other < venues.Count; other++)
@@ -59,7 +61,7 @@ internal static class RouterRig
         harness.Set(venues.Curve[v], 1);
     }
 
-    /// <summary>The venue takes a share of its legs, its reserves unchanged.</summary>
+    /// <summary>Makes a venue fill a share of its legs without changing its reserves.</summary>
     internal static void Fill(OptimalRouter router, Harness harness, int v, double share)
     {
         double sold = share * Value(router.Sales.Order[v]), spent = share * Value(router.Purchases.Order[v]);
@@ -72,7 +74,7 @@ internal static class RouterRig
 
     internal static double Value(Lane lane) => lane.Span[0];
 
-    /// <summary>What the next token brings after a leg.</summary>
+    /// <summary>Returns the marginal sell price at a venue after a leg.</summary>
     internal static double PriceAfter(OptimalRouter router, int v, double leg)
     {
         var (x, y, gamma) = Pool(router, v);

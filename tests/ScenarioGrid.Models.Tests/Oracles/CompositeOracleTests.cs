@@ -15,65 +15,71 @@ public class CompositeOracleTests
     [InlineData(CompositeOracle.Rule.Median, 0)]
     [InlineData(CompositeOracle.Rule.Fallback, 0)]
     [InlineData(CompositeOracle.Rule.Liquity, 1)]
-    public void Only_the_rule_of_Liquity_returns_the_last_good_price_when_all_sources_are_frozen(
+    public void Only_the_Liquity_rule_returns_the_last_good_price_when_all_sources_are_frozen(
         CompositeOracle.Rule rule, double isValid)
     {
-        var rig = new Rig(new() { Rule = rule }, 2).Tell(0, 90, age: 20_000).Tell(1, 90, age: 20_000);
+        var fixture = new Fixture(new() { Rule = rule }, 2).SetSource(0, 90, age: 20_000).SetSource(1, 90, age: 20_000);
 
-        rig.Step();
+        fixture.Step();
 
-        Assert.Equal((100, false, isValid), (rig.Price, rig.IsFresh, rig.Oracle.OracleAnswer.IsValid.Span[0]));
+        Assert.Equal((100, false, isValid),
+            (fixture.Price, fixture.IsFresh, fixture.Oracle.OracleAnswer.IsValid.Span[0]));
     }
 
     [Fact]
-    public void The_median_is_that_of_the_fresh_sources() =>
+    public void The_median_uses_only_the_live_sources() =>
         Gen.Select(Gen.Double[1, 100].Array[5], Gen.Bool.Array[5]).Sample((prices, fresh) =>
         {
-            var rig = new Rig(new() { SourcesMin = new(1) }, 5);
+            var fixture = new Fixture(new() { SourcesMin = new(1) }, 5);
             for (var source = 0; source < 5; source++)
             {
-                rig.Tell(source, prices[source], fresh[source]);
+                fixture.SetSource(source, prices[source], fresh[source]);
             }
 
-            rig.Step();
+            fixture.Step();
             var live = prices.Where((_, k) => fresh[k]).Order().ToArray();
-            Assert.Equal(live.Length > 0, rig.IsFresh);
+            Assert.Equal(live.Length > 0, fixture.IsFresh);
             if (live.Length > 0)
             {
-                Assert.Equal(0.5 * (live[(live.Length - 1) / 2] + live[live.Length / 2]), rig.Price, 1e-12 * rig.Price);
+                var median = 0.5 * (live[(live.Length - 1) / 2] + live[live.Length / 2]);
+                Assert.Equal(median, fixture.Price, 1e-12 * fixture.Price);
             }
         }, iter: 200);
 
     [Fact]
-    public void One_lying_source_of_three_does_not_move_the_median_out_of_the_others()
+    public void One_false_source_out_of_three_cannot_move_the_median_outside_the_other_two()
     {
-        var rig = new Rig(new(), 3).Tell(0, 1e6).Tell(1, 100).Tell(2, 101);
-        rig.Step();
-        Assert.Equal(101, rig.Price);
+        var fixture = new Fixture(new(), 3).SetSource(0, 1e6).SetSource(1, 100).SetSource(2, 101);
+        fixture.Step();
+        Assert.Equal(101, fixture.Price);
     }
 
     [Fact]
     public void A_median_with_too_few_sources_is_frozen()
     {
-        var rig = new Rig(new(), 3).Tell(0, 90).Tell(1, 90, isValid: false).Tell(2, 90, age: 20_000);
-        rig.Step();
-        Assert.Equal((100, false, 12), (rig.Price, rig.IsFresh, rig.Oracle.OracleAnswer.FrozenTime.Span[0]));
+        var fixture = new Fixture(new(), 3);
+        fixture.SetSource(0, 90).SetSource(1, 90, isValid: false).SetSource(2, 90, age: 20_000);
+        fixture.Step();
+        Assert.Equal((100, false, 12),
+            (fixture.Price, fixture.IsFresh, fixture.Oracle.OracleAnswer.FrozenTime.Span[0]));
     }
 
     [Fact]
-    public void The_second_source_serves_while_the_first_is_stale_and_they_agree()
+    public void The_second_source_is_used_while_the_first_is_stale_and_they_agree()
     {
-        var rig = new Rig(Fallback, 2);
-        rig.Tell(0, 100, age: 20_000).Tell(1, 104).Step();
-        Assert.Equal((104, true, 1), (rig.Price, rig.IsFresh, rig.Oracle.UsesFallback.Span[0]));
-        rig.Tell(1, 106).Step();
-        Assert.Equal((104, false, 0), (rig.Price, rig.IsFresh, rig.Oracle.UsesFallback.Span[0]));
-        rig.Tell(0, 107).Step();
-        Assert.Equal((107, true, 0), (rig.Price, rig.IsFresh, rig.Oracle.UsesFallback.Span[0]));
+        var fixture = new Fixture(Fallback, 2);
+        fixture.SetSource(0, 100, age: 20_000).SetSource(1, 104).Step();
+        Assert.Equal((104, true, 1), (fixture.Price, fixture.IsFresh, fixture.Oracle.UsesFallback.Span[0]));
+        fixture.SetSource(1, 106).Step();
+        Assert.Equal((104, false, 0), (fixture.Price, fixture.IsFresh, fixture.Oracle.UsesFallback.Span[0]));
+        fixture.SetSource(0, 107).Step();
+        Assert.Equal((107, true, 0), (fixture.Price, fixture.IsFresh, fixture.Oracle.UsesFallback.Span[0]));
     }
 
-    /// <summary>The transitions of Liquity's PriceFeed.sol, one step each: state, first and second source (price and
-    /// what is wrong with it), then the new state and the price.</summary>
+    /// <summary>
+    /// The transitions of Liquity's PriceFeed.sol. Each row gives the state, the price and condition of both sources,
+    /// and then the expected state and price.
+    /// </summary>
     [Theory]
     [InlineData(0, "101", "100", 0, 101)]
     [InlineData(0, "101", "100 broken", 4, 101)]
@@ -111,71 +117,71 @@ public class CompositeOracleTests
     [InlineData(4, "101 broken", "102", 2, 100)]
     [InlineData(4, "300", "100", 2, 100)]
     [InlineData(4, "300", "299", 0, 300)]
-    public void The_state_machine_moves_as_that_of_Liquity(
+    public void The_state_transitions_match_those_of_Liquity(
         int state, string first, string second, int next, double price)
     {
-        var rig = new Rig(Liquity, 2);
-        rig.Oracle.Status.Span.Fill(state);
-        rig.Tell(0, first).Tell(1, second).Step();
-        Assert.Equal((next, price), (rig.Oracle.Status.Span[0], rig.Price));
-        Assert.Equal(price != 100 || (next == 1 && second == "100"), rig.IsFresh);
+        var fixture = new Fixture(Liquity, 2);
+        fixture.Oracle.Status.Span.Fill(state);
+        fixture.SetSource(0, first).SetSource(1, second).Step();
+        Assert.Equal((next, price), (fixture.Oracle.Status.Span[0], fixture.Price));
+        Assert.Equal(price != 100 || (next == 1 && second == "100"), fixture.IsFresh);
     }
 
     [Fact]
-    public void A_single_source_has_nothing_to_fall_back_on()
+    public void A_single_source_has_no_fallback()
     {
-        var rig = new Rig(Liquity, 1);
-        rig.Tell(0, 101).Step();
-        Assert.Equal((4, 101), (rig.Oracle.Status.Span[0], rig.Price));
-        rig.Tell(0, 102, isValid: false).Step();
-        Assert.Equal((2, 101, false), (rig.Oracle.Status.Span[0], rig.Price, rig.IsFresh));
+        var fixture = new Fixture(Liquity, 1);
+        fixture.SetSource(0, 101).Step();
+        Assert.Equal((4, 101), (fixture.Oracle.Status.Span[0], fixture.Price));
+        fixture.SetSource(0, 102, isValid: false).Step();
+        Assert.Equal((2, 101, false), (fixture.Oracle.Status.Span[0], fixture.Price, fixture.IsFresh));
     }
 
     [Fact]
-    public void A_halted_chain_holds_state_and_price_and_then_waits_for_the_grace_period()
+    public void A_chain_outage_freezes_the_state_and_price_and_starts_the_grace_period()
     {
-        var rig = new Rig(Liquity with { GracePeriod = new(24) }, 2);
-        rig.Harness.Set(rig.Oracle.ChainIsUp, 0);
-        rig.Tell(0, 300).Tell(1, 100).Step();
-        Assert.Equal((0, 100, false), (rig.Oracle.Status.Span[0], rig.Price, rig.IsFresh));
-        rig.Harness.Set(rig.Oracle.ChainIsUp, 1);
-        rig.Tell(0, 101).Step();
-        Assert.False(rig.IsFresh);
-        rig.Step();
-        Assert.True(rig.IsFresh);
+        var fixture = new Fixture(Liquity with { GracePeriod = new(24) }, 2);
+        fixture.Harness.Set(fixture.Oracle.ChainIsUp, 0);
+        fixture.SetSource(0, 300).SetSource(1, 100).Step();
+        Assert.Equal((0, 100, false), (fixture.Oracle.Status.Span[0], fixture.Price, fixture.IsFresh));
+        fixture.Harness.Set(fixture.Oracle.ChainIsUp, 1);
+        fixture.SetSource(0, 101).Step();
+        Assert.False(fixture.IsFresh);
+        fixture.Step();
+        Assert.True(fixture.IsFresh);
     }
 
     [Fact]
-    public void A_halted_oracle_holds_its_state_too()
+    public void A_halted_oracle_keeps_its_state()
     {
-        var rig = new Rig(Liquity, 2);
-        rig.Harness.Set(rig.Oracle.OracleAnswer.Halted, 1);
-        rig.Tell(0, 101, isValid: false).Step();
-        Assert.Equal((0, 0), (rig.Oracle.Status.Span[0], rig.Oracle.UsesFallback.Span[0]));
-        Assert.Equal((100, false), (rig.Price, rig.IsFresh));
+        var fixture = new Fixture(Liquity, 2);
+        fixture.Harness.Set(fixture.Oracle.OracleAnswer.Halted, 1);
+        fixture.SetSource(0, 101, isValid: false).Step();
+        Assert.Equal((0, 0), (fixture.Oracle.Status.Span[0], fixture.Oracle.UsesFallback.Span[0]));
+        Assert.Equal((100, false), (fixture.Price, fixture.IsFresh));
     }
 
     [Fact]
-    public void Without_a_market_the_first_source_tells_how_far_off_the_price_is()
+    public void The_error_is_inferred_from_the_first_source_if_there_is_no_market()
     {
-        // The first source says 100 and knows that it is 25 % above the market, which so is at 80.
-        var rig = new Rig(Fallback, 2);
-        rig.Harness.Set(rig.Oracle.MarketPrice, 0).Set(rig.Oracle.SourceError[0], Math.Log(1.25));
-        rig.Tell(0, 100).Tell(1, 101).Step();
-        Assert.Equal(Math.Log(1.25), rig.Oracle.OracleAnswer.Error.Span[0], tolerance: 1e-12);
-        rig.Tell(0, 100, isValid: false).Step();
-        Assert.Equal(Math.Log(101 / 80.0), rig.Oracle.OracleAnswer.Error.Span[0], tolerance: 1e-12);
+        // The first source reports 100 and an error of 25 %, which implies a market price of 80.
+        var fixture = new Fixture(Fallback, 2);
+        fixture.Harness.Set(fixture.Oracle.MarketPrice, 0).Set(fixture.Oracle.SourceError[0], Math.Log(1.25));
+        fixture.SetSource(0, 100).SetSource(1, 101).Step();
+        Assert.Equal(Math.Log(1.25), fixture.Oracle.OracleAnswer.Error.Span[0], tolerance: 1e-12);
+        fixture.SetSource(0, 100, isValid: false).Step();
+        Assert.Equal(Math.Log(101 / 80.0), fixture.Oracle.OracleAnswer.Error.Span[0], tolerance: 1e-12);
     }
 
-    private sealed class Rig
+    private sealed class Fixture
     {
-        public Rig(Parameters parameters, int sources)
+        public Fixture(Parameters parameters, int sources)
         {
             Oracle = new(parameters);
             Harness = new(Oracle, lists: sources);
             for (var source = 0; source < sources; source++)
             {
-                Tell(source, 100);
+                SetSource(source, 100);
             }
 
             Harness.Set(Oracle.ChainIsUp, 1).Set(Oracle.MarketPrice, 100).Start();
@@ -189,17 +195,17 @@ public class CompositeOracleTests
 
         public bool IsFresh => Oracle.OracleAnswer.IsFresh.Span[0] == 1;
 
-        public Rig Tell(int source, double price, bool isValid = true, double age = 60)
+        public Fixture SetSource(int source, double price, bool isValid = true, double age = 60)
         {
             Harness.Set(Oracle.SourcePrice[source], price).Set(Oracle.SourceAge[source], age)
                 .Set(Oracle.SourceIsValid[source], isValid ? 1 : 0);
             return this;
         }
 
-        public Rig Tell(int source, string said) => Tell(
-            source, double.Parse(said.Split(' ')[0], System.Globalization.CultureInfo.InvariantCulture),
-            !said.EndsWith("broken", StringComparison.Ordinal),
-            said.EndsWith("frozen", StringComparison.Ordinal) ? 20_000 : 60);
+        public Fixture SetSource(int source, string description) => SetSource(
+            source, double.Parse(description.Split(' ')[0], System.Globalization.CultureInfo.InvariantCulture),
+            !description.EndsWith("broken", StringComparison.Ordinal),
+            description.EndsWith("frozen", StringComparison.Ordinal) ? 20_000 : 60);
 
         public void Step() => Harness.Step();
     }

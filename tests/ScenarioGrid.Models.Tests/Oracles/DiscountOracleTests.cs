@@ -10,12 +10,12 @@ public class DiscountOracleTests
 
     private static readonly Parameters Compound = new() { Discount = DiscountOracle.Rule.Compound };
 
-    // The mean of ln price over a window, at an unchanged yield, is that of its middle.
+    // At a constant yield, the mean log price over a window equals the log price at its midpoint.
     [Theory]
     [InlineData(0)]
     [InlineData(1800)]
     [InlineData(5 * Day)]
-    public void At_an_unchanged_yield_a_window_does_not_move_the_price(double window)
+    public void The_feed_window_does_not_affect_the_price_at_a_constant_yield(double window)
     {
         var (oracle, _) = Make(Compound, 0.2, 90 * Day, window);
 
@@ -32,7 +32,7 @@ public class DiscountOracleTests
     }
 
     [Fact]
-    public void The_yield_stays_until_the_next_look_while_time_goes_on()
+    public void The_yield_is_fixed_between_updates_while_the_time_to_maturity_falls()
     {
         var (oracle, harness) = Make(new() { UpdateInterval = new(Day) }, 0.1, 90 * Day);
         harness.Set(oracle.FeedPrice, Math.Exp(-0.3 * 89 / 365)).Set(oracle.TimeLeft, 89 * Day);
@@ -48,7 +48,7 @@ public class DiscountOracleTests
     }
 
     [Fact]
-    public void Who_trusts_the_peg_does_not_see_the_asset_fall()
+    public void A_pegged_oracle_ignores_a_fall_in_the_underlying_asset()
     {
         double Price(bool isPegged)
         {
@@ -61,7 +61,7 @@ public class DiscountOracleTests
     }
 
     [Fact]
-    public void Only_a_linear_discount_does_without_a_fresh_feed()
+    public void Only_a_linear_discount_stays_fresh_without_a_valid_feed()
     {
         double IsFresh(Parameters p)
         {
@@ -78,9 +78,9 @@ public class DiscountOracleTests
     {
         var oracle = new DiscountOracle(p);
         var harness = new Harness(oracle, 8, Hour);
-        harness.Set(oracle.FeedPrice, Math.Exp(-yield * (timeLeft + window / 2) / 365 / Day))
-            .Set(oracle.FeedIsFresh, 1).Set(oracle.FeedWindow, window).Set(oracle.FaceValue, 1)
-            .Set(oracle.MarketPrice, Math.Exp(-yield * timeLeft / 365 / Day)).Set(oracle.TimeLeft, timeLeft);
+        harness.Set(oracle.FeedPrice, Math.Exp(-yield * (timeLeft + window / 2) / 365 / Day));
+        harness.Set(oracle.FeedIsFresh, 1).Set(oracle.FeedWindow, window).Set(oracle.FaceValue, 1);
+        harness.Set(oracle.MarketPrice, Math.Exp(-yield * timeLeft / 365 / Day)).Set(oracle.TimeLeft, timeLeft);
         return (oracle, harness.Start().Step());
     }
 }

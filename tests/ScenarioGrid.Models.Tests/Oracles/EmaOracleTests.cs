@@ -10,34 +10,34 @@ public class EmaOracleTests
 {
     private const double Price = 2000;
 
-    private static readonly Parameters OfLog = new() { Mean = EmaOracle.Average.Geometric };
+    private static readonly Parameters Geometric = new() { Mean = EmaOracle.Average.Geometric };
 
     [Fact]
-    public void A_held_spot_moves_the_average_by_one_less_the_weight_that_is_left() =>
+    public void The_average_converges_exponentially_to_a_constant_spot_price() =>
         Gen.Select(Gen.Double[0.2, 10], Gen.Int[1, 300]).Sample((multiple, blocks) =>
         {
-            var left = Math.Pow(2, -12.0 * blocks / 600);
-            foreach (var parameters in new[] { OfLog, new Parameters() })
+            var remainingWeight = Math.Pow(2, -12.0 * blocks / 600);
+            foreach (var parameters in new[] { Geometric, new Parameters() })
             {
                 var (oracle, harness) = Make(parameters);
                 harness.Step(10).Set(oracle.PoolRecord.VenueSpot, Price * multiple).Step(blocks);
-                var expected = parameters == OfLog
-                    ? Math.Pow(multiple, 1 - left)
-                    : 1 + (multiple - 1) * (1 - left);
+                var expected = parameters == Geometric
+                    ? Math.Pow(multiple, 1 - remainingWeight)
+                    : 1 + (multiple - 1) * (1 - remainingWeight);
                 Assert.Equal(Price * expected, oracle.OracleAnswer.Price.Span[0], 1e-10 * Price * expected);
             }
         }, iter: 30);
 
     [Fact]
-    public void The_length_of_a_tick_does_not_matter()
+    public void The_average_does_not_depend_on_the_tick_length()
     {
-        var (slow, slowly) = Make(OfLog, 600);
-        var (fast, quickly) = Make(OfLog);
+        var (slow, slowHarness) = Make(Geometric, 600);
+        var (fast, fastHarness) = Make(Geometric);
         for (var step = 0; step < 20; step++)
         {
             var price = Price * (1 + 0.1 * Math.Sin(step));
-            slowly.Set(slow.PoolRecord.VenueSpot, price).Step();
-            quickly.Set(fast.PoolRecord.VenueSpot, price).Step(50);
+            slowHarness.Set(slow.PoolRecord.VenueSpot, price).Step();
+            fastHarness.Set(fast.PoolRecord.VenueSpot, price).Step(50);
             Assert.Equal(fast.OracleAnswer.Price.Span[0], slow.OracleAnswer.Price.Span[0], 1e-9 * Price);
         }
     }
@@ -56,12 +56,13 @@ public class EmaOracleTests
             Assert.InRange(oracle.OracleAnswer.Price.Span[0], low - 1e-9, high + 1e-9);
         }, iter: 50);
 
-    // T13: the deviation of the lag, within 4 standard errors; prices of the block before take 0.5 % off or on.
+    // Reference case T13, to within 4 standard errors. Using the previous block's price changes the result by about 0.5
+    // %.
     [Fact]
-    public void Lag_error_has_the_deviation_of_the_closed_form()
+    public void The_standard_deviation_of_the_lag_error_matches_the_closed_form()
     {
         const int Paths = 2000;
-        var (oracle, harness) = Make(OfLog with { HalfLife = new(600 * Math.Log(2)) }, paths: Paths);
+        var (oracle, harness) = Make(Geometric with { HalfLife = new(600 * Math.Log(2)) }, paths: Paths);
         var step = 0.8 * Math.Sqrt(12 / Tick.YearSeconds);
         harness.Step(300, _ =>
         {
@@ -72,18 +73,18 @@ public class EmaOracleTests
             }
         });
 
-        // Sum over ages k of (step b^k)^2 from 0 on: a block adds to the continuous form.
-        var keep = Math.Exp(-12.0 / 600);
-        var expected = step / Math.Sqrt(1 - keep * keep);
+        // The discrete variance is the sum of (step decay^k)^2 over ages k >= 0, slightly above the continuous form.
+        var decay = Math.Exp(-12.0 / 600);
+        var expected = step / Math.Sqrt(1 - decay * decay);
         Assert.Equal(TwapLag.DeviationOfExponential(0.8, 600), expected, 0.02 * expected);
         var deviation = Math.Sqrt(oracle.OracleAnswer.Error.Span.ToArray().Average(e => e * e));
         Assert.InRange(deviation / expected, 1 - 4 / Math.Sqrt(2 * Paths), 1 + 4 / Math.Sqrt(2 * Paths));
     }
 
     [Fact]
-    public void An_untouched_pool_drifts_to_its_last_price_and_goes_stale()
+    public void The_average_of_an_untouched_pool_converges_to_the_last_price_and_goes_stale()
     {
-        var (oracle, harness) = Make(OfLog with { Record = OfLog.Record with { StaleAge = new(1200) } });
+        var (oracle, harness) = Make(Geometric with { Record = Geometric.Record with { StaleAge = new(1200) } });
         harness.Step(5).Set(oracle.PoolRecord.VenueSpot, 1.2 * Price).Step().Set(oracle.PoolRecord.ChainIsUp,
             0).Step(200);
         Assert.Equal(0, oracle.OracleAnswer.IsFresh.Span[0]);
@@ -92,16 +93,16 @@ public class EmaOracleTests
     }
 
     [Fact]
-    public void Truncation_bounds_a_block()
+    public void Truncation_limits_the_effect_of_one_block()
     {
-        var (oracle, harness) = Make(OfLog with { Record = OfLog.Record with { Truncation = new(9116) } });
+        var (oracle, harness) = Make(Geometric with { Record = Geometric.Record with { Truncation = new(9116) } });
         harness.Step(10).Set(oracle.PoolRecord.VenueSpot, 1e9 * Price).Step();
         var weight = 1 - Math.Pow(2, -12.0 / 600);
         Assert.Equal(9116 * Math.Log(1.0001) * weight, Math.Log(oracle.OracleAnswer.Price.Span[0] / Price), 1e-9);
     }
 
     [Fact]
-    public void A_fixed_key_gives_a_fixed_result()
+    public void A_fixed_seed_gives_the_pinned_result()
     {
         var (oracle, harness) = Make(new() { Record = new() { TouchInterval = new(30), Truncation = new(100) } });
         harness.Step(300, tick => harness.Set(oracle.PoolRecord.VenueSpot, Price * (1 + tick % 50 * 0.004)));

@@ -9,8 +9,10 @@ public class OptimisticOracleTests
 {
     private const double Slot = 12, Minute = 60;
 
-    /// <summary>One perfect watcher: only the chain decides whether a dispute lands.</summary>
-    private static readonly OptimisticOracle.Parameters Bare = new()
+    /// <summary>
+    /// Parameters with one perfect watcher, so that a dispute fails only if the chain does not include it.
+    /// </summary>
+    private static readonly OptimisticOracle.Parameters PerfectWatcher = new()
     {
         Disputes = new()
         {
@@ -20,9 +22,9 @@ public class OptimisticOracleTests
     };
 
     [Fact]
-    public void It_answers_what_the_market_was_a_window_ago()
+    public void The_oracle_reports_the_market_price_of_at_least_one_window_ago()
     {
-        var (oracle, harness) = Run(Bare);
+        var (oracle, harness) = Run(PerfectWatcher);
         harness.Set(oracle.MarketPrice, 50).Step(9);
         Assert.Equal((100, 1), (oracle.OracleAnswer.Price.Span[0], oracle.OracleAnswer.IsFresh.Span[0]));
         harness.Step();
@@ -33,14 +35,14 @@ public class OptimisticOracleTests
         Assert.Equal((50, 10 * Minute), (oracle.OracleAnswer.Price.Span[0], oracle.OracleAnswer.Age.Span[0]));
     }
 
-    /// <summary>CW-1 in 50 blocks at .1, and CW-2's kind of window: as often as no block takes the dispute.</summary>
+    /// <summary>The window has 50 blocks, each of which includes the dispute with the given probability.</summary>
     [Theory]
     [InlineData(0.1)]
     [InlineData(0.02)]
-    public void A_false_price_passes_as_often_as_no_block_takes_the_dispute(double inclusion)
+    public void A_false_price_is_accepted_if_no_block_includes_the_dispute(double inclusion)
     {
         const int Paths = 16_384;
-        var (oracle, harness) = Run(Bare, Paths);
+        var (oracle, harness) = Run(PerfectWatcher, Paths);
         harness.Set(oracle.Disputes.ParentInclusion, inclusion).Set(oracle.Disputes.FraudClaim, 1e6).Step();
         harness.Set(oracle.Disputes.FraudClaim, 0).Step(9);
         AssertShare(WindowForms.Miss(inclusion, 50), oracle.FalseAccepted.Mean(), Paths);
@@ -50,18 +52,19 @@ public class OptimisticOracleTests
     }
 
     [Fact]
-    public void A_false_price_that_is_the_true_one_takes_nothing()
+    public void An_attacker_gains_nothing_by_asserting_the_true_price()
     {
-        var p = Bare with { Disputes = Bare.Disputes with { FraudRate = new(100_000), Watchers = new(0) } };
+        var unwatched = PerfectWatcher.Disputes with { FraudRate = new(100_000), Watchers = new(0) };
+        var p = PerfectWatcher with { Disputes = unwatched };
         var (oracle, harness) = Run(p with { FalseMultiple = new(1) });
         harness.Step(100);
         Assert.Equal((0, 0), (oracle.FalseAccepted.Mean(), oracle.Stolen.Mean()));
     }
 
     [Fact]
-    public void A_dispute_costs_a_window_and_not_more()
+    public void A_dispute_delays_the_price_by_one_window()
     {
-        var (oracle, harness) = Run(Bare);
+        var (oracle, harness) = Run(PerfectWatcher);
         harness.Step(9).Set(oracle.MarketPrice, 80).Set(oracle.Disputes.FraudClaim, 1e6).Step();
         harness.Set(oracle.Disputes.FraudClaim, 0).Step(9);
         Assert.Equal((100, 0), (oracle.OracleAnswer.Price.Span[0], oracle.FalseAccepted.Span[0]));
@@ -72,7 +75,7 @@ public class OptimisticOracleTests
     [Fact]
     public void A_price_that_is_too_old_is_stale_but_still_returned()
     {
-        var (oracle, harness) = Run(Bare with { StaleAge = new(15 * Minute) });
+        var (oracle, harness) = Run(PerfectWatcher with { StaleAge = new(15 * Minute) });
         harness.Step(8).Set(oracle.ChainIsUp, 0).Step(10);
         Assert.Equal(0, oracle.OracleAnswer.IsFresh.Span[0]);
         Assert.Equal(1, oracle.OracleAnswer.IsValid.Span[0]);
@@ -81,9 +84,10 @@ public class OptimisticOracleTests
     }
 
     [Fact]
-    public void Nobody_lies_where_nothing_can_be_lent()
+    public void No_false_price_is_asserted_if_nothing_can_be_borrowed()
     {
-        var p = Bare with { Disputes = Bare.Disputes with { FraudRate = new(100_000), Watchers = new(0) } };
+        var unwatched = PerfectWatcher.Disputes with { FraudRate = new(100_000), Watchers = new(0) };
+        var p = PerfectWatcher with { Disputes = unwatched };
         var (oracle, harness) = Run(p);
         harness.Set(oracle.Lendable[0], 0).Set(oracle.Lendable[1], 0).Step(100);
         Assert.Equal(0, oracle.FalseAccepted.Mean());

@@ -10,7 +10,7 @@ namespace ScenarioGrid.Models.Tests.Oracles;
 public class OptionSurfaceTests
 {
     [Fact]
-    public void It_quotes_what_the_market_had_when_it_last_published()
+    public void The_surface_reflects_the_market_at_the_last_publication()
     {
         var surface = new OptionSurface(new() { Premium = new(0), Interval = new(600) });
         var harness = Run(surface, seconds: 60).Start();
@@ -26,10 +26,11 @@ public class OptionSurfaceTests
         Assert.Equal(2.56, surface.VarianceNow.Span[0]);
     }
 
-    /// <summary>A volatility of 1.8 times the usual lasts a day in the mean, a thirtieth of the life of an
-    /// option.</summary>
+    /// <summary>
+    /// The volatility is 1.8 times its usual level for one day on average, which is a thirtieth of the option's life.
+    /// </summary>
     [Fact]
-    public void A_shock_of_a_day_hardly_moves_an_option_of_a_month()
+    public void A_one_day_shock_has_little_effect_on_a_one_month_option()
     {
         var surface = new OptionSurface(new() { Premium = new(0), Interval = new(60) });
         Run(surface, seconds: 60).Start().Set(surface.MarketStress, 1.8).Step();
@@ -38,12 +39,12 @@ public class OptionSurfaceTests
     }
 
     [Fact]
-    public void A_smile_with_arbitrage_is_refused() => Assert.Contains("above 2 the surface has arbitrage",
+    public void A_smile_with_arbitrage_is_rejected() => Assert.Contains("above 2 the surface has arbitrage",
         Assert.Single(new OptionSurface.Parameters { Curvature = new(1.9) }.Check()).Message);
 
-    /// <summary>Publishing costs gas, and a chain that stands still takes none.</summary>
+    /// <summary>Nothing is published or paid for while the chain is down.</summary>
     [Fact]
-    public void Every_publication_is_paid_for()
+    public void Every_publication_costs_gas()
     {
         var surface = new OptionSurface(new() { Interval = new(120), PublicationGas = new(500_000) });
         var harness = Run(surface, seconds: 60)
@@ -56,14 +57,16 @@ public class OptionSurfaceTests
         Assert.Equal((0, 0.64 * 1.1), (surface.GasPaid.Span[0], surface.VarianceNow.Span[0]));
     }
 
-    /// <summary>Volatilities that the prices of the market's own law imply, two days to three months from expiry and up
-    /// to two deviations from the money.</summary>
+    /// <summary>
+    /// Compares the smile with the implied volatilities of Heston option prices, for expiries from two days to three
+    /// months and strikes within two standard deviations of the money.
+    /// </summary>
     [Theory]
     [InlineData(2)]
     [InlineData(7)]
     [InlineData(30)]
     [InlineData(90)]
-    public void The_default_smile_is_near_that_of_the_heston_market(double days)
+    public void The_default_smile_is_close_to_that_of_the_Heston_market(double days)
     {
         var (market, quoted, years) = (new HestonMarket.Parameters(), new OptionSurface.Parameters(), days / 365);
         var option = new HestonOption(years, new(market.Variance.MeanReversion, market.Variance.VarianceMean,

@@ -11,24 +11,25 @@ public class PushFeedTests
 {
     private const double Price = 2000;
 
-    /// <summary>One node that sees everything at once.</summary>
-    private static readonly Parameters Plain = new()
+    /// <summary>Parameters with a single node that has no noise and no delay.</summary>
+    private static readonly Parameters IdealNode = new()
     {
         Nodes = new(1), NodeBias = new(0), NodeNoise = new(0), NodeDelay = new(0), NodeAvailability = new(1),
         Latency = new(0),
     };
 
-    private static readonly Parameters Many = Plain with { Nodes = new(31) };
+    private static readonly Parameters ManyNodes = IdealNode with { Nodes = new(31) };
 
-    // T14 by simulation. Looked at once a tick the band is wider by 0.5826 sigma sqrt(h) (Broadie, Glasserman and Kou).
+    // Reference case T14, by simulation. Monitoring once per tick widens the band by 0.5826 sigma sqrt(h) (Broadie,
+    // Glasserman and Kou).
     [Theory]
     [InlineData(1e6)]
     [InlineData(3600)]
-    public void Pushes_come_as_far_apart_as_the_closed_form_says(double heartbeat)
+    public void The_mean_time_between_pushes_matches_the_closed_form(double heartbeat)
     {
         const int Paths = 512, Ticks = 10_000;
         const double Seconds = 12, Sigma = 0.8;
-        var (feed, harness) = Make(Plain with { Heartbeat = new(Math.Min(heartbeat, 604_800)) }, Seconds, Paths);
+        var (feed, harness) = Make(IdealNode with { Heartbeat = new(Math.Min(heartbeat, 604_800)) }, Seconds, Paths);
         var step = Sigma * Math.Sqrt(Seconds / Tick.YearSeconds);
         var pushes = 0.0;
         for (var tick = 0; tick < Ticks; tick++)
@@ -48,9 +49,9 @@ public class PushFeedTests
     }
 
     [Fact]
-    public void The_error_stays_within_the_deviation_when_nothing_delays()
+    public void The_error_stays_within_the_deviation_threshold_without_delays()
     {
-        var (feed, harness) = Make(Plain, paths: 64);
+        var (feed, harness) = Make(IdealNode, paths: 64);
         for (var tick = 0; tick < 500; tick++)
         {
             for (var i = 0; i < harness.Tick.Vectors; i++)
@@ -68,7 +69,7 @@ public class PushFeedTests
     public void Fewer_than_half_byzantine_nodes_do_not_move_the_median() =>
         Gen.Select(Gen.Int[3, 63], Gen.Double[-3, 3]).Sample((nodes, shift) =>
         {
-            var (feed, harness) = Make(Many with
+            var (feed, harness) = Make(ManyNodes with
             {
                 Nodes = new(nodes), ByzantineNodes = new((nodes - 1) / 2), ByzantineShift = new(shift),
             });
@@ -77,9 +78,9 @@ public class PushFeedTests
         }, iter: 60);
 
     [Fact]
-    public void More_than_half_say_what_they_want()
+    public void A_Byzantine_majority_controls_the_price()
     {
-        var (feed, harness) = Make(Many with { ByzantineNodes = new(16), ByzantineShift = new(-0.5) });
+        var (feed, harness) = Make(ManyNodes with { ByzantineNodes = new(16), ByzantineShift = new(-0.5) });
         harness.Step();
         Assert.Equal(Price * Math.Exp(-0.5), feed.OracleAnswer.Price.Span[0], 1e-9 * Price);
     }
@@ -90,22 +91,23 @@ public class PushFeedTests
         double Deviation(int nodes)
         {
             var (feed, harness) = Make(
-                Many with { Nodes = new(nodes), NodeNoise = new(0.01), Deviation = new(0) }, paths: 2000);
+                ManyNodes with { Nodes = new(nodes), NodeNoise = new(0.01), Deviation = new(0) }, paths: 2000);
             harness.Step();
             return Math.Sqrt(feed.OracleAnswer.Error.Span.ToArray().Average(e => e * e));
         }
 
-        // Large samples: the median of n normals has the variance pi/(2 n); of 31 it is 0.97 of that.
+        // For large n, the median of n standard normals has variance pi/(2 n). For n = 31, it is 0.97 times that.
         Assert.Equal(0.01, Deviation(1), 4 * 0.01 / Math.Sqrt(2 * 2000));
         var expected = 0.01 * Math.Sqrt(Math.PI / 62 * 0.975);
         Assert.Equal(expected, Deviation(31), 4 * expected / Math.Sqrt(2 * 2000) + 0.01 * expected);
     }
 
     [Fact]
-    public void Without_a_quorum_nothing_is_pushed_until_the_price_is_stale()
+    public void Nothing_is_pushed_without_a_quorum_and_the_price_goes_stale()
     {
         var (feed, harness) = Make(
-            Many with { NodeAvailability = new(0.05), NodeOutage = new(2_592_000), StaleAge = new(600) }, paths: 64);
+            ManyNodes with { NodeAvailability = new(0.05), NodeOutage = new(2_592_000), StaleAge = new(600) },
+            paths: 64);
         harness.Set(feed.MarketPrice, 0.5 * Price).Step(100);
         Assert.Equal(1, feed.WithoutQuorum.Span.ToArray().Average(), 0.05);
         Assert.All(feed.OracleAnswer.Price.Span.ToArray(), p => Assert.Equal(Price, p));
@@ -113,18 +115,18 @@ public class PushFeedTests
     }
 
     [Fact]
-    public void Nodes_are_up_as_often_as_they_should()
+    public void Node_uptime_matches_the_configured_availability()
     {
-        var (feed, harness) = Make(Many with { NodeAvailability = new(0.8), NodeOutage = new(60) }, paths: 1000);
+        var (feed, harness) = Make(ManyNodes with { NodeAvailability = new(0.8), NodeOutage = new(60) }, paths: 1000);
         harness.Step(20);
         var share = feed.NodeIsUp.AllRows.ToArray().Average();
         Assert.Equal(0.8, share, 4 * Math.Sqrt(0.16 / 31_000));
     }
 
     [Fact]
-    public void A_push_takes_the_latency_and_the_delay_of_the_chain()
+    public void A_push_is_delayed_by_the_latency_and_by_chain_congestion()
     {
-        var (feed, harness) = Make(Plain with { Latency = new(40), CongestionShare = new(2) });
+        var (feed, harness) = Make(IdealNode with { Latency = new(40), CongestionShare = new(2) });
         harness.Set(feed.ChainDelay, 60).Set(feed.MarketPrice, 0.9 * Price).Step(14);
         Assert.Equal(Price, feed.OracleAnswer.Price.Span[0]);
         harness.Step();
@@ -133,9 +135,9 @@ public class PushFeedTests
     }
 
     [Fact]
-    public void Nodes_with_a_fixed_gas_policy_fall_silent_when_gas_is_dear()
+    public void Nodes_stop_pushing_while_gas_is_above_their_maximum_price()
     {
-        var (feed, harness) = Make(Plain with { GasPriceMax = new(100), PushGas = new(1e6) });
+        var (feed, harness) = Make(IdealNode with { GasPriceMax = new(100), PushGas = new(1e6) });
         harness.Set(feed.GasBill.GasPrice, 300).Set(feed.GasBill.NativePrice, 1000).Set(feed.MarketPrice, 0.7
             * Price).Step(50);
         Assert.Equal((Price, 0), (feed.OracleAnswer.Price.Span[0], feed.PushCost.Span[0]));
@@ -144,11 +146,11 @@ public class PushFeedTests
         Assert.Equal(90, feed.PushCost.Span[0], 1e-9);
     }
 
-    // LUNA, May 2022: the answer stood at its least value while the market fell to a tenth of it.
+    // In May 2022, the LUNA feed stayed at its minimum answer while the market fell to a tenth of it.
     [Fact]
-    public void The_least_answer_keeps_a_worthless_token_dear()
+    public void The_minimum_answer_overvalues_a_collapsed_token()
     {
-        var (feed, harness) = Make(Plain with { MinAnswer = new(0.1) });
+        var (feed, harness) = Make(IdealNode with { MinAnswer = new(0.1) });
         harness.Set(feed.MarketPrice, 0.01).Step(400);
         Assert.Equal((0.1, 1, 1), (feed.OracleAnswer.Price.Span[0], feed.OracleAnswer.IsFresh.Span[0],
             feed.OracleAnswer.FalseShare.Span[0]));
@@ -158,23 +160,23 @@ public class PushFeedTests
     [Fact]
     public void The_security_module_shows_the_price_of_one_to_two_delays_ago()
     {
-        var (feed, harness) = Make(Plain with { OsmDelay = new(3600), Deviation = new(0) }, 600);
+        var (feed, harness) = Make(IdealNode with { OsmDelay = new(3600), Deviation = new(0) }, 600);
         for (var tick = 0; tick < 60; tick++)
         {
             harness.Set(feed.MarketPrice, Price + tick).Step();
-            var hop = (tick + 1) / 6 * 6;
-            var expected = hop <= 6 ? Price : Price + hop - 7;
+            var lastUpdate = (tick + 1) / 6 * 6;
+            var expected = lastUpdate <= 6 ? Price : Price + lastUpdate - 7;
             Assert.Equal(expected, feed.OracleAnswer.Price.Span[0], 1e-9 * Price);
 
-            // The price shown was made in the last tick before the hop but one.
-            Assert.Equal(600 * (tick + 1 - Math.Max(hop - 6, 0)), feed.OracleAnswer.Age.Span[0]);
+            // The published price was read at the second-last update of the module.
+            Assert.Equal(600 * (tick + 1 - Math.Max(lastUpdate - 6, 0)), feed.OracleAnswer.Age.Span[0]);
         }
     }
 
     [Fact]
-    public void After_an_outage_the_price_waits_for_the_grace_period()
+    public void The_price_is_not_fresh_until_the_grace_period_after_an_outage_ends()
     {
-        var (feed, harness) = Make(Plain with { GracePeriod = new(3600) }, 600);
+        var (feed, harness) = Make(IdealNode with { GracePeriod = new(3600) }, 600);
         harness.Step(2);
         Assert.Equal(1, feed.OracleAnswer.IsFresh.Span[0]);
         harness.Set(feed.ChainIsUp, 0).Step(3).Set(feed.ChainIsUp, 1);
@@ -187,9 +189,9 @@ public class PushFeedTests
     }
 
     [Fact]
-    public void A_halted_feed_neither_pushes_nor_pays_and_then_reports_anew()
+    public void A_halted_feed_neither_pushes_nor_pays_and_resumes_afterwards()
     {
-        var (feed, harness) = Make(Plain);
+        var (feed, harness) = Make(IdealNode);
         harness.Set(feed.GasBill.GasPrice, 20).Set(feed.OracleAnswer.Halted, 1);
         harness.Set(feed.MarketPrice, 1.1 * Price).Step(400, _ =>
             Assert.Equal((0, 0), (feed.Pushes.Span[0], feed.PushCost.Span[0])));
@@ -200,7 +202,7 @@ public class PushFeedTests
     }
 
     [Fact]
-    public void Contradictory_settings_are_refused()
+    public void Contradictory_parameters_are_rejected()
     {
         Assert.Equal("byzantineNodes", Assert.Single(new Parameters { ByzantineNodes = new(40) }.Check()).Parameter);
         var answers = new Parameters { MinAnswer = new(10), MaxAnswer = new(1) };
@@ -208,7 +210,7 @@ public class PushFeedTests
     }
 
     [Fact]
-    public void A_fixed_key_gives_a_fixed_result()
+    public void A_fixed_seed_gives_the_pinned_result()
     {
         var (feed, harness) = Make(new() { NodeAvailability = new(0.8) });
         harness.Step(300, tick => harness.Set(feed.MarketPrice, Price * (1 + tick % 50 * 0.004)));

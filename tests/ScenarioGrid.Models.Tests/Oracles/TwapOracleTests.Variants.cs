@@ -7,11 +7,11 @@ using ScenarioGrid.Models.Tests.References;
 
 namespace ScenarioGrid.Models.Tests.Oracles;
 
-/// <content>Median, whole ticks and cardinality.</content>
+/// <content>Tests of the median, integer price ticks and cardinality.</content>
 public partial class TwapOracleTests
 {
     [Fact]
-    public void A_median_is_that_of_the_prices_on_its_grid() =>
+    public void The_median_equals_the_median_of_the_sampled_prices() =>
         Gen.Select(Gen.Double[1, 4000].Array[40, 80], Gen.Int[2, 20]).Sample((prices, blocks) =>
         {
             var (oracle, harness) = Make(Median with { Window = new(24 * blocks), BreakLimit = new(10) });
@@ -21,12 +21,12 @@ public partial class TwapOracleTests
             }
 
             var samples = 2 * blocks + 1;
-            var seen = Enumerable.Repeat(Price, samples).Concat(prices).TakeLast(samples).Order();
-            Assert.Equal(seen.ElementAt(blocks), Value(oracle.LastMean), 1e-10 * Price);
+            var sorted = Enumerable.Repeat(Price, samples).Concat(prices).TakeLast(samples).Order();
+            Assert.Equal(sorted.ElementAt(blocks), Value(oracle.LastMean), 1e-10 * Price);
         }, iter: 60);
 
     [Fact]
-    public void Half_of_the_window_does_not_move_a_median_and_one_block_more_moves_it_fully()
+    public void The_median_moves_only_when_a_price_lasts_for_more_than_half_the_window()
     {
         var (oracle, harness) = Make(Median with { BreakLimit = new(10) });
         harness.Step(200).Set(oracle.PoolRecord.VenueSpot, 1.4 * Price).Step(75);
@@ -36,7 +36,7 @@ public partial class TwapOracleTests
     }
 
     [Fact]
-    public void A_median_over_long_ticks_takes_each_price_as_often_as_its_time()
+    public void The_median_weights_each_price_by_its_duration_with_long_ticks()
     {
         var (oracle, harness) = Make(Median with { Cadence = new(60), BreakLimit = new(10) }, 600);
         harness.Step(4).Set(oracle.PoolRecord.VenueSpot, 3000).Step();
@@ -46,7 +46,7 @@ public partial class TwapOracleTests
     }
 
     [Fact]
-    public void Whole_ticks_give_the_mean_of_the_accumulator_of_the_pool() =>
+    public void Integer_price_ticks_match_the_Uniswap_v3_accumulator() =>
         Gen.Select(Gen.Double[1500, 2500].Array[160, 200], Gen.Int[1, 150]).Sample((prices, blocks) =>
         {
             var window = 12 * blocks;
@@ -69,7 +69,7 @@ public partial class TwapOracleTests
         }, iter: 60);
 
     [Fact]
-    public void A_ring_with_fewer_observations_than_touched_blocks_is_too_short()
+    public void The_price_is_not_fresh_if_the_cardinality_does_not_cover_the_window()
     {
         foreach (var (cardinality, fresh) in new[] { (150, 0), (151, 1), (1000, 1) })
         {
@@ -78,28 +78,28 @@ public partial class TwapOracleTests
             Assert.Equal((fresh, 0), (Value(oracle.OracleAnswer.IsFresh), Value(oracle.OracleAnswer.FrozenTime)));
         }
 
-        // Touched every two minutes, 15 observations or so are enough.
-        var (seldom, slowly) = Make(Geometric with
+        // With a touch every two minutes, the window needs about 15 observations.
+        var (largeBuffer, largeHarness) = Make(Geometric with
         {
             Cardinality = new(40),
             Record = Geometric.Record with { TouchInterval = new(120) },
         }, paths: 64);
-        slowly.Step(400);
-        Assert.All(seldom.OracleAnswer.IsFresh.Span.ToArray(), f => Assert.Equal(1, f));
-        var (often, busily) = Make(Geometric with
+        largeHarness.Step(400);
+        Assert.All(largeBuffer.OracleAnswer.IsFresh.Span.ToArray(), f => Assert.Equal(1, f));
+        var (smallBuffer, smallHarness) = Make(Geometric with
         {
             Cardinality = new(5),
             Record = Geometric.Record with { TouchInterval = new(120) },
         }, paths: 64);
-        busily.Step(400);
-        Assert.InRange(often.OracleAnswer.IsFresh.Span.ToArray().Average(), 0, 0.1);
+        smallHarness.Step(400);
+        Assert.InRange(smallBuffer.OracleAnswer.IsFresh.Span.ToArray().Average(), 0, 0.1);
     }
 
     [Fact]
-    public void Whole_ticks_of_an_arithmetic_mean_and_a_median_of_too_many_prices_are_refused()
+    public void Integer_ticks_with_an_arithmetic_mean_and_an_oversized_median_are_rejected()
     {
         Assert.Equal("wholeTicks", Assert.Single((Arithmetic with { WholeTicks = true }).Check()).Parameter);
-        var fault = Assert.Single((Median with { Window = new(7200) }).Check());
-        Assert.Contains("the median of 601 prices", fault.Message, StringComparison.Ordinal);
+        var error = Assert.Single((Median with { Window = new(7200) }).Check());
+        Assert.Contains("the median of 601 prices", error.Message, StringComparison.Ordinal);
     }
 }

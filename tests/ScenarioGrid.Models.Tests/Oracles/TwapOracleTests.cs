@@ -16,10 +16,10 @@ public partial class TwapOracleTests
 
     private static readonly Parameters Arithmetic = Geometric with { Mean = TwapOracle.Average.Arithmetic };
 
-    // Systems row 7 (b): k of W at the multiple m move a geometric mean by m^(k/W), an arithmetic one by 1 + (m - 1)
-    // k/W.
+    // Holding a multiple m for k of W blocks multiplies a geometric mean by m^(k/W) and an arithmetic mean by 1 + (m -
+    // 1) k/W.
     [Fact]
-    public void A_held_spot_moves_the_mean_by_the_closed_form() =>
+    public void The_effect_of_a_held_spot_price_matches_the_closed_form() =>
         Gen.Select(Gen.Double[0.1, 20], Gen.Int[1, 160]).Sample((multiple, blocks) =>
         {
             foreach (var parameters in new[] { Geometric, Arithmetic })
@@ -34,7 +34,7 @@ public partial class TwapOracleTests
         }, iter: 50);
 
     [Fact]
-    public void Without_a_break_limit_any_jump_is_answered()
+    public void Any_jump_is_published_without_a_break_limit()
     {
         var (oracle, harness) = Make(Arithmetic with { Window = new(12), BreakLimit = new(Quantity.None) });
         harness.Step(10).Set(oracle.PoolRecord.VenueSpot, 50 * Price).Step();
@@ -46,7 +46,7 @@ public partial class TwapOracleTests
     }
 
     [Fact]
-    public void A_fast_mean_equals_the_mean_of_all_prices() =>
+    public void The_accumulator_matches_a_direct_mean_of_the_prices() =>
         Gen.Select(Gen.Double[1, 4000].Array[40, 80], Gen.Int[1, 30], Gen.Bool).Sample((prices, blocks, geometric) =>
         {
             var (oracle, harness) = Make((geometric ? Geometric : Arithmetic) with
@@ -80,20 +80,21 @@ public partial class TwapOracleTests
     [Fact]
     public void A_longer_tick_gives_the_mean_of_its_blocks()
     {
-        var (slow, slowly) = Make(Geometric, 600);
-        var (fast, quickly) = Make(Geometric);
+        var (slow, slowHarness) = Make(Geometric, 600);
+        var (fast, fastHarness) = Make(Geometric);
         for (var hour = 0; hour < 30; hour++)
         {
             var price = Price * (1 + 0.1 * Math.Sin(hour));
-            slowly.Set(slow.PoolRecord.VenueSpot, price).Step();
-            quickly.Set(fast.PoolRecord.VenueSpot, price).Step(50);
+            slowHarness.Set(slow.PoolRecord.VenueSpot, price).Step();
+            fastHarness.Set(fast.PoolRecord.VenueSpot, price).Step(50);
             Assert.Equal(Value(fast.OracleAnswer.Price), Value(slow.OracleAnswer.Price), 1e-9 * Price);
         }
     }
 
-    // Volatility 80 %, 150 prices of ages 1 to 150 blocks: the closed form of T12, and of T11 in the limit.
+    // The volatility is 80 %, and the window holds 150 prices aged 1 to 150 blocks. This is reference case T12, which
+    // tends to T11 in the limit.
     [Fact]
-    public void Lag_error_has_the_deviation_of_the_closed_form()
+    public void The_standard_deviation_of_the_lag_error_matches_the_closed_form()
     {
         const int Paths = 2000;
         var (oracle, harness) = Make(Geometric, paths: Paths);
@@ -114,9 +115,9 @@ public partial class TwapOracleTests
         Assert.InRange(absolute / TwapLag.MeanAbsolute(expected), 0.93, 1.07);
     }
 
-    // Systems row 7 (d): after a jump the error is the part of the window that has not seen it.
+    // After a jump, the error is proportional to the share of the window that precedes the jump.
     [Fact]
-    public void After_a_crash_the_error_shrinks_with_the_age_of_the_crash()
+    public void The_error_after_a_crash_shrinks_as_the_window_moves_on()
     {
         var (oracle, harness) = Make(Geometric);
         harness.Step(200).Set(oracle.PoolRecord.VenueSpot, Price * 0.6).Set(oracle.PoolRecord.MarketPrice, Price * 0.6);
@@ -127,9 +128,9 @@ public partial class TwapOracleTests
         }
     }
 
-    // The limit of T18: 9116 ticks a block, held for one block: at most 0.61 % of the mean.
+    // Reference case T18: with a limit of 9116 price ticks per block, one block moves the mean by at most 0.61 %.
     [Fact]
-    public void Truncation_bounds_what_one_block_can_do()
+    public void Truncation_limits_the_effect_of_one_block()
     {
         var (oracle, harness) = Make(Geometric with { Record = Geometric.Record with { Truncation = new(9116) } });
         harness.Step(10).Set(oracle.PoolRecord.VenueSpot, Price * 1e9).Step();
@@ -152,7 +153,7 @@ public partial class TwapOracleTests
     }
 
     [Fact]
-    public void A_halted_chain_freezes_the_price_and_the_record()
+    public void A_chain_outage_freezes_the_price_and_the_observations()
     {
         var (oracle, harness) = Make(Geometric);
         harness.Step(10).Set(oracle.PoolRecord.ChainIsUp, 0).Set(oracle.PoolRecord.VenueSpot, 1000).Step(100);
@@ -192,7 +193,7 @@ public partial class TwapOracleTests
     }
 
     [Fact]
-    public void A_pool_that_nobody_touches_freezes_its_oracle()
+    public void The_oracle_of_an_untouched_pool_goes_stale()
     {
         var (oracle, harness) = Make(
             Geometric with { Record = Geometric.Record with { TouchInterval = new(86_400), StaleAge = new(120) } },
@@ -206,27 +207,27 @@ public partial class TwapOracleTests
     }
 
     [Fact]
-    public void Touches_come_at_their_rate()
+    public void Touches_occur_at_the_configured_rate()
     {
         var (oracle, harness) = Make(Geometric with { Record = Geometric.Record with { TouchInterval = new(60) } },
             paths: 10_000);
         harness.Set(oracle.PoolRecord.VenueSpot, 1.1 * Price).Step();
         var touched = oracle.PoolRecord.Recorded.Span.ToArray().Count(z => z > 0) / 10_000.0;
-        var chance = 1 - Math.Exp(-12 / 60.0);
-        Assert.Equal(chance, touched, 4 * Math.Sqrt(chance * (1 - chance) / 10_000));
+        var probability = 1 - Math.Exp(-12 / 60.0);
+        Assert.Equal(probability, touched, 4 * Math.Sqrt(probability * (1 - probability) / 10_000));
     }
 
     [Fact]
-    public void Too_many_observations_are_refused()
+    public void Too_many_observations_are_rejected()
     {
-        var fault = Assert.Single(new Parameters { Window = new(86_400), Cadence = new(12) }.Check());
-        Assert.Equal("cadence", fault.Parameter);
-        Assert.Contains("7202 observations", fault.Message, StringComparison.Ordinal);
+        var error = Assert.Single(new Parameters { Window = new(86_400), Cadence = new(12) }.Check());
+        Assert.Equal("cadence", error.Parameter);
+        Assert.Contains("7202 observations", error.Message, StringComparison.Ordinal);
         Assert.Empty(new Parameters { Window = new(86_400), Cadence = new(60) }.Check());
     }
 
     [Fact]
-    public void A_fixed_key_gives_a_fixed_result()
+    public void A_fixed_seed_gives_the_pinned_result()
     {
         var (oracle, harness) = Make(
             Arithmetic with

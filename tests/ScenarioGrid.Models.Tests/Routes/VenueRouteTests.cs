@@ -5,14 +5,16 @@ using ScenarioGrid.Models.Tests.Kernel;
 
 namespace ScenarioGrid.Models.Tests.Routes;
 
-/// <summary>The first venue holds 1,000 of a coin of 3,000 USD and 100 of the coin between, of 30,000 USD; the second
-/// 200 of that and 6M USD; both are constant products with a fee of 30 bps.</summary>
+/// <summary>
+/// Tests of a route through two constant-product pools with fees of 30 bps. The first holds 1,000 base coins at 3,000
+/// USD and 100 intermediate coins at 30,000 USD. The second holds 200 intermediate coins and 6M USD.
+/// </summary>
 public class VenueRouteTests
 {
     private const double Middle = 30_000, Gamma = 0.997;
 
     [Fact]
-    public void A_sale_is_paid_what_the_composed_pool_pays() =>
+    public void A_sale_receives_the_output_of_the_composed_pool() =>
         Gen.Double[1e-6, 5000].Sample(order =>
         {
             var (route, harness) = Make();
@@ -21,12 +23,12 @@ public class VenueRouteTests
             var expected = (Gamma * order * pool.Out / (pool.In + Gamma * order))[0];
             Assert.Equal(expected, Value(route.Proceeds), 1e-9 * expected);
             Assert.Equal(order, Value(route.FirstSales.Order));
-            var between = 100 * Gamma * order / (1000 + Gamma * order);
-            Assert.Equal(between, Value(route.SecondSales.Order), 1e-9 * between);
+            var intermediate = 100 * Gamma * order / (1000 + Gamma * order);
+            Assert.Equal(intermediate, Value(route.SecondSales.Order), 1e-9 * intermediate);
         });
 
     [Fact]
-    public void A_purchase_goes_the_other_way_round() =>
+    public void A_purchase_takes_the_reverse_route() =>
         Gen.Double[1, 1e7].Sample(order =>
         {
             var (route, harness) = Make();
@@ -35,14 +37,15 @@ public class VenueRouteTests
             var expected = (Gamma * order * pool.Out / (pool.In + Gamma * order))[0];
             Assert.Equal(expected, Value(route.BoughtBase), 1e-9 * expected);
             Assert.Equal(order, Value(route.SecondPurchases.Order));
-            var between = 200 * Gamma * order / (6e6 + Gamma * order) * Middle;
-            Assert.Equal(between, Value(route.FirstPurchases.Order), 1e-9 * between);
+            var intermediate = 200 * Gamma * order / (6e6 + Gamma * order) * Middle;
+            Assert.Equal(intermediate, Value(route.FirstPurchases.Order), 1e-9 * intermediate);
         });
 
     [Fact]
-    public void Who_buys_behind_a_sale_gets_the_coins_back_at_the_price_that_it_left()
+    public void A_purchase_after_a_sale_starts_from_the_post_sale_price()
     {
-        // Without fees all dollars of the sale buy back all of what was sold, and more of them as much as without it.
+        // Without fees, the proceeds of a sale buy back exactly what was sold. Any further dollars buy as much as they
+        // would without the sale.
         var (route, harness) = Make();
         harness.Set(route.FirstSales.Fee, 0).Set(route.SecondSales.Fee, 0).Set(route.Sell, 100).Step();
         var paid = Value(route.Proceeds);
@@ -57,7 +60,7 @@ public class VenueRouteTests
     }
 
     [Fact]
-    public void A_router_that_reads_the_ladder_finds_the_price_of_a_small_order_and_the_depth_of_a_large_one()
+    public void The_published_ladder_predicts_the_proceeds_of_small_and_large_orders()
     {
         var (route, harness) = Make();
         harness.Step();
@@ -66,29 +69,30 @@ public class VenueRouteTests
         var ladder = new LiquidityLadder(new Vec[LiquidityLadder.LongMemorySize], true, 3000, route.SellDepths, 0);
         foreach (var order in new[] { 0.01, 1, 50, 400 })
         {
-            var told = ladder.Out(order * (1 - Value(route.Fee)))[0];
+            var predicted = ladder.Out(order * (1 - Value(route.Fee)))[0];
             Fill(route, harness).Set(route.Sell, order).Step();
-            Assert.Equal(Value(route.Proceeds), told, 0.002 * told);
+            Assert.Equal(Value(route.Proceeds), predicted, 0.002 * predicted);
         }
     }
 
     [Fact]
-    public void What_a_venue_did_not_take_is_sent_again_and_what_it_paid_beyond_the_quote_is_the_solvers()
+    public void Unfilled_legs_are_sent_again_and_the_solver_keeps_any_price_improvement()
     {
         var (route, harness) = Make();
         harness.Set(route.Sell, 10).Step();
-        double promised = Value(route.Proceeds), between = Value(route.SecondSales.Order);
-        harness.Set(route.Sell, 0).Set(route.FirstSales.Fill, 0.6).Set(route.FirstSales.AveragePrice, between
+        double promised = Value(route.Proceeds), intermediate = Value(route.SecondSales.Order);
+        harness.Set(route.Sell, 0).Set(route.FirstSales.Fill, 0.6).Set(route.FirstSales.AveragePrice, intermediate
             * Middle / 10);
-        harness.Set(route.SecondSales.Fill, 1).Set(route.SecondSales.AveragePrice, (promised + 100) / between).Step();
+        harness.Set(route.SecondSales.Fill, 1);
+        harness.Set(route.SecondSales.AveragePrice, (promised + 100) / intermediate).Step();
         Assert.Equal(4, Value(route.FirstSales.Order), 1e-12);
-        Assert.Equal(0.4 * between / Gamma * 30_000, Value(route.SecondPurchases.Order), 1e-6);
-        Assert.Equal(100 + 4 * 3000 - 0.4 * between * Middle, Value(route.Result), 1e-6);
+        Assert.Equal(0.4 * intermediate / Gamma * 30_000, Value(route.SecondPurchases.Order), 1e-6);
+        Assert.Equal(100 + 4 * 3000 - 0.4 * intermediate * Middle, Value(route.Result), 1e-6);
     }
 
-    /// <summary>A book of bids for 100 of the coin between, worth 3M USD, and of asks for as many.</summary>
+    /// <summary>The second venue is a book with bids for 50 intermediate coins and asks worth 1.5M USD.</summary>
     [Fact]
-    public void No_more_of_an_order_is_taken_than_the_way_pays_for()
+    public void An_order_is_capped_at_the_capacity_of_the_route()
     {
         var (route, harness) = Make();
         harness.Set(route.SecondSales.Curve, 1);
@@ -98,12 +102,12 @@ public class VenueRouteTests
         }
 
         harness.Set(route.Sell, 5000).Step();
-        var between = 50 / Gamma;
-        Assert.Equal(between, Value(route.SecondSales.Order), 1e-9);
-        Assert.Equal(1000 * between / (100 - between) / Gamma, Value(route.SoldBase), 1e-6);
+        var intermediate = 50 / Gamma;
+        Assert.Equal(intermediate, Value(route.SecondSales.Order), 1e-9);
+        Assert.Equal(1000 * intermediate / (100 - intermediate) / Gamma, Value(route.SoldBase), 1e-6);
         Assert.InRange(Value(route.Proceeds), 0.998 * 50 * Middle, 50 * Middle);
 
-        // Who buys a little behind it gets the price that it left, and not what nobody paid for.
+        // A small purchase after the sale trades at the price left by the filled part only.
         var left = Value(route.Proceeds) / Value(route.SoldBase);
         Fill(route, harness).Set(route.Buy, 1).Step();
         Assert.InRange(Value(route.BoughtBase), 0, 4 / left);
@@ -113,7 +117,7 @@ public class VenueRouteTests
     }
 
     [Fact]
-    public void No_purchase_exceeds_what_the_first_venue_sells()
+    public void A_purchase_is_capped_at_the_depth_of_the_first_venue()
     {
         var (route, harness) = Make();
         harness.Set(route.FirstSales.Curve, 1).Set(route.FirstSales.Fee, 0).Set(route.SecondSales.Fee, 0);
@@ -122,33 +126,33 @@ public class VenueRouteTests
             harness.Set(route.FirstSales.Depths, point, 500).Set(route.FirstPurchases.Depths, point, 1.5e6);
         }
 
-        // 50 of the coin between cost 6M USD times 50/150 in the second venue.
+        // At the second venue, 50 intermediate coins cost 6M USD times 50/150.
         harness.Set(route.Buy, 5e6).Step();
         Assert.Equal(2e6, Value(route.SpentQuote), 1e-3);
         Assert.Equal(1.5e6, Value(route.FirstPurchases.Order), 1e-3);
 
-        // Behind a sale there is more to buy, by what the sale brought.
+        // A sale in the same tick increases the amount that can be bought.
         Fill(route, harness).Set(route.Sell, 100).Step();
         Assert.Equal(1.5e6 + Value(route.SecondSales.Order) * Middle, Value(route.FirstPurchases.Order), 1.0);
     }
 
     [Fact]
-    public void No_order_is_taken_while_a_venue_leaves_the_solvers_own_waiting()
+    public void No_order_is_accepted_while_a_leg_of_the_solver_is_unfilled()
     {
         var (route, harness) = Make();
         harness.Set(route.Sell, 10).Step();
-        var between = Value(route.SecondSales.Order);
-        harness.Set(route.FirstSales.Fill, 1).Set(route.FirstSales.AveragePrice, between * Middle / 10);
+        var intermediate = Value(route.SecondSales.Order);
+        harness.Set(route.FirstSales.Fill, 1).Set(route.FirstSales.AveragePrice, intermediate * Middle / 10);
         harness.Set(route.SecondSales.Fill, 0.1).Set(route.SecondSales.AveragePrice, Middle).Step();
         Assert.Equal((0.0, 0.0, 0.0), (Value(route.IsUp), Value(route.SoldBase), Value(route.FirstSales.Order)));
-        Assert.Equal(0.9 * between, Value(route.SecondSales.Order), 1e-12);
+        Assert.Equal(0.9 * intermediate, Value(route.SecondSales.Order), 1e-12);
 
         harness.Set(route.SecondSales.Fill, 1).Step();
         Assert.Equal((1.0, 10.0), (Value(route.IsUp), Value(route.SoldBase)));
     }
 
     [Fact]
-    public void Nothing_goes_anywhere_while_a_venue_is_down()
+    public void Nothing_trades_while_a_venue_is_down()
     {
         var (route, harness) = Make();
         harness.Set(route.SecondSales.IsUp, 0).Set(route.Sell, 10).Set(route.Buy, 1000).Step();
@@ -156,18 +160,23 @@ public class VenueRouteTests
             + Value(route.IsUp));
     }
 
-    /// <summary>The venues take what was sent and pay what was quoted.</summary>
-    private static Harness Fill(VenueRoute route, Harness harness) => harness
-        .Set(route.FirstSales.Fill, 1).Set(route.FirstSales.AveragePrice,
-        Price(route.SecondSales.Order, route.FirstSales.Order) * Middle)
-        .Set(route.FirstPurchases.Fill, 1).Set(route.FirstPurchases.AveragePrice,
-        Price(route.FirstPurchases.Order, route.BoughtBase))
-        .Set(route.SecondSales.Fill, 1).Set(route.SecondSales.AveragePrice,
-        Price(route.Proceeds, route.SecondSales.Order))
-        .Set(route.SecondPurchases.Fill, 1).Set(route.SecondPurchases.AveragePrice,
-        Price(route.SecondPurchases.Order, route.FirstPurchases.Order) * Middle);
+    /// <summary>Makes the venues fill all legs at the quoted prices.</summary>
+    private static Harness Fill(VenueRoute route, Harness harness)
+    {
+        var firstSalePrice = Price(route.SecondSales.Order, route.FirstSales.Order) * Middle;
+        harness.Set(route.FirstSales.Fill, 1).Set(route.FirstSales.AveragePrice, firstSalePrice);
 
-    private static double Price(Lane paid, Lane got) => Value(got) > 0 ? Value(paid) / Value(got) : 1;
+        var firstPurchasePrice = Price(route.FirstPurchases.Order, route.BoughtBase);
+        harness.Set(route.FirstPurchases.Fill, 1).Set(route.FirstPurchases.AveragePrice, firstPurchasePrice);
+
+        var secondSalePrice = Price(route.Proceeds, route.SecondSales.Order);
+        harness.Set(route.SecondSales.Fill, 1).Set(route.SecondSales.AveragePrice, secondSalePrice);
+
+        var secondPurchasePrice = Price(route.SecondPurchases.Order, route.FirstPurchases.Order) * Middle;
+        return harness.Set(route.SecondPurchases.Fill, 1).Set(route.SecondPurchases.AveragePrice, secondPurchasePrice);
+    }
+
+    private static double Price(Lane paid, Lane received) => Value(received) > 0 ? Value(paid) / Value(received) : 1;
 
     private static double Value(Lane lane) => lane.Span[0];
 

@@ -11,11 +11,11 @@ public class ConcentratedLiquidityVenueTests
 {
     private static readonly Parameters Quiet = Still(new Parameters());
 
-    /// <summary>All liquidity in one range of 10 % around the anchor.</summary>
+    /// <summary>A pool with all of its liquidity within 10 % of the anchor price.</summary>
     private static readonly Parameters Narrow = Quiet with { TailShare = new(0), Range = new(0.1) };
 
     [Fact]
-    public void An_order_within_the_range_gets_what_its_depth_gives() => Gen.Double[1e-3, 1000].Sample(sell =>
+    public void An_order_within_the_range_matches_the_closed_form() => Gen.Double[1e-3, 1000].Sample(sell =>
     {
         var (venue, harness) = Make(Narrow with { Arbitrage = false });
         var depth = 1e8 / (2 - 2 * Math.Exp(-0.05)) / Math.Sqrt(Price);
@@ -27,7 +27,7 @@ public class ConcentratedLiquidityVenueTests
     });
 
     [Fact]
-    public void Liquidity_over_all_prices_trades_like_the_constant_product_pool()
+    public void Full_range_liquidity_trades_like_a_constant_product_pool()
     {
         var (venue, harness) = Make(Quiet with { TailShare = new(1), Arbitrage = false });
         harness.Set(venue.Exchange.Sell, 1000).Step();
@@ -36,7 +36,7 @@ public class ConcentratedLiquidityVenueTests
     }
 
     [Fact]
-    public void What_the_liquidity_cannot_use_is_left_and_the_venue_is_exhausted()
+    public void An_order_that_exhausts_the_range_is_only_partly_filled()
     {
         var (venue, harness) = Make(Narrow);
         var quote = Value(venue.Exchange.ReserveQuote);
@@ -54,7 +54,7 @@ public class ConcentratedLiquidityVenueTests
     }
 
     [Fact]
-    public void A_range_is_as_deep_as_its_efficiency_says()
+    public void The_depth_of_a_range_matches_its_capital_efficiency()
     {
         var (venue, _) = Make(Narrow);
         var (wide, _) = Make(Quiet with { TailShare = new(1) });
@@ -62,8 +62,8 @@ public class ConcentratedLiquidityVenueTests
         Assert.Equal(efficiency, Value(venue.PoolReport.Depth100) / Value(wide.PoolReport.Depth100), 2e-3 * efficiency);
     }
 
-    // A36: the range of 1800 to 2200 at 2000 loses 1.635 of its value a year at 80 % volatility; here one that is
-    // symmetric in the log.
+    // In reference case A36, a range of 1800 to 2200 at a price of 2000 loses 1.635 times its value per year at 80 %
+    // volatility. This test uses a range that is symmetric in the log price.
     [Fact]
     public void Providers_leave_a_range_whose_loss_is_above_its_fees()
     {
@@ -76,13 +76,13 @@ public class ConcentratedLiquidityVenueTests
     }
 
     [Fact]
-    public void Impermanent_loss_is_that_of_the_range_at_the_market()
+    public void Impermanent_loss_matches_the_formula_for_a_range()
     {
         var (venue, harness) = Make(Narrow with { Fee = new(0) });
         harness.Set(venue.Exchange.MarketPrice, Price * 0.95).Step();
         double root = Math.Sqrt(0.95), low = Math.Exp(-0.05), high = Math.Exp(0.05);
-        var coins = LiquidityGrid.BaseBetween(1, high, 1)[0];
-        var held = coins * 0.95 + LiquidityGrid.QuoteBetween(low, 1, 1)[0];
+        var baseAmount = LiquidityGrid.BaseBetween(1, high, 1)[0];
+        var held = baseAmount * 0.95 + LiquidityGrid.QuoteBetween(low, 1, 1)[0];
         Assert.Equal(LiquidityPosition.Value(root, low, high, 1) / held - 1,
             Value(venue.LiquidityPool.ImpermanentLoss), 1e-9);
         harness.Set(venue.Exchange.MarketPrice, Price * 0.5).Step();
@@ -90,21 +90,21 @@ public class ConcentratedLiquidityVenueTests
     }
 
     [Fact]
-    public void Active_providers_move_their_range_and_pay_for_it()
+    public void Providers_recentre_their_range_and_pay_the_cost()
     {
         var (venue, harness) = Make(Narrow with { RecentreAt = new(0.15), RecentreGas = new(1e7) });
         harness.Set(venue.LiquidityPool.GasBill.GasPrice, 20).Set(venue.LiquidityPool.GasBill.NativePrice, Price);
         harness.Set(venue.Exchange.MarketPrice, Price * 0.9).Step();
 
-        // Arbitrageurs are faster than the providers.
+        // Arbitrageurs act one tick before the providers do.
         harness.Set(venue.Exchange.MarketPrice, Price * 0.8).Step();
         Assert.Equal(0, Value(venue.Recentred));
-        var (coins, quote) = (Value(venue.Exchange.ReserveBase), Value(venue.Exchange.ReserveQuote));
+        var (baseAmount, quote) = (Value(venue.Exchange.ReserveBase), Value(venue.Exchange.ReserveQuote));
         harness.Step();
         Assert.Equal(1, Value(venue.Recentred));
-        var value = coins * Price * 0.8 + quote;
+        var value = baseAmount * Price * 0.8 + quote;
         var half = 0.5 * value;
-        var cost = 0.001 * Math.Abs(coins * Price * 0.8 - half) + 20e-9 * 1e7 * Price;
+        var cost = 0.001 * Math.Abs(baseAmount * Price * 0.8 - half) + 20e-9 * 1e7 * Price;
         Assert.Equal(cost, Value(venue.RecentreSpent), 1e-6 * cost);
         Assert.Equal(value - cost, Value(venue.LiquidityPool.Tvl), 1e-3);
         Assert.Equal(Price * 0.8, Value(venue.Exchange.Spot), 1e-9 * Price);
@@ -114,7 +114,7 @@ public class ConcentratedLiquidityVenueTests
     }
 
     [Fact]
-    public void A_bell_is_deepest_at_the_anchor()
+    public void A_bell_shaped_distribution_is_deepest_at_the_anchor()
     {
         var parameters = Quiet with { Shape = ConcentratedLiquidityVenue.Form.Bell, Range = new(0.05), Bins = new(64) };
         var (venue, harness) = Make(parameters);
@@ -130,7 +130,7 @@ public class ConcentratedLiquidityVenueTests
     }
 
     [Fact]
-    public void A_fixed_key_gives_a_fixed_result()
+    public void A_fixed_seed_gives_the_pinned_result()
     {
         var (venue, harness) = Make(new(), seconds: 600);
         harness.Set(venue.Exchange.MarketVolatility, 0.8).Step(

@@ -9,7 +9,7 @@ namespace ScenarioGrid.Models.Tests.Venues;
 public class ConstantProductVenueTests
 {
     [Fact]
-    public void An_order_gets_what_the_curve_gives() => Gen.Double[1e-3, 1e6].Sample(sell =>
+    public void An_order_receives_the_output_of_the_curve() => Gen.Double[1e-3, 1e6].Sample(sell =>
     {
         var (venue, harness) = Make(Quiet with { Arbitrage = false });
         harness.Set(venue.Exchange.Sell, sell).Step();
@@ -21,7 +21,7 @@ public class ConstantProductVenueTests
     });
 
     [Fact]
-    public void The_product_of_reserves_never_falls_without_action_of_the_providers()
+    public void The_product_of_the_reserves_never_falls_unless_providers_withdraw()
     {
         var (venue, harness) = Make(new() { Providers = new() { LiquiditySpeed = new(0) } }, paths: 64);
         var product = 25_000 * 5e7;
@@ -36,9 +36,10 @@ public class ConstantProductVenueTests
         Assert.True(product > 25_000 * 5e7);
     }
 
-    // A34: a pool without fee that is arbitraged each step loses V (1 - exp(-sigma^2 dt/8)) of its value V in the mean.
+    // Reference case A34: a pool of value V with no fee that is arbitraged in every step loses V (1 - exp(-sigma^2
+    // dt/8)) on average.
     [Fact]
-    public void Loss_versus_rebalancing_is_that_of_the_closed_form()
+    public void Loss_versus_rebalancing_matches_the_closed_form()
     {
         const int Paths = 20_000;
         const double Sigma = 0.8, Seconds = 86_400;
@@ -50,7 +51,7 @@ public class ConstantProductVenueTests
     }
 
     [Fact]
-    public void A_fixed_key_gives_a_fixed_result()
+    public void A_fixed_seed_gives_the_pinned_result()
     {
         var (venue, harness) = Make(new(), seconds: 600);
         harness.Set(venue.Exchange.MarketVolatility, 0.8)

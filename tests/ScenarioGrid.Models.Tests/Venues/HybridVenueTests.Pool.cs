@@ -7,11 +7,11 @@ using static ScenarioGrid.Models.Tests.Kernel.StandardErrors;
 
 namespace ScenarioGrid.Models.Tests.Venues;
 
-/// <content>The pool beside the book.</content>
+/// <content>Tests of the venue's pool.</content>
 public partial class HybridVenueTests
 {
     [Fact]
-    public void Arbitrage_waits_until_it_pays_for_its_gas_and_books_the_loss()
+    public void Arbitrage_happens_only_if_it_covers_its_gas_and_the_loss_is_recorded()
     {
         var trade = ConstantProduct.ArbitrageTo(2500.0, 5e6, 0.9995, 1.02 * Price);
         foreach (var (gas, acts) in new[] { (trade.Profit[0] * 0.999, true), (trade.Profit[0] * 1.001, false) })
@@ -27,9 +27,9 @@ public partial class HybridVenueTests
         }
     }
 
-    // A34 for the pool of the hybrid: without a fee, arbitraged each step, it loses V (1 - exp(-sigma^2 dt/8)).
+    // Reference case A34: a pool with no fee that is arbitraged in every step loses V (1 - exp(-sigma^2 dt/8)).
     [Fact]
-    public void Loss_versus_rebalancing_is_that_of_the_closed_form()
+    public void Loss_versus_rebalancing_matches_the_closed_form()
     {
         const int Paths = 20_000;
         const double Sigma = 0.8, Seconds = 86_400;
@@ -42,33 +42,33 @@ public partial class HybridVenueTests
     }
 
     [Fact]
-    public void Gain_between_book_and_pool_goes_where_it_is_sent()
+    public void The_uncrossing_profit_goes_to_the_configured_recipient()
     {
-        var (kept, first) = Make(Quiet with { UncrossGain = HybridVenue.Gain.Protocol });
-        var (lost, second) = Make(Quiet with { UncrossGain = HybridVenue.Gain.Searchers });
-        first.Set(kept.Exchange.MarketPrice, 1.01 * Price).Step();
-        second.Set(lost.Exchange.MarketPrice, 1.01 * Price).Step();
-        Assert.True(Value(kept.UncrossProfit) > 0);
-        Assert.Equal(Value(kept.UncrossProfit), Value(kept.AmmFees) - Value(lost.AmmFees), 1e-6);
+        var (protocol, first) = Make(Quiet with { UncrossGain = HybridVenue.Gain.Protocol });
+        var (searchers, second) = Make(Quiet with { UncrossGain = HybridVenue.Gain.Searchers });
+        first.Set(protocol.Exchange.MarketPrice, 1.01 * Price).Step();
+        second.Set(searchers.Exchange.MarketPrice, 1.01 * Price).Step();
+        Assert.True(Value(protocol.UncrossProfit) > 0);
+        Assert.Equal(Value(protocol.UncrossProfit), Value(protocol.AmmFees) - Value(searchers.AmmFees), 1e-6);
     }
 
     [Fact]
-    public void Concentrated_capital_is_deep_until_it_is_spent()
+    public void A_concentrated_pool_is_deeper_until_it_is_exhausted()
     {
         var (flat, _) = Make(Quiet with { AmmCapital = new(1) });
-        var (sharp, harness) = Make(Quiet with { AmmCapital = new(1), Concentration = new(20) });
-        Assert.Equal(20, sharp.Exchange.SellDepths.Row(2)[0] / flat.Exchange.SellDepths.Row(2)[0], 1e-6);
-        harness.Set(sharp.ArbitrageOff(), 1e9).Set(sharp.Exchange.Sell, 1e6).Step();
-        Assert.Equal(0, Value(sharp.PoolQuote), 1e-6);
-        Assert.True(Value(sharp.Exchange.SoldBase) < 20_000);
-        Assert.Equal(12, Value(sharp.OrderBook.TimeWithoutQuotes));
-        harness.Set(sharp.Exchange.Sell, 0).Set(sharp.Exchange.Buy, 1e5).Step();
-        Assert.InRange(Value(sharp.Exchange.AverageBuyPrice), Price * 0.95 * 0.95, Price * 0.95);
+        var (concentrated, harness) = Make(Quiet with { AmmCapital = new(1), Concentration = new(20) });
+        Assert.Equal(20, concentrated.Exchange.SellDepths.Row(2)[0] / flat.Exchange.SellDepths.Row(2)[0], 1e-6);
+        harness.Set(concentrated.ArbitrageOff(), 1e9).Set(concentrated.Exchange.Sell, 1e6).Step();
+        Assert.Equal(0, Value(concentrated.PoolQuote), 1e-6);
+        Assert.True(Value(concentrated.Exchange.SoldBase) < 20_000);
+        Assert.Equal(12, Value(concentrated.OrderBook.TimeWithoutQuotes));
+        harness.Set(concentrated.Exchange.Sell, 0).Set(concentrated.Exchange.Buy, 1e5).Step();
+        Assert.InRange(Value(concentrated.Exchange.AverageBuyPrice), Price * 0.95 * 0.95, Price * 0.95);
     }
 
-    // Ten coins in a pool of cents: its price falls to nothing, and arbitrage brings it back.
+    // A huge order pushes the price of a pool worth a few cents to an extreme, and arbitrage restores it.
     [Fact]
-    public void A_pool_that_a_huge_order_swept_comes_back_to_the_market()
+    public void A_pool_returns_to_the_market_price_after_a_huge_order()
     {
         var p = Quiet with { Liquidity = new(1000), AmmCapital = new(1e-4), MakerLatency = new(0) };
         foreach (var isSell in new[] { true, false })
@@ -83,7 +83,7 @@ public partial class HybridVenueTests
     }
 
     [Fact]
-    public void Providers_follow_the_makers_as_far_as_they_are_told()
+    public void Pool_liquidity_follows_the_multiplier_with_the_configured_exponent()
     {
         var (venue, harness) = Make(Quiet with { AmmFlight = new(0.5) });
         harness.Set(venue.Exchange.LiquidityMultiple, 0.04).Step();

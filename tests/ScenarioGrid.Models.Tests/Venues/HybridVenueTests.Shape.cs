@@ -4,7 +4,7 @@ using Parameters = ScenarioGrid.Models.Venues.HybridVenue.Parameters;
 
 namespace ScenarioGrid.Models.Tests.Venues;
 
-/// <content>A book in its shape beside the pool.</content>
+/// <content>Tests of a book in shape mode combined with the pool.</content>
 public partial class HybridVenueTests
 {
     private static readonly Parameters Shaped = Quiet with { Mode = BookMode.Shape, MakerLatency = new(0) };
@@ -12,7 +12,7 @@ public partial class HybridVenueTests
     private static readonly double[] Powers = [0.5, 1, 1.7, 2, 3, 4];
 
     [Fact]
-    public void A_shape_beside_a_pool_is_its_levels_within_their_spacing() =>
+    public void Shape_mode_matches_levels_mode_to_within_one_price_level() =>
         Gen.Select(Gen.Double[1, 15_000], Gen.Double[0, 1], Gen.Double[1, 3], Gen.Bool).Sample(
             (amount, share, power, isSell) =>
             {
@@ -26,7 +26,7 @@ public partial class HybridVenueTests
             }, iter: 100);
 
     [Fact]
-    public void A_shape_is_never_crossed_with_the_pool() =>
+    public void A_book_in_shape_mode_never_stays_crossed_with_the_pool() =>
         Gen.Select(Gen.Double[0.9, 1.1], Gen.Double[0.5, 4], Gen.Double[0.01, 0.9]).Sample((move, power, share) =>
         {
             var p = Shaped with { DepthPower = new(power), AmmCapital = new(share) };
@@ -48,7 +48,7 @@ public partial class HybridVenueTests
         });
 
     [Fact]
-    public void Value_is_conserved_with_a_shape() =>
+    public void Value_is_conserved_in_shape_mode() =>
         Gen.Select(
             Gen.Double[0.001, 1], Gen.Double[1, 20], Gen.Double[0.01, 0.2], Gen.Int[0, 2],
             Gen.Int[0, 5]).Sample((share, concentration, swing, matching, power) =>

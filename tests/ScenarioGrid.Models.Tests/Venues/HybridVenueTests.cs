@@ -11,7 +11,10 @@ public partial class HybridVenueTests
 {
     internal const double Price = 2000;
 
-    /// <summary>No users, no fee, settlement never fails: only orders, makers and arbitrage move the venue.</summary>
+    /// <summary>
+    /// Parameters without noise traders, taker fees or settlement failures, so that only orders, market makers and
+    /// arbitrage move the venue.
+    /// </summary>
     internal static readonly Parameters Quiet = new()
     {
         Turnover = new(0), TakerFee = new(0), SettlementFailure = new(0), SettlementLatency = new(0),
@@ -47,7 +50,7 @@ public partial class HybridVenueTests
     public void Execution_is_never_worse_than_with_book_or_pool_alone() =>
         Gen.Select(Gen.Double[1, 5000], Gen.Double[0.05, 0.95], Gen.Double[0.02, 2]).Sample((sell, share, multiple) =>
         {
-            // The same book, and the same pool, each without the other.
+            // Compare with the same book alone and with the same pool alone.
             var both = Proceeds(share, 50e6);
             double book = Proceeds(0, (1 - share) * 50e6), pool = Proceeds(1, share * 50e6);
             Assert.True(both >= book * (1 - 1e-12) && both >= pool * (1 - 1e-12), $"{both} {book} {pool}");
@@ -78,13 +81,13 @@ public partial class HybridVenueTests
             }, iter: 30);
 
     [Fact]
-    public void The_book_is_never_crossed_with_the_pool() => Gen.Double[0.9, 1.1].Sample(move =>
+    public void The_book_never_stays_crossed_with_the_pool() => Gen.Double[0.9, 1.1].Sample(move =>
     {
         var (venue, harness) = Make(Quiet with { MakerLatency = new(0) });
         harness.Set(venue.ArbitrageOff(), 1e9).Set(venue.Exchange.MarketPrice, move * Price).Step();
         double bid = 0.9995 * Spot(venue), ask = Spot(venue) / 0.9995;
 
-        // Makers stand at the market; the pool has moved until no level in reach was left, or was better.
+        // The book is quoted at the market price. The pool has traded until no remaining level crosses its price.
         var asks = Levels(Quiet, venue, isAsk: true).FirstOrDefault(l => l.Size > 1e-9, new BookLevel(1e9, 1));
         var bids = Levels(Quiet, venue, isAsk: false).FirstOrDefault(l => l.Size > 1e-9, new BookLevel(0, 1));
         Assert.True(bid <= asks.Price * (1 + 1e-9) && ask >= bids.Price * (1 - 1e-9));
@@ -94,7 +97,7 @@ public partial class HybridVenueTests
     });
 
     [Fact]
-    public void Without_sequencer_the_pool_goes_on_alone()
+    public void The_pool_keeps_trading_while_the_sequencer_is_down()
     {
         var (venue, harness) = Make(Quiet);
         harness.Set(venue.ArbitrageOff(), 1e9).Set(venue.OrderBook.SequencerIsUp, 0).Set(venue.Exchange.Sell, 100)
@@ -113,7 +116,7 @@ public partial class HybridVenueTests
     }
 
     [Fact]
-    public void Without_chain_nothing_trades()
+    public void Nothing_trades_while_the_chain_is_down()
     {
         var (venue, harness) = Make(new());
         harness.Set(venue.Exchange.ChainIsUp, 0).Set(venue.Exchange.Sell, 5);
@@ -124,7 +127,7 @@ public partial class HybridVenueTests
     }
 
     [Fact]
-    public void Makers_who_leave_hand_the_flow_to_the_pool()
+    public void The_pool_fills_a_larger_share_when_market_makers_withdraw()
     {
         var before = -1.0;
         foreach (var multiple in new[] { 1, 0.5, 0.1, 0.02 })
@@ -136,7 +139,7 @@ public partial class HybridVenueTests
         }
     }
 
-    // S8: a depth of 2 % multiplies the slippage of a liquidation by more than 20.
+    // Reducing the depth to 2 % multiplies the slippage of a liquidation by more than 20.
     [Fact]
     public void The_shock_of_october_2025_multiplies_slippage_by_more_than_20()
     {
@@ -151,7 +154,7 @@ public partial class HybridVenueTests
     }
 
     [Fact]
-    public void Capital_buys_less_depth_in_the_pool_than_in_the_book()
+    public void Capital_provides_less_depth_in_the_pool_than_in_the_book()
     {
         var before = 0.0;
         foreach (var share in new[] { 0, 0.2, 0.5, 0.8, 1 })
@@ -167,7 +170,7 @@ public partial class HybridVenueTests
     }
 
     [Fact]
-    public void With_nothing_in_the_pool_it_is_the_order_book()
+    public void A_hybrid_venue_without_pool_capital_matches_the_order_book_venue()
     {
         var (hybrid, first) = Make(new Parameters { AmmCapital = new(0) });
         var book = new OrderBookVenue(new OrderBookVenue.Parameters());
@@ -176,7 +179,7 @@ public partial class HybridVenueTests
         second.Set(book.Exchange.ChainIsUp, 1);
         second.Set(book.OrderBook.SequencerIsUp, 1).Start();
 
-        // The two draw from other keys, so users are left out of what is compared.
+        // The two venues use different random streams, so noise trades are excluded from the comparison.
         first.Set(hybrid.Exchange.Sell, 50).Step();
         second.Set(book.Exchange.Sell, 50).Step();
         Assert.Equal(Value(book.Exchange.Proceeds), Value(hybrid.Exchange.Proceeds));
@@ -196,7 +199,7 @@ public partial class HybridVenueTests
     }
 
     [Fact]
-    public void A_fixed_key_gives_a_fixed_result()
+    public void A_fixed_seed_gives_the_pinned_result()
     {
         Assert.Equal([12454.488382838827, 5001409.5419915458, 0.63742317727275122], After(new()));
         Assert.Equal([12452.294131032162, 5002570.1552729541, 7.3879091075654628],
@@ -211,8 +214,10 @@ public partial class HybridVenueTests
         }
     }
 
-    /// <summary>Waves of the market and of orders, with a sequencer that fails: every coin and dollar is found again,
-    /// and nobody trades past a better price.</summary>
+    /// <summary>
+    /// Runs the venue with oscillating prices and orders and with sequencer outages. Asserts that base and quote are
+    /// conserved and that no order trades through a better price.
+    /// </summary>
     internal static void Weather(Parameters p, double swing, Action<HybridVenue, int> check)
     {
         var (venue, harness) = Make(p);
@@ -241,7 +246,7 @@ public partial class HybridVenueTests
         });
     }
 
-    /// <summary>Average price of an order that meets pool and book without arbitrageurs.</summary>
+    /// <summary>Returns the average price of an order against the pool and the book, without arbitrage.</summary>
     internal static double Average(Parameters p, bool isSell, double amount)
     {
         var (venue, harness) = Make(p);
@@ -278,7 +283,7 @@ public partial class HybridVenueTests
     internal static double Value(Lane lane) => lane.Span[0];
 }
 
-/// <summary>How the tests keep arbitrageurs away: gas that nothing pays for.</summary>
+/// <summary>Helpers that disable arbitrage by setting a prohibitive gas price.</summary>
 internal static class HybridVenueExtensions
 {
     public static Lane ArbitrageOff(this HybridVenue venue) => venue.GasBill.GasPrice;

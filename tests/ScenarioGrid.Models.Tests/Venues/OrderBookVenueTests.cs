@@ -10,14 +10,17 @@ public class OrderBookVenueTests
 {
     internal const double Price = 2000;
 
-    /// <summary>No users, no fee, settlement never fails: only orders and makers move the book.</summary>
+    /// <summary>
+    /// Parameters without noise traders, taker fees or settlement failures, so that only orders and market makers move
+    /// the book.
+    /// </summary>
     internal static readonly Parameters Quiet = new()
     {
         Turnover = new(0), TakerFee = new(0), SettlementFailure = new(0), SettlementLatency = new(0),
     };
 
     [Fact]
-    public void Depth_lost_is_slippage_gained()
+    public void Slippage_rises_as_depth_falls()
     {
         var before = -1.0;
         foreach (var multiple in new[] { 4.0, 1, 0.5, 0.2, 0.1, 0.05, 0.02 })
@@ -31,7 +34,7 @@ public class OrderBookVenueTests
     }
 
     [Fact]
-    public void Nothing_trades_without_sequencer_or_chain()
+    public void Nothing_trades_while_the_sequencer_or_the_chain_is_down()
     {
         foreach (var isChain in new[] { false, true })
         {
@@ -46,9 +49,9 @@ public class OrderBookVenueTests
     }
 
     [Fact]
-    public void Dollars_counted_in_another_coin_change_nothing_else()
+    public void A_change_of_numeraire_rescales_only_the_dollar_amounts()
     {
-        // A doubled numeraire: prices and dollar parameters twice as high.
+        // Double all prices and all dollar parameters.
         var plain = new Parameters();
         var twice = plain with
         {
@@ -75,7 +78,7 @@ public class OrderBookVenueTests
     }
 
     [Fact]
-    public void A_fixed_key_gives_a_fixed_result()
+    public void A_fixed_seed_gives_the_pinned_result()
     {
         Assert.Equal([12436.930733050018, 24250242.659980554, 0.0014616558876941943], After(new()));
         Assert.Equal([12440.049960288619, 24257613.389189374, 0.00099021467267993292],

@@ -13,7 +13,7 @@ public class StableswapVenueTests
     private static readonly Parameters Quiet = Still(new Parameters());
 
     [Fact]
-    public void An_order_gets_what_the_contract_gives() =>
+    public void An_order_receives_the_same_output_as_in_the_contract() =>
         Gen.Select(Gen.Double[1e-3, 8e7], Gen.Double[2, 2000]).Sample((sell, a) =>
         {
             var (venue, harness) = Make(Quiet with { Arbitrage = false, Amplification = new(a) });
@@ -23,7 +23,7 @@ public class StableswapVenueTests
         });
 
     [Fact]
-    public void Coins_at_par_share_what_an_order_takes_and_keep_the_invariant() =>
+    public void An_order_is_paid_equally_from_the_other_coins_and_preserves_the_invariant() =>
         Gen.Select(Gen.Int[3, 8], Gen.Double[1e-3, 8e7], Gen.Double[2, 2000]).Sample((coins, sell, a) =>
         {
             var (venue, harness) = Make(Quiet with
@@ -40,9 +40,9 @@ public class StableswapVenueTests
             Assert.Equal(price, Value(venue.Exchange.Spot), 1e-9);
         });
 
-    // A38: market check, the 3pool on 15 June 2023: 73.79 % of it were USDT, which traded at 0.997 USD.
+    // Reference case A38: on 15 June 2023, USDT traded at 0.997 USD and made up 73.79 % of Curve's 3pool.
     [Fact]
-    public void At_the_price_of_2023_the_pool_of_three_holds_the_published_share()
+    public void The_3pool_holds_the_published_share_of_USDT_at_the_June_2023_price()
     {
         var (venue, harness) = Make(
             Quiet with { Amplification = new(2000), Peg = new(1), Coins = new(3), Liquidity = new(4e8) }, 0.997);
@@ -51,8 +51,8 @@ public class StableswapVenueTests
         Assert.Equal(0.7379, Value(venue.Imbalance), 0.05);
     }
 
-    // A30 and A31: market check, ETH and stETH of 2022: the pool that starts at the published discount holds the
-    // published balances.
+    // Reference cases A30 and A31: a stETH/ETH pool that starts at the discounts published in 2022 holds the published
+    // balances.
     [Theory]
     [InlineData(0.9812490232, 0.683)]
     [InlineData(0.9373817574, 491_000 / 602_300.0)]
@@ -68,7 +68,7 @@ public class StableswapVenueTests
     }
 
     [Fact]
-    public void A_lost_peg_leaves_the_pool_full_of_the_bad_coin()
+    public void A_depeg_fills_the_pool_with_the_depegged_coin()
     {
         (double Imbalance, double Return, double Slippage) Run(double a)
         {
@@ -84,7 +84,7 @@ public class StableswapVenueTests
     }
 
     [Fact]
-    public void The_invariant_never_falls_without_action_of_the_providers()
+    public void The_invariant_never_falls_unless_providers_withdraw()
     {
         var (venue, harness) = Make(Quiet with { Turnover = new(1000) }, paths: 64);
         var invariant = 1e8;
@@ -103,7 +103,7 @@ public class StableswapVenueTests
     }
 
     [Fact]
-    public void The_quote_held_is_told_at_the_price_of_its_coin()
+    public void The_quote_reserve_is_revalued_at_the_price_of_the_quote_coin()
     {
         var (venue, harness) = Make(Quiet, 2000, quote: 2000);
         harness.Set(venue.QuotePrice, 1000).Set(venue.Exchange.MarketPrice, 1000).Step();
@@ -115,7 +115,7 @@ public class StableswapVenueTests
     }
 
     [Fact]
-    public void The_moving_average_sees_a_spot_one_tick_late_and_half_of_it_after_its_half_life()
+    public void The_moving_average_lags_by_one_tick_and_closes_half_the_gap_in_one_half_life()
     {
         var (venue, harness) = Make(Quiet with { EmaHalfLife = new(600) });
         harness.Set(venue.Exchange.MarketPrice, 0.9).Step();
@@ -126,7 +126,7 @@ public class StableswapVenueTests
     }
 
     [Fact]
-    public void Money_that_drains_the_pool_leaves_finite_reserves_above_zero() =>
+    public void An_order_that_drains_the_pool_leaves_finite_positive_reserves() =>
         Gen.Select(Gen.Double[0, 25], Gen.Double[0, 0.05], Gen.Double[1, 1e5]).Sample((log, fee, a) =>
         {
             var parameters = Quiet with { Amplification = new(a), Fee = new(fee), Arbitrage = false };
@@ -141,7 +141,7 @@ public class StableswapVenueTests
         });
 
     [Fact]
-    public void A_fixed_key_gives_a_fixed_result()
+    public void A_fixed_seed_gives_the_pinned_result()
     {
         var (venue, harness) = Make(new());
         harness.Set(venue.Exchange.MarketVolatility, 0.05).Step(100, tick =>

@@ -6,7 +6,7 @@ using ScenarioGrid.Models.Venues;
 
 namespace ScenarioGrid.Models.Tests.Venues;
 
-/// <summary>What every venue shows to routers, lenders, oracles and attackers.</summary>
+/// <summary>Tests of the ports that every venue offers to routers, lenders, oracles and attackers.</summary>
 public class VenueTests
 {
     public static TheoryData<string> Kinds =>
@@ -14,7 +14,7 @@ public class VenueTests
 
     [Theory]
     [MemberData(nameof(Kinds))]
-    public void Depths_rise_from_point_to_point_and_a_constant_product_has_none(string kind)
+    public void Depth_ladders_are_increasing_and_a_constant_product_pool_has_none(string kind)
     {
         var venue = Start(kind, 2000);
         var hasLadder = venue.Exchange.Curve.Span[0] >= 0.5;
@@ -29,7 +29,7 @@ public class VenueTests
 
     [Theory]
     [MemberData(nameof(Kinds))]
-    public void A_venue_opens_at_the_market_with_what_it_is_given(string kind)
+    public void A_venue_opens_at_the_market_price_with_its_configured_liquidity(string kind)
     {
         var (one, two) = (Start(kind, 2000), Start(kind, 4000));
         Assert.Equal(2000, one.Exchange.Spot.Span[0], 1e-6);
@@ -41,7 +41,7 @@ public class VenueTests
 
     [Theory]
     [MemberData(nameof(Kinds))]
-    public void Every_sender_is_told_the_share_that_was_filled_of_all_orders(string kind)
+    public void The_fill_ratios_match_the_filled_amounts(string kind)
     {
         var (venue, harness) = Open(kind, 2000);
         double sell = 50 * venue.Exchange.ReserveBase.Span[0], buy = 0.001 * venue.Exchange.ReserveQuote.Span[0];
@@ -52,7 +52,7 @@ public class VenueTests
     }
 
     [Fact]
-    public void A_router_can_stand_where_a_venue_does()
+    public void A_router_has_the_same_trading_ports_as_a_venue()
     {
         var router = ComponentCatalog.Default.Components["optimal-router"];
         var venue = ComponentCatalog.Default.Components["order-book-venue"];

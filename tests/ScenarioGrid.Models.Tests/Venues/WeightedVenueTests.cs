@@ -13,7 +13,7 @@ public class WeightedVenueTests
     private static readonly Parameters Quiet = Still(new Parameters());
 
     [Fact]
-    public void An_order_gets_what_the_curve_gives() =>
+    public void An_order_receives_the_output_of_the_curve() =>
         Gen.Select(Gen.Double[1e-3, 1e5], Gen.Double[0.05, 0.95]).Sample((sell, weight) =>
         {
             var (venue, harness) = Make(Quiet with { Arbitrage = false, WeightBase = new(weight) });
@@ -38,7 +38,7 @@ public class WeightedVenueTests
     });
 
     [Fact]
-    public void The_invariant_never_falls_without_action_of_the_providers()
+    public void The_invariant_never_falls_unless_providers_withdraw()
     {
         var (venue, harness) = Make(Quiet with { Turnover = new(100) }, paths: 64);
         var invariant = 0.0;
@@ -54,7 +54,7 @@ public class WeightedVenueTests
     }
 
     [Fact]
-    public void A_heavy_base_loses_less_to_arbitrageurs_and_is_less_deep()
+    public void A_higher_base_weight_reduces_both_arbitrage_loss_and_depth()
     {
         (double Loss, double Depth) Run(double weight)
         {
@@ -69,7 +69,7 @@ public class WeightedVenueTests
     }
 
     [Fact]
-    public void A_fixed_key_gives_a_fixed_result()
+    public void A_fixed_seed_gives_the_pinned_result()
     {
         var (venue, harness) = Make(new());
         harness.Set(venue.Exchange.MarketVolatility, 0.8)

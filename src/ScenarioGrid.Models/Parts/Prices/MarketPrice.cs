@@ -130,7 +130,8 @@ public sealed class MarketPrice(MarketParameters p, int factors = 1) : Part
     private readonly double _systemicGrowth = p.SystemicIntensity
         * new NormalJumps(p.SystemicLoading * p.SystemicMean, p.SystemicLoading * p.SystemicVolatility).Growth;
 
-    private double _seconds, _systemic, _drift, _compensation, _impact, _varianceDecay, _returnWeight, _swingDecay, _swingScale;
+    private double _seconds, _systemic, _drift, _compensation, _impact;
+    private double _varianceDecay, _returnWeight, _swingDecay, _swingScale;
 
     /// <summary>This tick's normal draws, with the correlation to other markets that the campaign specifies.</summary>
     public Lane<Number> Normal { get; } = Lane.Factor(factors);

@@ -169,7 +169,8 @@ public sealed class PoolRecord(PoolRecordParameters p) : Part
     public Mask IsRecent(int i) => Untouched[i] <= p.StaleAge;
 
     /// <summary>Returns the paths on which the average is within the deviation limit of the spot price.</summary>
-    public Mask IsNear(int i, Vec mean) => (mean <= VenueSpot[i] * _maxPriceRatio) & (mean * _maxPriceRatio >= VenueSpot[i]);
+    public Mask IsNear(int i, Vec mean) =>
+        (mean <= VenueSpot[i] * _maxPriceRatio) & (mean * _maxPriceRatio >= VenueSpot[i]);
 
     /// <summary>Returns the market price, or the spot price if there is no market.</summary>
     public Vec Fair(int i) => Vec.Select(MarketPrice[i] > 0, MarketPrice[i], VenueSpot[i]);

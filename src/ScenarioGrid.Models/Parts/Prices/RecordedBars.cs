@@ -108,8 +108,9 @@ public sealed class RecordedBars(double scale) : Part
     private Vec WithinBar(int i, Vec normal)
     {
         var before = Inside[i];
-        Inside[i] = Vec.Where(Bar[i] >= 0, _bridge.Next(
-            before, _tickInBar, new BarVec(BarReturn[i], BarHigh[i], BarLow[i]), (FirstNode[i], SecondNode[i]), normal));
+        var bar = new BarVec(BarReturn[i], BarHigh[i], BarLow[i]);
+        var next = _bridge.Next(before, _tickInBar, bar, (FirstNode[i], SecondNode[i]), normal);
+        Inside[i] = Vec.Where(Bar[i] >= 0, next);
         return Inside[i] - before;
     }
 }

@@ -112,7 +112,8 @@ public sealed class MergedVenues(VenueQuotes venues, RoutingPolicy policy) : Par
                 spotValue = Vec.Select(isLadder, venues.Spot[v][i], spotValue);
             }
 
-            widest = Vec.Max(widest, Vec.Where(referenceValue > 0, Vec.Max(spotValue / referenceValue, referenceValue / spotValue)));
+            var ratio = Vec.Max(spotValue / referenceValue, referenceValue / spotValue);
+            widest = Vec.Max(widest, Vec.Where(referenceValue > 0, ratio));
         }
 
         Dispersion[i] = LaneMath.Log(Vec.Max(widest, 1));

@@ -104,7 +104,8 @@ public sealed class RoutingPolicy(RoutingParameters p) : Part
                 SplitSticky(split, tick, i, order);
                 break;
             default:
-                var residual = split.Residual(split.Optimal(order, ToOutputUnits(GasBill.Of(i, p.LegGas), isSell, spot)));
+                var legCost = ToOutputUnits(GasBill.Of(i, p.LegGas), isSell, spot);
+                var residual = split.Residual(split.Optimal(order, legCost));
                 return Vec.Where(order > 0, residual);
         }
 

@@ -75,9 +75,15 @@ public struct BookPool
     /// <summary>
     /// Returns the input reserve at which the pool's best price, including the fee, equals the given price.
     /// </summary>
-    public readonly Vec Target(bool isBaseIn, Vec price) => IsPosted
-        ? Orders(isBaseIn).TargetOf(isBaseIn ? price : 1 / price)
-        : Vec.Min(Vec.Sqrt(isBaseIn ? Gamma * Product / price : Gamma * Product * price), Most(isBaseIn));
+    public readonly Vec Target(bool isBaseIn, Vec price)
+    {
+        if (IsPosted)
+        {
+            return Orders(isBaseIn).TargetOf(isBaseIn ? price : 1 / price);
+        }
+
+        return Vec.Min(Vec.Sqrt(isBaseIn ? Gamma * Product / price : Gamma * Product * price), Most(isBaseIn));
+    }
 
     /// <summary>Returns the input reserve after the trades so far.</summary>
     public readonly Vec At(bool isBaseIn)
@@ -228,14 +234,15 @@ public struct BookPool
     }
 
     /// <summary>
-    /// Returns the reserve that remains after paying out <paramref name="amountOut"/>, where <paramref name="other"/> is
-    /// the new total reserve of the other asset. A full-range pool is never exhausted. If the subtraction loses its
+    /// Returns the reserve that remains after paying out <paramref name="amountOut"/>, where <paramref name="other"/>
+    /// is the new total reserve of the other asset. A full-range pool is never exhausted. If the subtraction loses its
     /// precision, the remainder and the payout are recomputed from the invariant.
     /// </summary>
     public readonly Vec After(bool isBase, ref Vec amountOut, Vec other)
     {
         Vec held = isBase ? Base : Quote, remainder = held - amountOut;
-        var losesPrecision = (remainder <= CancellationTolerance * held) & (amountOut > 0) & Vec.Equal(isBase ? BaseAdded : QuoteAdded, 0);
+        var isFullRange = Vec.Equal(isBase ? BaseAdded : QuoteAdded, 0);
+        var losesPrecision = (remainder <= CancellationTolerance * held) & (amountOut > 0) & isFullRange;
         if (losesPrecision.Any)
         {
             remainder = Vec.Select(losesPrecision, Product / other, remainder);

@@ -261,12 +261,16 @@ public sealed class OrderBook : Part
         BookSettlement.FailedSettlements[i] = 0;
     }
 
-    private void SetTopPrices(Vec anchor, Vec halfSpread) => (Bids.Top, Asks.Top) = (anchor * (1 - halfSpread), anchor * (1 + halfSpread));
+    private void SetTopPrices(Vec anchor, Vec halfSpread)
+    {
+        Bids.Top = anchor * (1 - halfSpread);
+        Asks.Top = anchor * (1 + halfSpread);
+    }
 
     /// <summary>
     /// Returns the best bid and ask across the book and the pool. An empty side has a bid of 0 or an infinite ask.
     /// </summary>
-    private (Vec Bid, Vec DrawNoiseOrders) BestPrices(int i)
+    private (Vec Bid, Vec Ask) BestPrices(int i)
     {
         Vec bid = Bids.Best(i, _bookUp), ask = Asks.Best(i, _bookUp);
         if (!Pool.IsThere)
@@ -275,7 +279,7 @@ public sealed class OrderBook : Part
         }
 
         var pool = Pool.Best(IsUp);
-        return (Vec.Max(bid, pool.Bid), Vec.Min(ask, pool.DrawNoiseOrders));
+        return (Vec.Max(bid, pool.Bid), Vec.Min(ask, pool.Ask));
     }
 
     private Vec MidPrice(Vec bid, Vec ask) => Vec.Select(
@@ -284,7 +288,7 @@ public sealed class OrderBook : Part
     /// <summary>Draws the noise traders' orders for this tick.</summary>
     private NoiseOrders DrawNoiseOrders(in Tick tick, int i)
     {
-        if ((Users.DrawNoiseOrders(tick, i, IsUp, _exchange.MarketVolatility[i], out var buy, out var sell) > 0).None)
+        if ((Users.Ask(tick, i, IsUp, _exchange.MarketVolatility[i], out var buy, out var sell) > 0).None)
         {
             return default;
         }

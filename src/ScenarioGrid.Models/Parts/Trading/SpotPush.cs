@@ -341,8 +341,8 @@ public sealed class SpotPush(SpotPushParameters p, bool isUp, string slot) : Par
         // Size the order at the highest price of the tick, so that no remainder is left to buy.
         var highest = spot * (1 + p.UnwindImpact);
         highest = Vec.Select(IsIdle(i), Vec.Max(highest, price), highest);
-        var requiredQuote = Vec.Max(TokenShortfall(i) - Trader.Sales.Open[i] - Trader.Purchases.Open[i] / price, 0) * highest
-            / (1 - Trader.Sales.Fee[i]);
+        var tokensToBuy = Vec.Max(TokenShortfall(i) - Trader.Sales.Open[i] - Trader.Purchases.Open[i] / price, 0);
+        var requiredQuote = tokensToBuy * highest / (1 - Trader.Sales.Fee[i]);
         var maxSpend = Vec.Min(
             venue.QuoteToLift(price, highest / price), Vec.Max(Trader.Cash[i] - GasBill.Of(i, p.TradeGas), 0));
         spent += Vec.Where(acts, Vec.Min(requiredQuote, maxSpend));

@@ -16,8 +16,8 @@ public readonly ref struct VenueDepth
     private readonly LiquidityLadder _sell, _buy;
 
     /// <summary>
-    /// Reads the venue that the orders are sent to. <paramref name="hasNoArbitrage"/> marks the paths without arbitrage. If any
-    /// path has a ladder, <paramref name="memory"/> must hold <see cref="MemorySize"/> vectors.
+    /// Reads the venue that the orders are sent to. <paramref name="hasNoArbitrage"/> marks the paths without
+    /// arbitrage. If any path has a ladder, <paramref name="memory"/> must hold <see cref="MemorySize"/> vectors.
     /// </summary>
     public VenueDepth(Orders<Token> sales, Orders<Usd> purchases, Mask hasNoArbitrage, int i, Span<Vec> memory)
     {
@@ -117,7 +117,8 @@ public readonly ref struct VenueDepth
     /// <summary>
     /// Returns the spot price after arbitrageurs have moved it into the fee band around the fair price.
     /// </summary>
-    public Vec AfterArbitrage(Vec price) => Vec.Clamp(_spot, ArbitrageTarget(price) * _gamma, ArbitrageTarget(price) / _gamma);
+    public Vec AfterArbitrage(Vec price) =>
+        Vec.Clamp(_spot, ArbitrageTarget(price) * _gamma, ArbitrageTarget(price) / _gamma);
 
     /// <summary>
     /// Returns the arbitrageurs' target: the fair price, or the current spot price if there is no arbitrage.

@@ -4,11 +4,11 @@ using static ScenarioGrid.Models.Tests.Markets.MertonJumpMarketTests;
 
 namespace ScenarioGrid.Models.Tests.Parts.Prices;
 
-/// <summary>What the dials of a market do.</summary>
+/// <summary>Tests of the stress inputs of a market.</summary>
 public class MarketPriceTests
 {
     [Fact]
-    public void A_shift_moves_the_price_and_leaves_no_trace_when_it_ends()
+    public void A_shift_moves_the_price_and_is_fully_reversed_when_it_ends()
     {
         var (market, harness) = Run(Jumpy, 3, 8, 3600);
         var (plain, _) = Run(Jumpy, 5, 8, 3600);
@@ -29,7 +29,7 @@ public class MarketPriceTests
     }
 
     [Fact]
-    public void The_volatility_dial_multiplies_the_whole_variance_jumps_included()
+    public void The_volatility_multiplier_scales_the_total_variance_including_jumps()
     {
         var p = Jumpy with { Market = Jumpy.Market with { SystemicIntensity = new(10) } };
         var market = new MertonJumpMarket(p);
@@ -48,12 +48,12 @@ public class MarketPriceTests
     [InlineData(0.3, 0.3)]
     [InlineData(1, 1)]
     [InlineData(1.4, 1)]
-    public void The_correlation_dial_is_the_correlation_of_independent_markets(double dial, double expected)
+    public void The_correlation_stress_sets_the_correlation_of_independent_markets(double stress, double expected)
     {
         var (a, b) = (Pair(1), Pair(2));
 
         double[] products = [.. a.Zip(b, (x, y) => x * y / (0.36 / 365))];
-        if (dial >= 1)
+        if (stress >= 1)
         {
             Assert.Equal(a, b);
         }
@@ -64,7 +64,7 @@ public class MarketPriceTests
         {
             var market = new MertonJumpMarket(Still with { Volatility = new(0.6) });
             var harness = new Harness(market, paths: 40_000, seconds: Day).Start()
-                .Set(market.MarketPrice.CorrelationStress, dial);
+                .Set(market.MarketPrice.CorrelationStress, stress);
             harness.Step(1, t => Draw(market.MarketPrice.Normal, harness, t, stream));
             return [.. market.MarketPrice.Price.Span.ToArray().Select(x => Math.Log(x / 100) + 0.18 / 365)];
         }

@@ -8,12 +8,12 @@ namespace ScenarioGrid.Models.Tests.Parts.Prices;
 public class OracleAnswerTests
 {
     [Fact]
-    public void Every_oracle_keeps_the_contract()
+    public void Every_price_oracle_has_the_standard_outputs_and_measures()
     {
         string[] outputs = ["price", "isValid", "isFresh", "isAccurate", "isHalted", "age", "error"];
         string[] measures = ["lag", "lagMax", "staleTime", "frozenTime", "falseShare"];
 
-        // An option-surface answers volatilities, and no price.
+        // Skip the volatility surface, which publishes volatilities instead of a price.
         var oracles = ComponentCatalog.Default.Components.Values
             .Where(k => k.Family == "Oracles" && k.Port("varianceNow") is null).ToArray();
         Assert.True(oracles.Length >= 6);
@@ -26,12 +26,12 @@ public class OracleAnswerTests
     }
 
     [Fact]
-    public void An_oracle_needs_somewhere_to_read_from() =>
+    public void Every_oracle_requires_a_source() =>
         Assert.All(ComponentCatalog.Default.Components.Values.Where(k => k.Family == "Oracles"), kind =>
             Assert.Contains(kind.Slots, s => s.Required && s.Name is "venue" or "market" or "sources"));
 
     [Fact]
-    public void A_fresh_price_far_from_the_market_is_false_and_a_refused_one_is_frozen()
+    public void A_fresh_price_far_from_the_market_is_false_and_a_rejected_one_is_frozen()
     {
         var oracle = new EmaOracle(new()
         {
@@ -41,17 +41,17 @@ public class OracleAnswerTests
         var harness = new Harness(oracle);
         harness.Set(oracle.PoolRecord.VenueSpot, 100).Set(oracle.PoolRecord.MarketPrice,
             100).Set(oracle.PoolRecord.ChainIsUp, 1).Start().Step();
-        (double, double, double) Seen() =>
+        (double, double, double) Measures() =>
             (oracle.OracleAnswer.FalseShare.Span[0], oracle.OracleAnswer.FrozenTime.Span[0],
                 oracle.OracleAnswer.StaleTime.Span[0]);
-        Assert.Equal((0, 0, 0), Seen());
+        Assert.Equal((0, 0, 0), Measures());
         harness.Set(oracle.PoolRecord.MarketPrice, 120).Step();
-        Assert.Equal((1, 0, 0), Seen());
+        Assert.Equal((1, 0, 0), Measures());
         Assert.Equal(Math.Log(100 / 120.0), oracle.OracleAnswer.Error.Span[0], 1e-12);
         harness.Set(oracle.PoolRecord.VenueSpot, 200).Step();
-        Assert.Equal((0, 12, 12), Seen());
+        Assert.Equal((0, 12, 12), Measures());
         harness.Set(oracle.PoolRecord.ChainIsUp, 0).Step();
-        Assert.Equal((0, 0, 12), Seen());
+        Assert.Equal((0, 0, 12), Measures());
         Assert.Equal(24, oracle.OracleAnswer.Age.Span[0]);
     }
 }

@@ -5,7 +5,7 @@ using ScenarioGrid.Models.Tests.Kernel;
 
 namespace ScenarioGrid.Models.Tests.Parts.Prices;
 
-/// <summary>Laws of what is recorded, on every oracle that reads a venue.</summary>
+/// <summary>Properties of the recorded price, tested on every oracle that reads a venue.</summary>
 public class PoolRecordTests
 {
     private const double Price = 2000;
@@ -14,7 +14,7 @@ public class PoolRecordTests
 
     [Theory]
     [MemberData(nameof(Kinds))]
-    public void Attackers_are_told_how_it_averages_over_what_and_within_what(string kind)
+    public void The_averaging_type_window_and_move_limit_are_published(string kind)
     {
         var (oracle, answer, _) = Make(kind, touchInterval: 0, truncation: 9116);
         Assert.Equal(Price, oracle.SpotStart.Span[0]);
@@ -29,7 +29,7 @@ public class PoolRecordTests
 
     [Theory]
     [MemberData(nameof(Kinds))]
-    public void The_record_follows_the_spot_by_the_limit_a_block(string kind)
+    public void The_recorded_price_moves_by_at_most_the_limit_per_block(string kind)
     {
         var (oracle, _, harness) = Make(kind, touchInterval: 0, truncation: 100);
         harness.Set(oracle.VenueSpot, Price / 2);
@@ -54,7 +54,7 @@ public class PoolRecordTests
 
     [Theory]
     [MemberData(nameof(Kinds))]
-    public void A_pool_is_touched_with_the_probability_of_its_interval(string kind)
+    public void The_touch_probability_follows_from_the_touch_interval(string kind)
     {
         const int Paths = 20_000;
         var (oracle, _, harness) = Make(kind, touchInterval: 60, truncation: Quantity.None, Paths);

@@ -10,7 +10,7 @@ public class RandomVarianceTests
 
     [Theory]
     [MemberData(nameof(Kinds))]
-    public void The_variance_has_the_moments_of_the_closed_form_whatever_the_dial(string kind)
+    public void The_moments_of_the_variance_match_the_closed_form_for_any_volatility_multiplier(string kind)
     {
         foreach (var multiple in new[] { 1.0, 3 })
         {
@@ -27,7 +27,7 @@ public class RandomVarianceTests
 
     [Theory]
     [MemberData(nameof(Kinds))]
-    public void It_starts_at_its_own_variance(string kind)
+    public void The_process_starts_at_the_initial_variance(string kind)
     {
         var (market, variance) = Make(kind);
         MarketRig.Run(market, 0, 8, 12);

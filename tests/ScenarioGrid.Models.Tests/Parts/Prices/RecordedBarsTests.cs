@@ -10,7 +10,7 @@ public class RecordedBarsTests
     private static readonly PriceSeries Bars = new(3600, [0.01, -0.2], [0.02, 0.01], [-0.01, -0.25]);
 
     [Fact]
-    public void Closes_alone_are_bridged_with_the_deviation_of_the_series()
+    public void A_series_of_closes_is_interpolated_by_a_Brownian_bridge()
     {
         var closes = new PriceSeries(3600, [0.02, -0.02, 0.02, -0.02], null, null);
         var market = new ReplayMarket(new()) { Series = closes };
@@ -20,13 +20,13 @@ public class RecordedBarsTests
         var mean = logs.Average();
         var variance = logs.Average(x => (x - mean) * (x - mean));
 
-        // Half way through a bridge: half of the return, a quarter of the variance of a bar.
+        // Halfway through a bridge, the mean is half of the return and the variance is a quarter of that of a bar.
         Assert.Equal(0.01, mean, 4 * 0.01 / Math.Sqrt(20_000));
         Assert.Equal(0.0001, variance, 4 * 0.0001 * Math.Sqrt(2.0 / 20_000));
     }
 
     [Fact]
-    public void The_volatility_at_the_start_is_that_of_the_series()
+    public void The_initial_volatility_is_that_of_the_series()
     {
         var market = new ReplayMarket(new()) { Series = Bars };
         new Harness(market, 8, 3600).Start();

@@ -8,7 +8,7 @@ namespace ScenarioGrid.Models.Tests.Parts.Routing;
 public class MergedVenuesTests
 {
     [Fact]
-    public void Dispersion_is_the_widest_distance_from_the_market()
+    public void Dispersion_is_the_largest_deviation_from_the_market_price()
     {
         var (router, harness) = Make(Free);
         harness.Set(router.Venues.Market[2], 1990).Step();
@@ -18,7 +18,7 @@ public class MergedVenuesTests
     }
 
     [Fact]
-    public void Before_its_venues_start_the_router_stands_at_the_market()
+    public void The_router_shows_the_market_price_before_its_venues_start()
     {
         var (router, _) = Make(Free, (0, 0, 0), (0, 0, 0));
         Assert.Equal((2000, 0, 0), (Value(router.MergedVenues.Spot), Value(router.MergedVenues.Fee),
@@ -26,7 +26,7 @@ public class MergedVenuesTests
     }
 
     [Fact]
-    public void Ladders_of_pools_are_published_as_one_pool()
+    public void A_pool_and_a_ladder_are_merged_into_one_ladder()
     {
         var (router, harness) = Make(Free, (1000, 2e6, 0), (250, 5e5, 0));
         harness.Step();
@@ -35,11 +35,11 @@ public class MergedVenuesTests
         harness.Step();
         Assert.Equal(1, Value(router.MergedVenues.Curve));
         Assert.Equal(2000, Value(router.MergedVenues.Spot), 1e-9);
-        for (var knot = 0; knot < LiquidityLadder.Bins; knot++)
+        for (var point = 0; point < LiquidityLadder.Bins; point++)
         {
-            Assert.Equal(1250 * (LiquidityLadder.SellRoots[knot] - 1), router.MergedVenues.SellDepths.Row(knot)[0],
+            Assert.Equal(1250 * (LiquidityLadder.SellRoots[point] - 1), router.MergedVenues.SellDepths.Row(point)[0],
                 1e-9);
-            Assert.Equal(2.5e6 * (LiquidityLadder.BuyRoots[knot] - 1), router.MergedVenues.BuyDepths.Row(knot)[0],
+            Assert.Equal(2.5e6 * (LiquidityLadder.BuyRoots[point] - 1), router.MergedVenues.BuyDepths.Row(point)[0],
                 1e-6);
         }
     }

@@ -8,7 +8,7 @@ namespace ScenarioGrid.Models.Tests.Parts.Routing;
 public class RoutedOrdersTests
 {
     [Fact]
-    public void What_enters_is_sold_or_waits() =>
+    public void Every_order_is_filled_in_flight_or_in_the_backlog() =>
         Gen.Select(Gen.Double[0, 500].Array[20], Gen.Double[0, 1e6].Array[20], Gen.Double[0, 1].Array[20],
             Gen.Enum<SplitRule>()).Sample((sells, buys, fills, policy) =>
         {
@@ -26,7 +26,7 @@ public class RoutedOrdersTests
                 Assert.Equal(enteredBase - soldBase, heldBase, 1e-9 * (1 + enteredBase));
                 Assert.Equal(enteredQuote - spentQuote, heldQuote, 1e-9 * (1 + enteredQuote));
 
-                // What senders reckon is still on its way is what the router has.
+                // The open amount that senders derive from the fill ratio equals the amount that the router holds.
                 senders = senders * (1 - Value(router.SellFill)) + sells[tick];
                 Assert.Equal(heldBase, senders, 1e-7 * (1 + enteredBase));
                 for (var v = 0; v < 3; v++)
@@ -37,7 +37,7 @@ public class RoutedOrdersTests
         }, iter: 100);
 
     [Fact]
-    public void An_unfilled_leg_is_tried_again()
+    public void An_unfilled_leg_is_retried()
     {
         var (router, harness) = Make(Free);
         harness.Set(router.RoutedOrders.Sell, 50).Step().Set(router.RoutedOrders.Sell, 0);

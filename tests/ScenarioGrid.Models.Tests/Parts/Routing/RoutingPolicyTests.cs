@@ -9,7 +9,7 @@ namespace ScenarioGrid.Models.Tests.Parts.Routing;
 public class RoutingPolicyTests
 {
     [Fact]
-    public void Single_takes_the_first_venue_that_is_up()
+    public void The_single_policy_uses_the_first_venue_that_is_up()
     {
         var (router, harness) = Make(Free with { Policy = SplitRule.Single });
         harness.Set(router.RoutedOrders.Sell, 50).Step();
@@ -20,7 +20,7 @@ public class RoutingPolicyTests
     }
 
     [Fact]
-    public void Round_robin_takes_the_venues_that_are_up_in_turn()
+    public void Round_robin_rotates_through_the_venues_that_are_up()
     {
         var (router, harness) = Make(Free with { Policy = SplitRule.RoundRobin, Retry = new(0) });
         int Next()
@@ -37,7 +37,7 @@ public class RoutingPolicyTests
     }
 
     [Fact]
-    public void Depth_weighted_looks_at_ladders_where_pro_rata_looks_at_reserves()
+    public void The_depth_weighted_policy_uses_ladders_instead_of_reserves()
     {
         var (router, harness) = Make(Free with { Policy = SplitRule.DepthWeighted }, (1000, 2e6, 0),
             (1000, 2e6, 0));
@@ -47,14 +47,14 @@ public class RoutingPolicyTests
     }
 
     [Fact]
-    public void Congestion_aware_avoids_the_chain_that_is_late_and_dear()
+    public void The_congestion_aware_policy_avoids_a_slow_or_expensive_chain()
     {
         var (router, harness) = Make(Free with { Policy = SplitRule.CongestionAware }, (1000, 2e6, 0),
             (1000, 2e6, 0));
         harness.Set(router.RoutedOrders.Sell, 50).Step();
         Assert.Equal(25, Value(router.Sales.Order[0]), 1e-9);
 
-        // One hour at 100 %/yr moves the market by sqrt(1/8760) sqrt(2/pi) = 0.85 % in the mean.
+        // At 100 % volatility, the mean absolute move in one hour is sqrt(1/8760) sqrt(2/pi) = 0.85 %.
         harness.Set(router.RoutingPolicy.Volatility[0], 1).Set(router.RoutingPolicy.Delay[0], 3600).Step();
         var (late, prompt) = (Value(router.Sales.Order[0]), Value(router.Sales.Order[1]));
         var keep = 1 - Math.Sqrt(2 / Math.PI / 8760);
@@ -64,7 +64,7 @@ public class RoutingPolicyTests
     }
 
     [Fact]
-    public void Sticky_clients_stay_until_their_venue_has_its_share()
+    public void Sticky_clients_keep_their_venue_up_to_its_load_bound()
     {
         const int Paths = 4096, Clients = 10;
         var (router, harness) = Make(
@@ -73,11 +73,11 @@ public class RoutingPolicyTests
         harness.Set(router.RoutedOrders.Sell, Clients).Step();
         var first = router.Sales.Order[0].Span.ToArray();
 
-        // ceil(1.25 * 10 / 2) = 7 clients at most: the binomial of 10 fair hashes, cut at 3 and 7.
-        double[] ways = [1, 10, 45, 120, 210, 252, 210, 120, 45, 10, 1];
+        // A venue takes at most ceil(1.25 * 10 / 2) = 7 clients, so its count is binomial(10, 1/2) clamped to [3, 7].
+        double[] binomial = [1, 10, 45, 120, 210, 252, 210, 120, 45, 10, 1];
         for (var k = 3; k <= 7; k++)
         {
-            var share = (k is 3 or 7 ? ways[..4].Sum() : ways[k]) / 1024;
+            var share = (k is 3 or 7 ? binomial[..4].Sum() : binomial[k]) / 1024;
             Assert.Equal(share, first.Count(f => Math.Abs(f - k) < 1e-9) / (double)Paths,
                 4 * Math.Sqrt(share * (1 - share) / Paths));
         }
@@ -87,7 +87,7 @@ public class RoutingPolicyTests
     }
 
     [Fact]
-    public void Legs_that_do_not_pay_their_gas_are_not_sent()
+    public void Legs_that_do_not_cover_their_gas_are_not_sent()
     {
         var (router, harness) = Make(Free);
         Vec[] scratch = new Vec[3 * OptimalSplit.ScratchPerVenue];
@@ -105,18 +105,19 @@ public class RoutingPolicyTests
         }
 
         var benefit = Paid(0, 1, 2) - Paid(0, 1);
-        var (bill, even) = (router.RoutingPolicy.GasBill, benefit / 2000 / 120_000 * 1e9);
-        harness.Set(bill.NativePrice, 2000).Set(bill.GasPrice, 0.99 * even).Set(router.RoutedOrders.Sell, 50).Step();
+        var (gasCost, breakEven) = (router.RoutingPolicy.GasBill, benefit / 2000 / 120_000 * 1e9);
+        harness.Set(gasCost.NativePrice, 2000).Set(gasCost.GasPrice, 0.99 * breakEven);
+        harness.Set(router.RoutedOrders.Sell, 50).Step();
         Assert.Equal(2.59325110387179, Value(router.Sales.Order[2]), 1e-11);
         for (var v = 0; v < 3; v++)
         {
             Fill(router, harness, v, 1);
         }
 
-        harness.Set(bill.GasPrice, 1.01 * even).Set(router.RoutedOrders.Sell, 50).Step();
+        harness.Set(gasCost.GasPrice, 1.01 * breakEven).Set(router.RoutedOrders.Sell, 50).Step();
         Assert.Equal(0, Value(router.Sales.Order[2]));
         Assert.True(Value(router.Sales.Order[1]) > 0);
-        harness.Set(bill.GasPrice, 1e5).Step();
+        harness.Set(gasCost.GasPrice, 1e5).Step();
         Assert.Equal(1, Enumerable.Range(0, 3).Count(v => Value(router.Sales.Order[v]) > 0));
     }
 }

@@ -25,7 +25,7 @@ public class SplitRulesTests
         });
 
     [Fact]
-    public void Asking_all_is_the_best_quote_and_asking_one_is_a_fair_draw()
+    public void Power_of_d_equals_best_quote_for_all_venues_and_is_uniform_for_one()
     {
         Gen.Select(Pools, Gen.Double[0, 0.999].Array[8]).Sample((pools, uniforms) =>
             Assert.Equal(
@@ -44,7 +44,7 @@ public class SplitRulesTests
     }
 
     [Fact]
-    public void Venues_that_are_down_have_no_turn()
+    public void Round_robin_skips_venues_that_are_down()
     {
         Pool[] pools = [new(0, 0, 1), new(100, 200, 1), new(100, 200, 1)];
         Assert.Equal([0, 5, 0], Run(pools, s => s.Turn(5, 0)).Amounts);
@@ -52,7 +52,7 @@ public class SplitRulesTests
         Assert.Equal([0, 0, 5], Run(pools, s => s.Turn(5, 7)).Amounts);
     }
 
-    /// <summary>The second venue is the cheaper one, but has hardly anything to sell.</summary>
+    /// <summary>The second venue has the better price but almost no depth.</summary>
     [Fact]
     public void The_best_price_of_one_token_is_not_the_best_quote_for_fifty()
     {
@@ -62,18 +62,18 @@ public class SplitRulesTests
     }
 
     [Fact]
-    public void A_fee_of_half_makes_a_pool_twice_as_deep()
+    public void A_fee_of_50_percent_doubles_the_gross_depth_of_a_pool()
     {
         Pool[] pools = [new(1000, 2e6, 1), new(200, 4e5, 0.5)];
         var (amounts, _) = Run(pools, s => s.DepthWeighted(14, 1 / Math.Sqrt(0.99)));
         Assert.Equal([10, 4], amounts.Select(a => Math.Round(a, 9)));
     }
 
-    /// <summary>Ten clients and two equal venues: ceil(1.25 * 10 / 2) = 7 at most.</summary>
+    /// <summary>With ten clients and two equal venues, each venue takes at most ceil(1.25 * 10 / 2) = 7.</summary>
     [Theory]
     [InlineData(0, 7, 3)]
     [InlineData(1, 3, 7)]
-    public void Clients_beyond_the_bound_go_over_to_the_next_venue(double home, double first, double second)
+    public void Clients_beyond_the_load_bound_move_to_the_next_venue(double home, double first, double second)
     {
         Pool[] pools = [new(100, 200, 1), new(100, 200, 1)];
         var homes = Vectors([.. Enumerable.Repeat(home, 10)]);

@@ -9,7 +9,7 @@ namespace ScenarioGrid.Models.Tests.Parts.Routing;
 public class VenueQuotesTests
 {
     [Fact]
-    public void Stale_quotes_are_kept_for_their_interval()
+    public void Stale_quotes_are_used_until_the_next_refresh()
     {
         var (router, harness) = Make(Free with { QuoteInterval = new(60), Policy = SplitRule.BestPrice });
         harness.Set(router.RoutedOrders.Sell, 1).Step();
@@ -26,7 +26,7 @@ public class VenueQuotesTests
     }
 
     [Fact]
-    public void A_ladder_of_a_pool_routes_as_the_pool_does()
+    public void A_pool_and_its_ladder_receive_the_same_legs()
     {
         foreach (var policy in Rules)
         {
@@ -45,7 +45,7 @@ public class VenueQuotesTests
     }
 
     [Fact]
-    public void A_venue_takes_no_more_than_its_capacity_and_the_rest_goes_elsewhere_or_waits()
+    public void Amounts_above_a_venues_capacity_are_rerouted_or_go_to_the_backlog()
     {
         var (router, harness) = Make(Free with { Capacity = new(40_000) });
         for (var v = 0; v < 3; v++)
@@ -59,9 +59,9 @@ public class VenueQuotesTests
         Assert.Equal(50, Legs(router).Sum(), 1e-9);
         Assert.Equal(0, Value(router.KktResidual), 1e-9);
         harness.Set(router.RoutedOrders.Sell, 500).Set(router.Venues.Inclusion[1], 0.5).Step();
-        double[] most = [20, 20_000 / 2020.0, 40_000 / 1980.0];
-        Assert.All(most.Zip(Legs(router)), p => Assert.Equal(p.First, p.Second, 1e-9));
-        Assert.Equal(550 - most.Sum(), Value(router.RoutedOrders.BacklogBase), 1e-9);
+        double[] maxLegs = [20, 20_000 / 2020.0, 40_000 / 1980.0];
+        Assert.All(maxLegs.Zip(Legs(router)), p => Assert.Equal(p.First, p.Second, 1e-9));
+        Assert.Equal(550 - maxLegs.Sum(), Value(router.RoutedOrders.BacklogBase), 1e-9);
         Assert.Equal(0, Value(router.Regret), 1e-9);
     }
 }

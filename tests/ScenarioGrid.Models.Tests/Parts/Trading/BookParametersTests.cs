@@ -5,26 +5,26 @@ namespace ScenarioGrid.Models.Tests.Parts.Trading;
 public class BookParametersTests
 {
     [Fact]
-    public void The_defaults_keep_every_rule() => Assert.Empty(new OrderBookVenue.Parameters().Check());
+    public void The_default_parameters_are_valid() => Assert.Empty(new OrderBookVenue.Parameters().Check());
 
     [Fact]
-    public void Levels_that_reach_too_far_are_refused()
+    public void Levels_that_span_too_wide_a_price_range_are_rejected()
     {
         var wide = new OrderBookVenue.Parameters { Levels = new(64), TickSize = new(0.01), TickGrowth = new(0.5) };
-        Assert.Contains(wide.Check(), fault => fault.Parameter == "tickGrowth");
+        Assert.Contains(wide.Check(), error => error.Parameter == "tickGrowth");
     }
 
     [Fact]
-    public void Small_orders_are_not_larger_than_large_ones()
+    public void A_small_order_size_above_the_large_order_size_is_rejected()
     {
-        var turned = new OrderBookVenue.Parameters { SizeSmall = new(1e6), SizeLarge = new(1e5) };
-        Assert.Contains(turned.Check(), fault => fault.Parameter == "sizeSmall");
+        var reversed = new OrderBookVenue.Parameters { SizeSmall = new(1e6), SizeLarge = new(1e5) };
+        Assert.Contains(reversed.Check(), error => error.Parameter == "sizeSmall");
     }
 
     [Fact]
-    public void Every_rule_that_is_broken_is_told_at_once()
+    public void All_validation_errors_are_reported_together()
     {
-        var broken = new OrderBookVenue.Parameters { TickGrowth = new(0.5), Levels = new(64), SizeSmall = new(1e6) };
-        Assert.Equal(["tickGrowth", "sizeSmall"], broken.Check().Select(c => c.Parameter));
+        var invalid = new OrderBookVenue.Parameters { TickGrowth = new(0.5), Levels = new(64), SizeSmall = new(1e6) };
+        Assert.Equal(["tickGrowth", "sizeSmall"], invalid.Check().Select(c => c.Parameter));
     }
 }

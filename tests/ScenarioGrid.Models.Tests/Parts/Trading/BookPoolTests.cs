@@ -6,7 +6,7 @@ using Parameters = ScenarioGrid.Models.Venues.HybridVenue.Parameters;
 
 namespace ScenarioGrid.Models.Tests.Parts.Trading;
 
-/// <content>A pool that quotes orders in the book.</content>
+/// <summary>Tests of a pool that posts discrete orders.</summary>
 public class BookPoolTests
 {
     private static readonly Parameters Posted = Quiet with
@@ -15,7 +15,7 @@ public class BookPoolTests
     };
 
     [Fact]
-    public void With_finer_orders_the_pool_comes_to_trade_as_its_curve() =>
+    public void Posted_orders_converge_to_the_curve_as_their_spacing_shrinks() =>
         Gen.Select(Gen.Double[1, 300], Gen.Double[0.05, 1], Gen.Bool).Sample((amount, share, isSell) =>
         {
             var p = Posted with { AmmCapital = new(share) };
@@ -29,7 +29,7 @@ public class BookPoolTests
         }, iter: 50);
 
     [Fact]
-    public void Arbitrage_of_fine_orders_loses_what_the_curve_loses()
+    public void Finely_spaced_orders_lose_as_much_to_arbitrage_as_the_curve()
     {
         double Loss(Parameters p)
         {
@@ -41,16 +41,17 @@ public class BookPoolTests
         var curve = Loss(Quiet);
         foreach (var spacing in new[] { 0.001, 0.0001 })
         {
-            // The last order before the market is left where it stands past it, half a spacing in 2 % at most.
+            // The order nearest the market price may be left untaken, an error of at most half a spacing in the 2 %
+            // move.
             var orders = Loss(Posted with { AmmCapital = new(1), AmmSpacing = new(spacing), AmmOrders = new(1000) });
             Assert.InRange(orders / curve, 1 - 2 * spacing / 0.02, 1 + 1e-9);
         }
     }
 
     [Fact]
-    public void Orders_stand_where_they_stood_until_they_are_placed_anew()
+    public void Posted_orders_keep_their_prices_until_they_are_refreshed()
     {
-        // The market rises by 2 % and takes asks; whoever sells next finds the bids of before, or new ones.
+        // The market rises by 2 % and arbitrage takes the asks. The next seller gets either stale or refreshed bids.
         var stale = AfterRise(86_400, out var staleSpot);
         var fresh = AfterRise(0, out var freshSpot);
         Assert.Equal(1 / 1.019, stale / fresh, 2e-3);
@@ -68,27 +69,27 @@ public class BookPoolTests
     }
 
     [Fact]
-    public void Stale_orders_lose_the_fees_and_the_depth_of_fresh_ones()
+    public void Rarely_refreshed_orders_earn_less_in_fees()
     {
         var (slow, first) = Make(Slow(3600));
-        var (prompt, second) = Make(Slow(12));
-        double slowFilled = 0, promptFilled = 0;
+        var (fast, second) = Make(Slow(12));
+        double slowFees = 0, fastFees = 0;
         for (var tick = 0; tick < 200; tick++)
         {
             var market = Price * (1 + 0.03 * Math.Sin(tick / 9.0));
             first.Set(slow.Exchange.MarketPrice, market).Step();
-            second.Set(prompt.Exchange.MarketPrice, market).Step();
-            slowFilled += Value(slow.AmmFees);
-            promptFilled += Value(prompt.AmmFees);
+            second.Set(fast.Exchange.MarketPrice, market).Step();
+            slowFees += Value(slow.AmmFees);
+            fastFees += Value(fast.AmmFees);
         }
 
-        Assert.InRange(slowFilled, 1, 0.5 * promptFilled);
+        Assert.InRange(slowFees, 1, 0.5 * fastFees);
 
         static Parameters Slow(double refresh) => Posted with { AmmCapital = new(1), AmmRefresh = new(refresh) };
     }
 
     [Fact]
-    public void Beyond_the_last_order_nothing_stands_until_the_refresh()
+    public void There_is_no_liquidity_beyond_the_last_order_until_the_refresh()
     {
         var p = Posted with { AmmCapital = new(1), AmmOrders = new(8), AmmRefresh = new(36) };
         var (venue, harness) = Make(p);
@@ -105,11 +106,11 @@ public class BookPoolTests
     }
 
     [Fact]
-    public void Orders_of_the_pool_need_levels_beside_them() => Assert.Equal(
-        ["ammQuoting"], (Posted with { Mode = BookMode.Shape }).Check().Select(fault => fault.Parameter));
+    public void Posted_orders_require_a_book_with_levels() => Assert.Equal(
+        ["ammQuoting"], (Posted with { Mode = BookMode.Shape }).Check().Select(error => error.Parameter));
 
     [Fact]
-    public void Value_is_conserved_with_orders_and_their_curve_never_falls() =>
+    public void Posted_orders_conserve_value_and_their_invariant_never_falls() =>
         Gen.Select(Gen.Double[0.001, 1], Gen.Double[1, 20], Gen.Double[0.01, 0.2], Gen.Int[0, 2], Gen.Int[0, 3])
             .Sample((share, concentration, swing, matching, refresh) =>
             {
@@ -122,8 +123,8 @@ public class BookPoolTests
                 var product = Product(Make(p).Venue);
                 Weather(p, swing, (venue, tick) =>
                 {
-                    // Half an order lies above the curve and a whole one on it: what must not fall is the curve of
-                    // the orders, from one placing to the next.
+                    // A partly filled order leaves the reserves above the curve, and a full fill puts them back on it.
+                    // So only the invariant at successive refreshes is monotonic.
                     var placed = Value(venue.PlacedBase) * Value(venue.PlacedQuote);
                     Assert.True(placed >= product * (1 - 1e-13), $"tick {tick}");
                     Assert.True(Product(venue) >= placed * (1 - 1e-13), $"tick {tick}");

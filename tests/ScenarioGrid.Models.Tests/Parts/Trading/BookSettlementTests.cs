@@ -7,7 +7,7 @@ namespace ScenarioGrid.Models.Tests.Parts.Trading;
 public class BookSettlementTests
 {
     [Fact]
-    public void Failed_settlements_leave_the_order_with_its_sender()
+    public void A_failed_settlement_leaves_the_order_unfilled()
     {
         var (venue, harness) = Make(Quiet with { SettlementFailure = new(1) });
         harness.Set(venue.Exchange.Sell, 10).Step();
@@ -16,7 +16,7 @@ public class BookSettlementTests
     }
 
     [Fact]
-    public void Settlements_fail_as_often_as_prices_outrun_the_margin()
+    public void The_failure_rate_includes_price_moves_beyond_the_margin()
     {
         const int Paths = 20_000;
         var p = Quiet with
@@ -25,14 +25,14 @@ public class BookSettlementTests
         };
         var (venue, harness) = Make(p, Paths);
         harness.Set(venue.Exchange.MarketVolatility, 1.5).Set(venue.Exchange.Sell, 1).Step();
-        var deviation = 1.5 * Math.Sqrt(1.0 / 8760);
-        var expected = 1 - 0.99 * (1 - 2 * Gaussian.Cdf(-0.02 / deviation));
+        var stdDev = 1.5 * Math.Sqrt(1.0 / 8760);
+        var expected = 1 - 0.99 * (1 - 2 * Gaussian.Cdf(-0.02 / stdDev));
         var share = venue.OrderBook.BookSettlement.FailedSettlements.Span.ToArray().Count(f => f > 0) / (double)Paths;
         Assert.Equal(expected, share, 4 * Math.Sqrt(expected * (1 - expected) / Paths));
     }
 
     [Fact]
-    public void Matches_wait_for_the_chain_to_settle()
+    public void Matches_settle_only_while_the_chain_is_up()
     {
         var (venue, harness) = Make(Quiet with { SettlementLatency = new(120) });
         harness.Set(venue.Exchange.Sell, 10).Step().Set(venue.Exchange.Sell, 0);

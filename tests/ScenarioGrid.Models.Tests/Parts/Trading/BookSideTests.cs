@@ -5,21 +5,21 @@ using static ScenarioGrid.Models.Tests.Venues.OrderBookVenueTests;
 
 namespace ScenarioGrid.Models.Tests.Parts.Trading;
 
-/// <summary>Levels and shapes: what they pay, how they heal, what snipers take.</summary>
+/// <summary>Tests of execution, replenishment and sniping, in levels mode and in shape mode.</summary>
 public class BookSideTests
 {
-    /// <summary>Base of a side in calm times.</summary>
-    private const double Side = 12_500;
+    /// <summary>Base on each side of the book in calm markets.</summary>
+    private const double SideDepth = 12_500;
 
     private static readonly OrderBookVenue.Parameters Shaped = Quiet with
     {
         Mode = BookMode.Shape, MakerLatency = new(0),
     };
 
-    private static readonly double Reach = QuoteGrid.Distance(0.0001, 0.1, 32);
+    private static readonly double PriceRange = QuoteGrid.Distance(0.0001, 0.1, 32);
 
     [Fact]
-    public void An_order_walks_down_the_levels() => Gen.Double[1, 12_000].Sample(sell =>
+    public void An_order_consumes_the_levels_in_price_order() => Gen.Double[1, 12_000].Sample(sell =>
     {
         var (venue, harness) = Make(Quiet with { MakerLatency = new(0) });
         var bids = Levels(venue.OrderBook.Bids.Sizes, venue, isAsk: false);
@@ -32,15 +32,15 @@ public class BookSideTests
     });
 
     [Fact]
-    public void Depth_within_a_distance_is_the_power_law()
+    public void Cumulative_depth_follows_the_power_law()
     {
         var (venue, _) = Make(Quiet with { HalfSpread = new(0), MakerLatency = new(0) });
-        var reach = QuoteGrid.Distance(0.0001, 0.1, 32);
+        var priceRange = QuoteGrid.Distance(0.0001, 0.1, 32);
         foreach (var (row, move) in new[] { (1, 0.005), (2, 0.01) })
         {
-            // Levels are a tenth apart, so depth runs ahead of the power law by a step of the grid at most.
-            var law = 12_500 * Math.Pow(move / reach, 2);
-            Assert.InRange(venue.Exchange.SellDepths.Row(row)[0], law, law * 1.1 * 1.1 * 1.1);
+            // The level spacing grows by 10 %, so the depth exceeds the power law by at most one grid step.
+            var powerLaw = 12_500 * Math.Pow(move / priceRange, 2);
+            Assert.InRange(venue.Exchange.SellDepths.Row(row)[0], powerLaw, powerLaw * 1.1 * 1.1 * 1.1);
         }
 
         Assert.Equal(12_500, venue.Exchange.SellDepths.Row(4)[0], 1e-6);
@@ -49,7 +49,7 @@ public class BookSideTests
     }
 
     [Fact]
-    public void A_swept_book_fills_again_with_its_half_life()
+    public void An_emptied_book_refills_at_the_configured_half_life()
     {
         var p = Quiet with { RefillHalfLife = new(12), MakerLatency = new(0) };
         var (venue, harness) = Make(p);
@@ -65,10 +65,10 @@ public class BookSideTests
     }
 
     [Fact]
-    public void A_shape_is_its_levels_within_their_spacing() =>
+    public void Shape_mode_matches_levels_mode_to_within_one_price_level() =>
         Gen.Select(Gen.Double[10, 12_000], Gen.Double[1, 3], Gen.Bool).Sample((amount, power, isSell) =>
         {
-            // 64 levels a bp apart: each stands at the near end of the part of the depth that it holds.
+            // There are 64 levels, 1 bp apart. Each is priced at the best end of the price interval that it represents.
             var p = Shaped with { Levels = new(64), TickGrowth = new(0), DepthPower = new(power) };
             var (shape, first) = Make(p);
             var (levels, second) = Make(p with { Mode = BookMode.Levels });
@@ -83,11 +83,11 @@ public class BookSideTests
         }, iter: 100);
 
     [Fact]
-    public void A_sale_to_a_shape_pays_the_closed_form() => Gen.Double[1, 12_000].Sample(sell =>
+    public void The_proceeds_of_a_sale_in_shape_mode_match_the_closed_form() => Gen.Double[1, 12_000].Sample(sell =>
     {
         var (venue, harness) = Make(Shaped);
         harness.Set(venue.Exchange.Sell, sell).Step();
-        var end = Reach * Math.Sqrt(sell / Side);
+        var end = PriceRange * Math.Sqrt(sell / SideDepth);
         var proceeds = Price * (1 - 0.0001) * sell * (1 - end * 2 / 3);
         Assert.Equal(proceeds, Value(venue.Exchange.Proceeds), 1e-10 * proceeds);
         Assert.Equal(sell, Value(venue.OrderBook.Bids.Impact), 1e-9 * sell);
@@ -95,7 +95,7 @@ public class BookSideTests
     });
 
     [Fact]
-    public void Impact_heals_with_the_half_life_of_refills()
+    public void Consumed_depth_decays_at_the_refill_half_life()
     {
         var (venue, harness) = Make(Shaped with { RefillHalfLife = new(12) });
         harness.Set(venue.Exchange.Sell, 8000).Step().Set(venue.Exchange.Sell, 0);
@@ -104,52 +104,53 @@ public class BookSideTests
             harness.Step();
             Assert.Equal(left, Value(venue.OrderBook.Bids.Impact), 1e-8);
 
-            // The best bid stands where the depth law has used up so much.
-            var bid = 1 - 0.0001 - Reach * Math.Sqrt(left / Side) * (1 - 0.0001);
+            // The best bid is at the distance where the cumulative depth equals the consumed depth.
+            var bid = 1 - 0.0001 - PriceRange * Math.Sqrt(left / SideDepth) * (1 - 0.0001);
             Assert.Equal(0.5 * Price * (bid + 1.0001), Value(venue.Exchange.Spot), 1e-7);
         }
     }
 
     [Fact]
-    public void Depths_of_a_shape_are_what_sellers_and_buyers_can_bring()
+    public void Trading_the_published_depth_of_a_shape_moves_the_price_by_one_percent()
     {
         var (venue, harness) = Make(Shaped with { RefillHalfLife = new(86_400) });
         harness.Set(venue.Exchange.Sell, 500).Step().Set(venue.Exchange.Sell, 0).Step();
         var spot = Value(venue.Exchange.Spot);
         var (sell, buy) = (venue.Exchange.SellDepths.Row(2)[0], venue.Exchange.BuyDepths.Row(2)[0]);
         harness.Set(venue.Exchange.Sell, sell).Set(venue.Exchange.Buy, 0).Step();
-        var bid = Price * (1 - 0.0001) * (1 - Reach * Math.Sqrt(Value(venue.OrderBook.Bids.Impact) / Side));
+        var bid = Price * (1 - 0.0001) * (1 - PriceRange * Math.Sqrt(Value(venue.OrderBook.Bids.Impact) / SideDepth));
         Assert.Equal(0.99 * spot, bid, 1e-5 * Price);
         harness.Set(venue.Exchange.Sell, 0).Set(venue.Exchange.Buy, buy).Step();
-        var ask = Price * (1 + 0.0001) * (1 + Reach * Math.Sqrt(Value(venue.OrderBook.Asks.Impact) / Side));
+        var ask = Price * (1 + 0.0001) * (1 + PriceRange * Math.Sqrt(Value(venue.OrderBook.Asks.Impact) / SideDepth));
         Assert.Equal(1.01 * spot, ask, 1e-5 * Price);
     }
 
     [Fact]
-    public void A_shape_that_the_market_has_passed_is_sniped_up_to_the_market()
+    public void Stale_quotes_in_shape_mode_are_sniped_up_to_the_market_price()
     {
         var (venue, harness) = Make(Shaped with { MakerLatency = new(1200), HalfSpread = new(0) });
         harness.Set(venue.Exchange.MarketVolatility, 0).Set(venue.Exchange.MarketPrice, 1.01 * Price).Step();
         var gap = Math.Log(1.01) * Math.Sqrt(100 * (1 - Math.Exp(-0.01)));
-        var behind = 1.01 * Price * Math.Exp(-gap);
-        var end = (1.01 * Price / behind - 1) / Reach;
+        var stalePrice = 1.01 * Price * Math.Exp(-gap);
+        var end = (1.01 * Price / stalePrice - 1) / PriceRange;
         var size = 25e6 / (1.01 * Price) * end * end;
         Assert.Equal(size, Value(venue.OrderBook.Asks.Impact), 1e-9 * size);
 
-        // The density rises linearly from the old best price to the market, so the mean gap is a third.
-        var lost = size * (1.01 * Price - behind) / 3;
+        // The density rises linearly from the stale best price to the market price, so the mean loss per unit is one
+        // third of that distance.
+        var lost = size * (1.01 * Price - stalePrice) / 3;
         Assert.Equal(lost, Value(venue.OrderBook.MakerLoss), 1e-6 * lost);
     }
 
     [Fact]
-    public void A_shape_stands_again_after_its_sequencer_fails()
+    public void A_shape_refills_after_a_sequencer_outage()
     {
         var (venue, harness) = Make(Shaped with { RefillHalfLife = new(12) });
         harness.Set(venue.OrderBook.SequencerIsUp, 0).Step();
         Assert.Equal(0, Value(venue.Exchange.ReserveBase) + Value(venue.Exchange.ReserveQuote));
         harness.Set(venue.OrderBook.SequencerIsUp, 1).Step();
-        Assert.Equal(0.5 * Side, Value(venue.OrderBook.Asks.Impact), 1e-9);
-        Assert.Equal(0.5 * Side, Value(venue.Exchange.ReserveBase), 1e-9);
+        Assert.Equal(0.5 * SideDepth, Value(venue.OrderBook.Asks.Impact), 1e-9);
+        Assert.Equal(0.5 * SideDepth, Value(venue.Exchange.ReserveBase), 1e-9);
         Assert.Equal(0, Value(venue.OrderBook.TimeWithoutQuotes));
     }
 }

@@ -8,7 +8,7 @@ namespace ScenarioGrid.Models.Tests.Parts.Trading;
 public class BreakerTests
 {
     [Fact]
-    public void The_breaker_halts_trading_for_its_time_and_then_lets_the_price_go()
+    public void The_breaker_halts_trading_for_the_halt_time_and_then_reopens()
     {
         var (venue, harness) = Make(Quiet with
         {
@@ -30,7 +30,7 @@ public class BreakerTests
     }
 
     [Fact]
-    public void A_slow_move_within_the_threshold_of_the_window_does_not_halt()
+    public void A_slow_move_that_stays_within_the_threshold_does_not_halt_trading()
     {
         var (venue, harness) = Make(Quiet with
         {
@@ -43,7 +43,7 @@ public class BreakerTests
         });
     }
 
-    /// <summary>Ticks of 12 s: each moves the spot by 3 %, two by 6 %, and the threshold is 5 %.</summary>
+    /// <summary>Each 12 s tick moves the spot price by 3 %, so two ticks exceed the threshold of 5 %.</summary>
     [Theory]
     [InlineData(12, false)]
     [InlineData(24, true)]
@@ -62,36 +62,38 @@ public class BreakerTests
         Assert.Equal(halts, Value(venue.LiquidityPool.Breaker.HaltLeft) > 0);
     }
 
-    /// <summary>Against a list of all prices, with ticks as long as the blocks of several chains.</summary>
+    /// <summary>
+    /// Compares the breaker with a full price history, for tick lengths that match the block times of several chains.
+    /// </summary>
     [Theory]
     [InlineData(12)]
     [InlineData(0.4)]
     [InlineData(0.7)]
-    public void It_halts_where_the_price_is_too_far_from_that_of_a_window_ago(double seconds) =>
+    public void The_breaker_matches_a_reference_with_full_price_history(double seconds) =>
         Gen.Select(Gen.Int[1, 8], Gen.Double[-0.06, 0.06].Array[200]).Sample((window, moves) =>
         {
-            // No sum of simple fractions: then rounding would decide.
+            // Use an irregular threshold, so that no move lands exactly on it and rounding cannot decide the result.
             const double Threshold = 0.0987654321;
-            var desk = new Desk(new()
+            var host = new BreakerHost(new()
             {
                 BreakerThreshold = new(Threshold), BreakerWindow = new(window * seconds), HaltTime = new(0.5 * seconds),
             });
-            var harness = new Harness(desk, seconds: seconds).Start();
-            double[] last = [.. Enumerable.Repeat(desk.Price, window)];
+            var harness = new Harness(host, seconds: seconds).Start();
+            double[] last = [.. Enumerable.Repeat(host.Price, window)];
             var isHalted = false;
             foreach (var move in moves)
             {
-                desk.Price *= Math.Exp(move);
+                host.Price *= Math.Exp(move);
                 harness.Step();
-                var forgets = isHalted;
-                isHalted = !isHalted && Math.Abs(Math.Log(desk.Price / last[0])) > Threshold;
-                last = forgets || isHalted
-                    ? [.. Enumerable.Repeat(desk.Price, window)] : [.. last.Skip(1), desk.Price];
-                Assert.Equal(isHalted, Value(desk.Breaker.HaltLeft) > 0);
+                var wasHalted = isHalted;
+                isHalted = !isHalted && Math.Abs(Math.Log(host.Price / last[0])) > Threshold;
+                last = wasHalted || isHalted
+                    ? [.. Enumerable.Repeat(host.Price, window)] : [.. last.Skip(1), host.Price];
+                Assert.Equal(isHalted, Value(host.Breaker.HaltLeft) > 0);
             }
         });
 
-    private sealed class Desk(BreakerParameters p) : Component
+    private sealed class BreakerHost(BreakerParameters p) : Component
     {
         public Breaker Breaker { get; } = new(p);
 

@@ -10,20 +10,20 @@ public class ExchangeTests
 {
     [Theory]
     [MemberData(nameof(VenueTests.Kinds), MemberType = typeof(VenueTests))]
-    public void No_order_is_filled_while_trading_is_stopped(string kind)
+    public void No_order_is_filled_while_trading_is_halted(string kind)
     {
         var (venue, harness) = VenueTests.Open(kind, Price);
-        var shown = venue.Exchange;
-        harness.Set(shown.ChainIsUp, 1).Set(shown.Halted, 1).Set(shown.Sell, 5).Set(shown.Buy, 1e4).Step(3);
-        Assert.Equal(0, Value(shown.IsUp) + Value(shown.SoldBase) + Value(shown.SpentQuote) + Value(shown.Volume));
-        Assert.Equal((0, 0), (Value(shown.SellFill), Value(shown.BuyFill)));
-        harness.Set(shown.Halted, 0).Step();
-        Assert.Equal((1, 5, 1e4), (Value(shown.IsUp), Value(shown.SoldBase), Value(shown.SpentQuote)));
+        var ports = venue.Exchange;
+        harness.Set(ports.ChainIsUp, 1).Set(ports.Halted, 1).Set(ports.Sell, 5).Set(ports.Buy, 1e4).Step(3);
+        Assert.Equal(0, Value(ports.IsUp) + Value(ports.SoldBase) + Value(ports.SpentQuote) + Value(ports.Volume));
+        Assert.Equal((0, 0), (Value(ports.SellFill), Value(ports.BuyFill)));
+        harness.Set(ports.Halted, 0).Step();
+        Assert.Equal((1, 5, 1e4), (Value(ports.IsUp), Value(ports.SoldBase), Value(ports.SpentQuote)));
     }
 
-    /// <summary>A squeeze: 20 % of the quote buys, and pays more than the spot before.</summary>
+    /// <summary>A purchase worth 20 % of the quote reserve pays well above the pre-trade spot price.</summary>
     [Fact]
-    public void Purchases_slip_like_sales()
+    public void Purchases_count_towards_slippage()
     {
         var (venue, harness) = Make("constant-product", new() { Arbitrage = false, Turnover = new(0) });
         var spent = 0.2 * Value(venue.Exchange.ReserveQuote);
@@ -33,41 +33,42 @@ public class ExchangeTests
     }
 
     [Fact]
-    public void Senders_are_told_share_and_average_of_what_was_filled_and_the_larger_slippage()
+    public void Settlement_publishes_fill_ratios_average_prices_and_the_larger_slippage()
     {
-        // 8 of 10 tokens sold for 15,600 USD where 2000 was the price; 4000 USD bought 1.9 tokens.
-        var desk = new Desk { Sold = new(8, 15_600), Bought = new(4000, 1.9) };
-        var shown = desk.Exchange;
-        new Harness(desk).Set(shown.Sell, 10).Set(shown.Buy, 4000).Step();
-        Assert.Equal((0.8, 1), (Value(shown.SellFill), Value(shown.BuyFill)));
-        Assert.Equal((1950, 4000 / 1.9), (Value(shown.AverageSellPrice), Value(shown.AverageBuyPrice)));
-        Assert.Equal(0.025, Value(desk.Lost), 1e-12);
-        Assert.Equal(0.05, Value(shown.Slippage), 1e-12);
+        // At a spot price of 2000, 8 of 10 tokens were sold for 15,600 USD, and 4000 USD bought 1.9 tokens.
+        var testVenue = new TestVenue { Sold = new(8, 15_600), Bought = new(4000, 1.9) };
+        var ports = testVenue.Exchange;
+        new Harness(testVenue).Set(ports.Sell, 10).Set(ports.Buy, 4000).Step();
+        Assert.Equal((0.8, 1), (Value(ports.SellFill), Value(ports.BuyFill)));
+        Assert.Equal((1950, 4000 / 1.9), (Value(ports.AverageSellPrice), Value(ports.AverageBuyPrice)));
+        Assert.Equal(0.025, Value(testVenue.SellSlippage), 1e-12);
+        Assert.Equal(0.05, Value(ports.Slippage), 1e-12);
     }
 
     [Fact]
-    public void Where_nothing_was_filled_the_best_prices_are_told()
+    public void The_best_prices_are_published_if_nothing_was_filled()
     {
-        var desk = new Desk();
-        var shown = desk.Exchange;
-        new Harness(desk).Set(shown.Sell, 10).Step();
-        Assert.Equal((1990, 2010), (Value(shown.AverageSellPrice), Value(shown.AverageBuyPrice)));
-        Assert.Equal((0, 0, 0), (Value(shown.SellFill), Value(shown.BuyFill), Value(shown.Slippage)));
+        var testVenue = new TestVenue();
+        var ports = testVenue.Exchange;
+        new Harness(testVenue).Set(ports.Sell, 10).Step();
+        Assert.Equal((1990, 2010), (Value(ports.AverageSellPrice), Value(ports.AverageBuyPrice)));
+        Assert.Equal((0, 0, 0), (Value(ports.SellFill), Value(ports.BuyFill), Value(ports.Slippage)));
     }
 
     [Theory]
     [InlineData(0.5, 0.2, 0.1)]
     [InlineData(0, 1, 1e-6)]
     [InlineData(1e4, 1e4, 1e6)]
-    public void Shocks_and_regime_multiply_and_leave_some_liquidity(double shock, double regime, double left)
+    public void Shock_and_regime_multipliers_are_combined_and_clamped(double shock, double regime, double expected)
     {
-        var desk = new Desk();
-        new Harness(desk).Set(desk.Exchange.LiquidityMultiple, shock).Set(desk.Exchange.MarketLiquidity, regime).Step();
-        Assert.Equal(left, Value(desk.Wanted), 1e-12 * left);
+        var testVenue = new TestVenue();
+        var ports = testVenue.Exchange;
+        new Harness(testVenue).Set(ports.LiquidityMultiple, shock).Set(ports.MarketLiquidity, regime).Step();
+        Assert.Equal(expected, Value(testVenue.TargetMultiple), 1e-12 * expected);
     }
 
     [Fact]
-    public void A_fill_is_shared_by_what_each_sender_gave()
+    public void A_fill_is_shared_in_proportion_to_order_size()
     {
         var own = new Fill(8, 15_600).Of(3, 1);
         Assert.Equal((6, 11_700), (own.In[0], own.Out[0]));
@@ -75,7 +76,7 @@ public class ExchangeTests
     }
 
     [Fact]
-    public void What_comes_and_what_goes_are_booked_apart()
+    public void Inflows_and_outflows_are_recorded_separately()
     {
         var flows = default(Flows);
         foreach (var change in new[] { 5.0, -3, 2 })
@@ -88,14 +89,14 @@ public class ExchangeTests
         Assert.Equal((3, 7), (flows.QuoteIn[0], flows.QuoteOut[0]));
     }
 
-    /// <summary>Settles what a test says was filled, around a price of 2000.</summary>
-    private sealed class Desk : Component
+    /// <summary>A component that settles the fills set by a test, around a price of 2000.</summary>
+    private sealed class TestVenue : Component
     {
         public Exchange Exchange { get; } = new(isLadder: false);
 
-        public Lane<Fraction> Lost { get; } = Lane.State<Fraction>();
+        public Lane<Fraction> SellSlippage { get; } = Lane.State<Fraction>();
 
-        public Lane<Number> Wanted { get; } = Lane.State<Number>();
+        public Lane<Number> TargetMultiple { get; } = Lane.State<Number>();
 
         public Fill Sold { get; init; }
 
@@ -103,8 +104,8 @@ public class ExchangeTests
 
         protected override void Step(in Tick tick, int i)
         {
-            Lost[i] = Exchange.Settle(i, Sold, Bought, (1990, 2010), (2000, 2000));
-            Wanted[i] = Exchange.LiquidityWanted(i);
+            SellSlippage[i] = Exchange.Settle(i, Sold, Bought, (1990, 2010), (2000, 2000));
+            TargetMultiple[i] = Exchange.LiquidityWanted(i);
         }
     }
 }

@@ -16,7 +16,7 @@ public class GasBillTests
     }
 
     [Fact]
-    public void Without_a_chain_gas_costs_nothing()
+    public void Gas_is_free_without_a_chain()
     {
         Assert.Equal((0, 0), (_payer.GasBill.GasPrice.Absent, _payer.GasBill.NativePrice.Absent));
         _ = new Harness(_payer);

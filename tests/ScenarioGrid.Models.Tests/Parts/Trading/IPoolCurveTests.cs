@@ -4,7 +4,7 @@ using static ScenarioGrid.Models.Tests.Parts.Trading.VenueParts;
 
 namespace ScenarioGrid.Models.Tests.Parts.Trading;
 
-/// <summary>Laws that every curve keeps, whatever its formula.</summary>
+/// <summary>Properties that every bonding curve must satisfy.</summary>
 public class IPoolCurveTests
 {
     [Theory]
@@ -37,7 +37,7 @@ public class IPoolCurveTests
 
     [Theory]
     [MemberData(nameof(Curves), MemberType = typeof(VenueParts))]
-    public void Scaling_reserves_and_orders_leaves_prices_alone(string curve) =>
+    public void Scaling_reserves_and_orders_together_leaves_prices_unchanged(string curve) =>
         Gen.Select(Gen.Double[0.01, 100], Gen.Double[1, 5000], Gen.Double[0.5, 2]).Sample((factor, sell, move) =>
         {
             (double Average, double Spot, double Fees) Run(double scale)
@@ -56,7 +56,7 @@ public class IPoolCurveTests
 
     [Theory]
     [MemberData(nameof(Curves), MemberType = typeof(VenueParts))]
-    public void Another_currency_rescales_all_money(string curve) =>
+    public void A_change_of_numeraire_rescales_all_dollar_amounts(string curve) =>
         Gen.Select(Gen.Double[0.01, 100], Gen.Double[1, 5000], Gen.Double[0.5, 2]).Sample((factor, sell, move) =>
         {
             double[] Run(double scale)
@@ -77,7 +77,7 @@ public class IPoolCurveTests
 
     [Theory]
     [MemberData(nameof(Curves), MemberType = typeof(VenueParts))]
-    public void Who_sells_and_buys_back_has_lost_a_fee_at_least(string curve) =>
+    public void A_round_trip_loses_at_least_one_fee(string curve) =>
         Gen.Double[1, 5000].Sample(sell =>
         {
             var (venue, harness) = Make(curve, new() { Arbitrage = false });
@@ -86,10 +86,12 @@ public class IPoolCurveTests
             Assert.InRange(Value(venue.Exchange.BoughtBase) / sell, 0.9, 0.997);
         });
 
-    /// <summary>Work is skipped where no path trades, and no path may notice what the others do.</summary>
+    /// <summary>
+    /// Work is skipped when no path trades, so a path's result must not depend on whether other paths trade.
+    /// </summary>
     [Theory]
     [MemberData(nameof(Curves), MemberType = typeof(VenueParts))]
-    public void A_trade_of_nothing_changes_no_bit(string curve)
+    public void A_trade_of_zero_leaves_a_path_bit_for_bit_unchanged(string curve)
     {
         Assert.Equal(AfterTradesOfOthers(0), AfterTradesOfOthers(1000));
 
@@ -108,7 +110,7 @@ public class IPoolCurveTests
     [Theory]
     [InlineData("constant-product")]
     [InlineData("weighted")]
-    public void No_trade_however_large_takes_the_last_of_a_reserve(string curve)
+    public void No_trade_can_empty_a_reserve(string curve)
     {
         var (venue, harness) = Make(curve, Quiet with { Fee = new(0), Arbitrage = false });
         harness.Set(venue.Exchange.Buy, 1e30).Step();

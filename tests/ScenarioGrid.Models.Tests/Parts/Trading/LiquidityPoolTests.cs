@@ -6,12 +6,12 @@ using static ScenarioGrid.Models.Tests.Parts.Trading.VenueParts;
 
 namespace ScenarioGrid.Models.Tests.Parts.Trading;
 
-/// <summary>What becomes of orders, fees and arbitrage at a pool of any kind.</summary>
+/// <summary>Tests of orders, fees and arbitrage for every kind of pool.</summary>
 public class LiquidityPoolTests
 {
     [Theory]
     [MemberData(nameof(Curves), MemberType = typeof(VenueParts))]
-    public void Reserves_change_only_by_what_enters_and_leaves_and_stay_above_zero(string curve) =>
+    public void Reserves_change_only_by_the_recorded_flows_and_never_go_negative(string curve) =>
         Gen.Select(Gen.Double[0, 5e4], Gen.Double[0, 1e8], Gen.Double[0.1, 4], Gen.Double[0.3, 3]).Sample(
             (sell, buy, multiple, move) =>
             {
@@ -33,7 +33,7 @@ public class LiquidityPoolTests
                     Balanced(y, y2, Value(venue.Exchange.QuoteIn) + moreQuote, Value(venue.Exchange.QuoteOut));
                     (x, y) = (x2, y2);
 
-                    // Only a range can run out of one of its coins.
+                    // Only a concentrated-liquidity pool can run out of one of its coins.
                     Assert.True(x >= 0 && y >= 0 && x + y > 0 && double.IsFinite(x + y));
                     Assert.True(venue is ConcentratedLiquidityVenue || (x > 0 && y > 0));
                     Assert.InRange(Value(venue.Exchange.SoldBase), 0, sell);
@@ -49,7 +49,7 @@ public class LiquidityPoolTests
             var (venue, harness) = Make(curve, new());
             harness.Set(venue.Exchange.MarketPrice, Price * move).Step();
 
-            // The fee that stays in the pool moves the price back a little, most where a coin is scarce.
+            // A fee that stays in the pool moves the price back slightly, especially when one coin is scarce.
             var slack = curve is "stableswap" or "basket" ? 1e-2 : 1e-3;
             Assert.InRange(Value(venue.Exchange.Spot) / (Price * move), 0.997 - slack, 1 / 0.997 + slack);
             Assert.InRange(Value(venue.Pool().MispricingMax), 0, slack - Math.Log(0.997));
@@ -58,7 +58,7 @@ public class LiquidityPoolTests
 
     [Theory]
     [MemberData(nameof(Curves), MemberType = typeof(VenueParts))]
-    public void Arbitrage_waits_until_it_pays_for_its_gas(string curve)
+    public void Arbitrage_happens_only_if_it_covers_its_gas(string curve)
     {
         var (first, run) = Make(curve, new());
         run.Set(first.Exchange.MarketPrice, Price * 1.01).Step();
@@ -96,23 +96,23 @@ public class LiquidityPoolTests
 
     [Theory]
     [MemberData(nameof(Curves), MemberType = typeof(VenueParts))]
-    public void The_outflow_limit_bounds_what_one_tick_takes(string curve) => Gen.Double[0.001, 0.999].Sample(limit =>
+    public void The_outflow_limit_caps_the_output_of_a_tick(string curve) => Gen.Double[0.001, 0.999].Sample(limit =>
     {
         var (venue, harness) = Make(curve, new() { Arbitrage = false, OutflowLimit = new(limit) });
         var quote = Value(venue.Exchange.ReserveQuote);
 
-        // Stable pools keep their fee back from what they pay out.
+        // Stableswap pools deduct their fee from the output.
         var paid = curve is "stableswap" or "basket" ? 0.997 * limit : limit;
         harness.Set(venue.Exchange.Sell, 1e9).Step();
         Assert.Equal(paid, Value(venue.Exchange.Proceeds) / quote, 1e-9 * paid);
         harness.Set(venue.Exchange.Sell, 0).Set(venue.Exchange.Buy, 1e18);
-        var coins = Value(venue.Exchange.ReserveBase);
+        var baseReserve = Value(venue.Exchange.ReserveBase);
         harness.Step();
-        Assert.Equal(paid, Value(venue.Exchange.BoughtBase) / coins, 1e-9 * paid);
+        Assert.Equal(paid, Value(venue.Exchange.BoughtBase) / baseReserve, 1e-9 * paid);
     });
 
     [Fact]
-    public void Arbitrage_within_the_tick_undoes_the_orders_and_in_the_next_tick_lets_them_stand()
+    public void Arbitrage_timing_determines_whether_price_impact_lasts_until_the_next_tick()
     {
         var (within, first) = Make(Quiet);
         first.Set(within.Exchange.Sell, 1000).Step();
@@ -125,7 +125,7 @@ public class LiquidityPoolTests
     }
 
     [Fact]
-    public void Fees_are_the_fee_on_the_volume_of_users()
+    public void Fee_income_is_the_fee_rate_times_the_volume_of_noise_traders()
     {
         var (venue, harness) = Make(new() { Arbitrage = false, Providers = new() { LiquiditySpeed = new(0) } }, 64);
         harness.Set(venue.Exchange.MarketVolatility, 0.93).Step();

@@ -8,7 +8,7 @@ public class LiquidityProvidersTests
 {
     [Theory]
     [MemberData(nameof(Curves), MemberType = typeof(VenueParts))]
-    public void Liquidity_follows_the_dial_at_an_unchanged_price(string curve)
+    public void Liquidity_follows_the_multiplier_without_changing_the_price(string curve)
     {
         var (venue, harness) = Make(curve, new());
         harness.Set(venue.Exchange.LiquidityMultiple, 0.02).Step();
@@ -19,18 +19,19 @@ public class LiquidityProvidersTests
     }
 
     [Fact]
-    public void Providers_leave_when_fees_do_not_pay_for_the_loss_to_arbitrage()
+    public void Providers_withdraw_when_fees_do_not_cover_the_loss_to_arbitrage()
     {
-        // Fee yield 0 and loss 8 %/yr: short of the hurdle by 16 %/yr, so the speed is 0.3 a day times tanh(-2).
+        // With no fees and a loss of 8 % per year, the yield is 16 % below the hurdle rate. So liquidity changes at 0.3
+        // per day times tanh(-2).
         var (venue, harness) = Make(new() { Turnover = new(0) }, seconds: 86_400);
         harness.Set(venue.Exchange.MarketVolatility, 0.8).Step();
         Assert.Equal(1e8 * Math.Exp(0.3 * Math.Tanh(-2)), Value(venue.LiquidityPool.Tvl), 1);
     }
 
     [Fact]
-    public void Fees_that_no_longer_come_are_half_forgotten_after_the_half_life()
+    public void The_smoothed_fee_yield_halves_after_one_half_life_without_fees()
     {
-        // The pool opens at what its turnover should bring: 36.5 times a year 30 bps.
+        // The initial fee yield is the turnover of 36.5 per year times the fee of 30 bps.
         var (venue, harness) = Make(new() { Turnover = new(36.5), Providers = new() { YieldMemory = new(120) } });
         Assert.Equal(0.1095, Value(venue.LiquidityPool.LiquidityProviders.FeeYield), 1e-12);
         harness.Set(venue.Exchange.ChainIsUp, 0).Step(10);
@@ -38,7 +39,7 @@ public class LiquidityProvidersTests
     }
 
     [Fact]
-    public void Liquidity_comes_and_goes_with_both_reserves() => Gen.Double[-2e8, 2e8].Sample(flow =>
+    public void Liquidity_flows_change_both_reserves_in_proportion() => Gen.Double[-2e8, 2e8].Sample(flow =>
     {
         var (venue, harness) = Make(Quiet);
         harness.Set(venue.LiquidityPool.LiquidityProviders.LiquidityFlow, flow).Step();

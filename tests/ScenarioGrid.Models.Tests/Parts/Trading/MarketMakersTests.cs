@@ -7,10 +7,10 @@ namespace ScenarioGrid.Models.Tests.Parts.Trading;
 
 public class MarketMakersTests
 {
-    // Depth within 2 % at the fall of FTX, November 2022 (Kaiko): Coinbase -18 %, Binance -25 %, Kraken -57 %. BTC fell
-    // by about 22 % in a day, at two to three times its volatility.
+    // During the collapse of FTX in November 2022, depth within 2 % fell by 18 % on Coinbase, 25 % on Binance and 57 %
+    // on Kraken (Kaiko). BTC fell by about 22 % in a day, at two to three times its usual volatility.
     [Fact]
-    public void Depth_falls_as_it_did_when_ftx_fell()
+    public void Depth_falls_as_much_as_during_the_collapse_of_FTX()
     {
         foreach (var excess in new[] { 1.0, 2.0 })
         {
@@ -44,7 +44,7 @@ public class MarketMakersTests
     }
 
     [Fact]
-    public void A_sale_comes_back_as_a_flight_where_the_market_is_on_chain()
+    public void The_withdrawal_loop_gain_is_positive_only_with_on_chain_price_discovery()
     {
         var (venue, harness) = Make(Quiet with { WithdrawalByDrawdown = new(2) });
         harness.Set(venue.Exchange.Sell, 1000).Step();
@@ -55,7 +55,7 @@ public class MarketMakersTests
     }
 
     [Fact]
-    public void Drawdown_counts_from_the_high_of_a_day()
+    public void Drawdown_is_measured_from_the_24_hour_high()
     {
         var p = Quiet with { WithdrawalRate = new(1e6), ReturnRate = new(1e6), WithdrawalByDrawdown = new(2) };
         var (venue, harness) = Make(p, seconds: 3600);
@@ -65,9 +65,9 @@ public class MarketMakersTests
         Assert.Equal(1, Value(venue.OrderBook.MarketMakers.DepthMultiple), 1e-9);
     }
 
-    // E|gap| = sigma sqrt(latency) sqrt(2/pi), the formula of row Hy16, for latencies far below the tick.
+    // Reference case Hy16: E|gap| = sigma sqrt(latency) sqrt(2/pi) if the latency is much shorter than the tick.
     [Fact]
-    public void Stale_quotes_lose_what_the_closed_form_says()
+    public void The_loss_on_stale_quotes_matches_the_closed_form()
     {
         const int Paths = 40_000;
         const double Sigma = 0.8, Tick = 12, Latency = 0.2;
@@ -78,28 +78,29 @@ public class MarketMakersTests
         };
         var (venue, harness) = Make(p, Paths, Tick);
         harness.Set(venue.Exchange.MarketVolatility, 0);
-        var deviation = Sigma * Math.Sqrt(Tick / Models.Kernel.Tick.YearSeconds);
+        var stdDev = Sigma * Math.Sqrt(Tick / Models.Kernel.Tick.YearSeconds);
         for (var i = 0; i < harness.Tick.Vectors; i++)
         {
-            venue.Exchange.MarketPrice[i] = Price * LaneMath.Exp(deviation * harness.Tick.Normal(99, i));
+            venue.Exchange.MarketPrice[i] = Price * LaneMath.Exp(stdDev * harness.Tick.Normal(99, i));
         }
 
         harness.Step();
 
-        // Loss over the value at the touch, when the levels behind it are four hundredths of a bp further.
+        // Divide the loss by the value of one side, all of which is quoted very close to the best price.
         var perSide = 25e6;
         var losses = venue.OrderBook.MakerLoss.Span.ToArray().Select(l => l / perSide).ToArray();
         var mean = losses.Average();
         var error = Math.Sqrt(losses.Sum(l => (l - mean) * (l - mean))) / losses.Length;
         var expected = StaleQuote.MeanMove(Sigma, Latency)[0];
 
-        // Levels stand 0, .1, .2, .3 bps behind the touch: with weights 1, 3, 5, 7 of 16 that is .2125 bps at most.
+        // The levels are 0, 0.1, 0.2 and 0.3 bps behind the best price, with weights 1, 3, 5 and 7 out of 16. That
+        // reduces the loss by at most 0.2125 bps.
         Assert.InRange(mean, expected - 0.2125e-4 - 4 * error, expected + 4 * error);
         Assert.True(error < 0.02 * expected);
     }
 
     [Fact]
-    public void The_makers_price_lags_by_the_latency()
+    public void The_reference_price_of_market_makers_lags_by_their_latency()
     {
         var (venue, harness) = Make(Quiet with { MakerLatency = new(60) });
         harness.Set(venue.Exchange.MarketPrice, 1.01 * Price).Step();
@@ -110,7 +111,7 @@ public class MarketMakersTests
     }
 
     [Fact]
-    public void Quotes_that_wait_in_a_gateway_cost_makers_and_takers_more()
+    public void A_gateway_delay_increases_maker_losses_and_taker_slippage()
     {
         (double Loss, double Slippage) Run(double delay)
         {
@@ -120,8 +121,8 @@ public class MarketMakersTests
             return (Value(venue.OrderBook.MakerLoss), Value(venue.Exchange.Slippage));
         }
 
-        var (prompt, slow) = (Run(0), Run(60));
-        Assert.True(slow.Loss > 2 * prompt.Loss, $"{slow.Loss} after {prompt.Loss}");
-        Assert.True(slow.Slippage > 1.2 * prompt.Slippage, $"{slow.Slippage} after {prompt.Slippage}");
+        var (fast, slow) = (Run(0), Run(60));
+        Assert.True(slow.Loss > 2 * fast.Loss, $"{slow.Loss} after {fast.Loss}");
+        Assert.True(slow.Slippage > 1.2 * fast.Slippage, $"{slow.Slippage} after {fast.Slippage}");
     }
 }

@@ -6,13 +6,13 @@ using static ScenarioGrid.Models.Tests.Venues.OrderBookVenueTests;
 
 namespace ScenarioGrid.Models.Tests.Parts.Trading;
 
-/// <summary>How the orders of a tick meet: crossed, one after the other, or in a batch.</summary>
+/// <summary>Tests of how a tick's orders are netted and matched, continuously or in a batch auction.</summary>
 public class OrderBookTests
 {
     private static readonly OrderBookVenue.Parameters Batched = Quiet with { Matching = Matching.Batch };
 
     [Fact]
-    public void A_batch_takes_no_stale_quotes()
+    public void Stale_quotes_are_not_sniped_in_a_batch_auction()
     {
         foreach (var (matching, isSniped) in new[] { (Matching.PriceTime, true), (Matching.Batch, false) })
         {
@@ -23,23 +23,23 @@ public class OrderBookTests
     }
 
     [Fact]
-    public void A_batch_pays_everyone_the_marginal_price()
+    public void A_batch_auction_fills_the_whole_order_at_the_marginal_price()
     {
-        var (walked, first) = Make(Quiet);
+        var (continuous, first) = Make(Quiet);
         var (batch, second) = Make(Batched);
-        first.Set(walked.Exchange.Sell, 3000).Step();
+        first.Set(continuous.Exchange.Sell, 3000).Step();
         second.Set(batch.Exchange.Sell, 3000).Step();
-        Assert.Equal(Value(walked.Exchange.SoldBase), Value(batch.Exchange.SoldBase));
-        Assert.True(Value(batch.Exchange.AverageSellPrice) < Value(walked.Exchange.AverageSellPrice));
-        Assert.True(Value(batch.OrderBook.MakerRevenue) > Value(walked.OrderBook.MakerRevenue));
+        Assert.Equal(Value(continuous.Exchange.SoldBase), Value(batch.Exchange.SoldBase));
+        Assert.True(Value(batch.Exchange.AverageSellPrice) < Value(continuous.Exchange.AverageSellPrice));
+        Assert.True(Value(batch.OrderBook.MakerRevenue) > Value(continuous.OrderBook.MakerRevenue));
     }
 
-    /// <summary>Against the auction that has all orders and quotes before it.</summary>
+    /// <summary>Compares the book with a reference auction over all orders and quotes.</summary>
     [Theory]
     [InlineData(3000, 2e6)]
     [InlineData(500, 6e6)]
     [InlineData(3000, 0)]
-    public void A_batch_trades_at_the_price_of_an_auction(double sell, double buy)
+    public void A_batch_clears_at_the_price_of_the_reference_auction(double sell, double buy)
     {
         var (venue, harness) = Make(Batched);
         BookLevel[] bids = Levels(venue.OrderBook.Bids.Sizes, venue, isAsk: false), asks =
@@ -55,7 +55,7 @@ public class OrderBookTests
     }
 
     [Fact]
-    public void Users_trade_in_the_batch_of_the_orders()
+    public void Noise_trades_clear_in_the_same_batch_as_other_orders()
     {
         var (alone, first) = Make(Batched);
         var (shared, second) = Make(Batched with
@@ -71,7 +71,7 @@ public class OrderBookTests
     }
 
     [Fact]
-    public void Buys_and_sells_cross_at_the_mid()
+    public void Buys_and_sells_are_netted_at_the_mid_price()
     {
         var (venue, harness) = Make(Quiet);
         harness.Set(venue.Exchange.Sell, 100).Set(venue.Exchange.Buy, 100 * Price).Step();

@@ -10,7 +10,7 @@ public class OrdersTests
     private const double Price = 2000, Fee = 0.003;
 
     [Fact]
-    public void A_venue_sends_back_what_it_does_not_take()
+    public void A_venue_returns_the_unfilled_part_of_an_order()
     {
         var (sender, harness) = Open(1000);
         var (sales, purchases) = (sender.Sales, sender.Purchases);
@@ -18,26 +18,26 @@ public class OrdersTests
         purchases.Send(0, 3000);
         harness.Set(sales.Fill, 0.4).Set(sales.AveragePrice, 1990).Set(purchases.Fill, 1);
         harness.Set(purchases.AveragePrice, 2010);
-        Assert.Equal((4, 7960, 6), First(sales.Settle(0)));
-        Assert.Equal((3000, 3000 / 2010.0, 0), First(purchases.Settle(0)));
+        Assert.Equal((4, 7960, 6), FirstPath(sales.Settle(0)));
+        Assert.Equal((3000, 3000 / 2010.0, 0), FirstPath(purchases.Settle(0)));
         Assert.Equal((0, 0), (sales.Open.Span[0], purchases.Open.Span[0]));
     }
 
     [Fact]
-    public void A_router_tells_a_tick_later_and_keeps_trying()
+    public void A_router_reports_one_tick_later_and_keeps_unfilled_orders_open()
     {
         var (sender, harness) = Open(1000);
         var sales = sender.Sales;
         harness.Set(sales.Latency, 2).Set(sales.Fill, 0.4).Set(sales.AveragePrice, 1990);
         sales.Send(0, 10);
-        Assert.Equal((0, 0, 0), First(sales.Settle(0)));
+        Assert.Equal((0, 0, 0), FirstPath(sales.Settle(0)));
         sales.Send(0, 20);
-        Assert.Equal((4, 7960, 0), First(sales.Settle(0)));
+        Assert.Equal((4, 7960, 0), FirstPath(sales.Settle(0)));
         Assert.Equal(26, sales.Open.Span[0]);
     }
 
     [Fact]
-    public void The_spot_of_a_pool_that_takes_nothing_more_is_no_price()
+    public void Tokens_are_valued_at_the_market_price_if_the_pool_is_exhausted()
     {
         var (sender, harness) = Open(1000);
         var sales = sender.Sales;
@@ -57,11 +57,11 @@ public class OrdersTests
         Assert.Equal(0, sender.Sales.Open.Span[0]);
     }
 
-    /// <summary>A constant product and the ladder that it would tell.</summary>
+    /// <summary>Runs on a constant-product pool and on its equivalent depth ladder.</summary>
     [Theory]
     [InlineData(false)]
     [InlineData(true)]
-    public void An_order_of_the_reach_of_a_price_brings_the_spot_there(bool isLadder) =>
+    public void The_input_computed_for_a_target_price_moves_the_spot_to_that_price(bool isLadder) =>
         Gen.Double[1.0001, 9].Sample(multiple =>
         {
             var (sender, _) = Open(1000, isLadder);
@@ -77,7 +77,7 @@ public class OrdersTests
     [Theory]
     [InlineData(false)]
     [InlineData(true)]
-    public void The_ladder_of_a_pool_pays_what_the_pool_pays(bool isLadder)
+    public void The_ladder_of_a_pool_gives_the_same_output_as_the_pool(bool isLadder)
     {
         var (sender, _) = Open(1000, isLadder);
         for (var point = 0; point < LiquidityLadder.Points; point++)
@@ -91,24 +91,26 @@ public class OrdersTests
         Assert.Equal(paid, ladder.Out(700)[0], 1e-9 * paid);
     }
 
-    /// <summary>Who trades at a pool of so much base, told by its reserves or by its ladder.</summary>
-    internal static (Sender Sender, Harness Harness) Open(double coins, bool isLadder = false)
+    /// <summary>
+    /// Creates a sender at a pool with the given base reserve, described either by its reserves or by a ladder.
+    /// </summary>
+    internal static (Sender Sender, Harness Harness) Open(double baseReserve, bool isLadder = false)
     {
         var sender = new Sender();
         var (sales, purchases) = (sender.Sales, sender.Purchases);
         var harness = new Harness(sender).Set(sales.Spot, Price).Set(sales.Fee, Fee).Set(sales.IsUp, 1)
             .Set(sales.Latency, 1).Set(sales.Curve, isLadder ? 1 : 0)
-            .Set(sales.Reserve, coins).Set(purchases.Reserve, coins * Price);
+            .Set(sales.Reserve, baseReserve).Set(purchases.Reserve, baseReserve * Price);
         for (var point = 0; isLadder && point < LiquidityLadder.Points; point++)
         {
-            harness.Set(sales.Depths, point, coins * (LiquidityLadder.SellRoots[point] - 1));
-            harness.Set(purchases.Depths, point, coins * Price * (LiquidityLadder.BuyRoots[point] - 1));
+            harness.Set(sales.Depths, point, baseReserve * (LiquidityLadder.SellRoots[point] - 1));
+            harness.Set(purchases.Depths, point, baseReserve * Price * (LiquidityLadder.BuyRoots[point] - 1));
         }
 
         return (sender, harness);
     }
 
-    private static (double Given, double Got, double Back) First((Vec Given, Vec Got, Vec Back) settled) =>
+    private static (double Given, double Got, double Back) FirstPath(OrderSettlement settled) =>
         (settled.Given[0], settled.Got[0], settled.Back[0]);
 
     internal sealed class Sender : Component

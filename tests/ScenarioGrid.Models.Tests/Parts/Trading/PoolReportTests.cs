@@ -6,31 +6,31 @@ using static ScenarioGrid.Models.Tests.Parts.Trading.VenueParts;
 
 namespace ScenarioGrid.Models.Tests.Parts.Trading;
 
-/// <summary>Ladders of depths, and what providers earn.</summary>
+/// <summary>Tests of the depth ladders and of the liquidity providers' return.</summary>
 public class PoolReportTests
 {
     [Theory]
     [MemberData(nameof(Ladders), MemberType = typeof(VenueParts))]
-    public void Selling_or_buying_a_depth_of_the_ladder_moves_the_spot_by_its_basis_points(string curve) =>
+    public void Trading_a_published_depth_moves_the_spot_to_that_ladder_point(string curve) =>
         Gen.Double[0.87, 1.13].Sample(move =>
         {
             double[] steps = [10e-4, 50e-4, 100e-4, 200e-4, 1000e-4];
-            var still = new ConstantProductVenue.Parameters()
+            var noFee = new ConstantProductVenue.Parameters()
             {
                 Fee = new(0), ArbitrageTiming = Timing.NextTick,
             };
             for (var k = 0; k < steps.Length; k++)
             {
-                var (venue, harness) = Make(curve, still);
+                var (venue, harness) = Make(curve, noFee);
                 harness.Set(venue.Exchange.MarketPrice, Price * move).Step();
                 var before = Value(venue.Exchange.Spot);
                 var (sell, buy, depth) = (Sell(venue, k), Buy(venue, k), Value(venue.Report().Depth100));
-                var (down, first) = Make(curve, still);
+                var (down, first) = Make(curve, noFee);
                 first.Set(down.Exchange.MarketPrice, Price * move).Set(down.Exchange.Sell, sell).Step();
-                var (up, second) = Make(curve, still);
+                var (up, second) = Make(curve, noFee);
                 second.Set(up.Exchange.MarketPrice, Price * move).Set(up.Exchange.Buy, buy).Step();
 
-                // Bins end, so a depth may be all that is left before the price has moved as far.
+                // The range is finite, so the liquidity may run out before the price reaches the ladder point.
                 var mayEnd = venue is ConcentratedLiquidityVenue && steps[k] > 0.01;
                 var (low, high) = (before * (1 - steps[k]), before * (1 + steps[k]));
                 Assert.InRange(Value(down.Exchange.Spot), low * (1 - 1e-9), mayEnd ? before : low * (1 + 1e-9));
@@ -41,16 +41,16 @@ public class PoolReportTests
 
     [Theory]
     [MemberData(nameof(Curves), MemberType = typeof(VenueParts))]
-    public void The_curve_says_whether_there_is_a_ladder(string curve) =>
+    public void The_curve_port_shows_whether_a_pool_has_a_ladder(string curve) =>
         Assert.Equal(curve == "constant-product" ? 0 : 1, Value(Make(curve, new()).Venue.Exchange.Curve));
 
-    // Metamorphic test vii: no fee, no gas, arbitraged each step: the pool loses its loss rate times its value.
+    // With no fee, no gas and arbitrage in every step, the pool loses its loss rate times its value.
     [Theory]
     [InlineData("constant-product")]
     [InlineData("weighted")]
     [InlineData("concentrated")]
     [InlineData("stableswap")]
-    public void Without_fee_the_loss_to_arbitrageurs_is_that_versus_rebalancing(string curve)
+    public void The_arbitrage_loss_without_fees_equals_loss_versus_rebalancing(string curve)
     {
         const int Paths = 20_000;
         var (sigma, seconds) = curve == "stableswap" ? (0.02, 12) : (0.8, 600);
@@ -67,11 +67,11 @@ public class PoolReportTests
         var expected = 1e8 * rate * sigma * sigma * seconds / Tick.YearSeconds;
         AssertMean(expected, venue.Pool().LossVersusRebalancing.Span.ToArray());
 
-        // Depth over value from the ladder: base taken per fall of the root of the price.
+        // Liquidity per unit of value, derived from the base needed to reach the first ladder point.
         static double DepthOf(ConcentratedLiquidityVenue c) =>
             Sell(c, 0) * Price / 1e8 / (1 / Math.Sqrt(1 - 0.001) - 1);
 
-        // Base taken per relative fall of the price at balance: Ann/8 + 1/4 of the invariant.
+        // Base needed per relative fall of the price in a balanced pool: (Ann/8 + 1/4) times the invariant.
         static double SlopeOf(Venue venue) =>
             (200.0 / 8 + 0.25) * Value(((StableswapVenue)venue).Invariant) / Price;
     }

@@ -13,7 +13,7 @@ public class QuoteGridTests
     [Theory]
     [InlineData(true, 1)]
     [InlineData(false, -1)]
-    public void Prices_leave_the_best_one_by_growing_steps(bool isAsk, int sign)
+    public void Level_spacing_grows_with_the_distance_from_the_best_price(bool isAsk, int sign)
     {
         var grid = new QuoteGrid(Book, isAsk);
 
@@ -23,21 +23,21 @@ public class QuoteGridTests
     }
 
     [Fact]
-    public void The_shares_of_the_depth_sum_to_one_and_follow_the_power()
+    public void Depth_shares_sum_to_one_and_follow_the_power_law()
     {
         var grid = new QuoteGrid(Book, isAsk: true);
-        var reach = QuoteGrid.Distance(0.001, 0.1, 12);
+        var priceRange = QuoteGrid.Distance(0.001, 0.1, 12);
 
         Assert.Equal(1, grid.Weight[..12].Sum(), 1e-12);
         for (var j = 1; j < 12; j++)
         {
-            var within = QuoteGrid.Distance(0.001, 0.1, j) / reach;
+            var within = QuoteGrid.Distance(0.001, 0.1, j) / priceRange;
             Assert.Equal(within * within, grid.Weight[..j].Sum(), 1e-12);
         }
     }
 
     [Fact]
-    public void Depth_within_a_distance_counts_the_levels_that_lie_there()
+    public void Depth_within_a_distance_is_the_sum_of_the_levels_in_that_range()
     {
         var grid = new QuoteGrid(Book, isAsk: true);
 
@@ -47,5 +47,6 @@ public class QuoteGridTests
     }
 
     [Fact]
-    public void Without_growth_the_steps_are_even() => Assert.Equal(0.005, QuoteGrid.Distance(0.001, 0, 5), 1e-15);
+    public void Levels_are_evenly_spaced_without_growth() =>
+        Assert.Equal(0.005, QuoteGrid.Distance(0.001, 0, 5), 1e-15);
 }

@@ -7,12 +7,12 @@ using Formula = ScenarioGrid.Models.Tests.References.ManipulationCost;
 
 namespace ScenarioGrid.Models.Tests.Parts.Trading;
 
-/// <summary>Somebody who pushes the spot of a pool, with the oracle that is to follow it.</summary>
+/// <summary>Tests of an attacker who manipulates a pool's spot price in order to move its oracle.</summary>
 public class SpotPushTests
 {
-    // Systems row 7 (c): each arbitraged block of a pool without fee costs y (sqrt(m) - 1)^2 / sqrt(m).
+    // Each arbitraged block at a pool without fees costs y (sqrt(m) - 1)^2 / sqrt(m).
     [Fact]
-    public void Each_arbitraged_block_costs_the_closed_form()
+    public void The_cost_of_each_arbitraged_block_matches_the_closed_form()
     {
         var scene = new Scene(Reckless, TwapOracle.Average.Geometric);
         var loss = Formula.Loss(Quote, Formula.GeometricSpot(1.1, 150, 10));
@@ -28,7 +28,7 @@ public class SpotPushTests
     }
 
     [Fact]
-    public void Whoever_proposes_every_block_pays_only_fees()
+    public void An_attacker_that_proposes_every_block_pays_only_fees()
     {
         var scene = new Scene(
             Reckless with
@@ -42,7 +42,7 @@ public class SpotPushTests
     }
 
     [Fact]
-    public void A_bribed_builder_earns_what_arbitrage_would()
+    public void A_bribe_costs_as_much_as_the_arbitrage_it_replaces()
     {
         var bribed = new Scene(
             Reckless with { Push = Reckless.Push with { Regime = Regime.Bribe } }, TwapOracle.Average.Geometric);
@@ -52,7 +52,7 @@ public class SpotPushTests
     }
 
     [Fact]
-    public void Inventory_is_sold_after_the_hold()
+    public void Inventory_is_sold_after_the_holding_period()
     {
         var scene = new Scene(Reckless with { Push = Reckless.Push with { UnwindImpact = new(0.2) } },
             TwapOracle.Average.Geometric, 0.003);
@@ -62,7 +62,7 @@ public class SpotPushTests
     }
 
     [Fact]
-    public void One_block_is_held_once_and_reversed_with_the_share_of_the_proposer()
+    public void A_single_block_attack_is_free_only_if_the_attacker_proposes_the_next_block()
     {
         double Cost(double share)
         {
@@ -83,26 +83,27 @@ public class SpotPushTests
         Assert.Equal(0, Cost(1), 1e-3);
     }
 
-    // Bentley's formula does not mind the direction: to a quarter, R (1/2 + 2 - 2) is lost in every block.
+    // Bentley's formula holds in both directions. A push to a quarter of the price loses R (1/2 + 2 - 2) per block,
+    // where R is the quote reserve.
     [Fact]
-    public void Each_arbitraged_block_of_a_push_down_costs_the_closed_form()
+    public void The_cost_of_each_block_of_a_downward_push_matches_the_closed_form()
     {
         var scene = new Scene(Down, TwapOracle.Average.Arithmetic);
         Assert.Equal(0.5, Formula.Loss(1.0, 0.25), 1e-15);
         scene.Step(1);
-        Assert.Equal(10 * 0.5 * Quote, Value(scene.Attack.ExpectedCost) - UnwindingOf(10), 1e-6 * Quote);
+        Assert.Equal(10 * 0.5 * Quote, Value(scene.Attack.ExpectedCost) - UnwindCost(10), 1e-6 * Quote);
         for (var block = 1; block <= 10; block++)
         {
             scene.Step(1);
             Assert.Equal(block * 0.5 * Quote, Value(scene.Attack.Cost), 1e-9 * Quote);
         }
 
-        // Half of the quote reserve comes out in a block, and is spent again at half of 1 % above.
-        static double UnwindingOf(int blocks) => blocks * 0.5 * Quote * 0.5 * 0.01;
+        // Each block withdraws half of the quote reserve. Buying the tokens back costs half of the 1 % price impact.
+        static double UnwindCost(int blocks) => blocks * 0.5 * Quote * 0.5 * 0.01;
     }
 
     [Fact]
-    public void Tokens_sold_are_bought_back_after_the_hold_as_far_as_the_money_goes()
+    public void Sold_tokens_are_bought_back_after_the_holding_period_until_the_cash_runs_out()
     {
         var (rich, poor) = (After(exposure: 1e5), After(exposure: 0));
         Assert.InRange(Value(rich.SpotPush.Trader.Inventory), 5e5, 5e5 + 0.2 * Quote / Price);
@@ -123,12 +124,12 @@ public class SpotPushTests
         }
     }
 
-    // The same attack on the same chain: only how finely it is watched differs.
+    // The attack and the chain are the same in every run. Only the tick length differs.
     [Theory]
     [InlineData(Regime.OpenMarket, 1.1)]
     [InlineData(Regime.OpenMarket, 0.9)]
     [InlineData(Regime.Bribe, 1.1)]
-    public void An_attack_costs_the_same_whatever_the_length_of_a_tick(Regime regime, double target)
+    public void The_cost_of_an_attack_does_not_depend_on_the_tick_length(Regime regime, double target)
     {
         double[] Costs(double seconds)
         {
@@ -142,10 +143,10 @@ public class SpotPushTests
             };
             var scene = new Scene(attack, TwapOracle.Average.Geometric, fee: 0.003, seconds: seconds);
             scene.Step((int)(360 / seconds) + 1);
-            var shown = Value(scene.Oracle.OracleAnswer.Price) / Price;
+            var oracleMultiple = Value(scene.Oracle.OracleAnswer.Price) / Price;
             var capital = Value(scene.Attack.SpotPush.Capital);
             scene.Step(1);
-            return [Value(scene.Attack.ExpectedCost), Value(scene.Attack.Cost), shown, capital];
+            return [Value(scene.Attack.ExpectedCost), Value(scene.Attack.Cost), oracleMultiple, capital];
         }
 
         var block = Costs(12);

@@ -9,34 +9,36 @@ namespace ScenarioGrid.Models.Tests.Parts.Trading;
 public class SpreadsPaidTests
 {
     [Fact]
-    public void The_spread_of_a_size_is_all_that_its_orders_cost_over_all_their_value()
+    public void The_effective_spread_of_a_size_bucket_is_total_cost_over_total_value()
     {
-        // Small up to 10,000 USD, large from 250,000 USD on: 3 of 10,000 and 1 of 2,000 USD are 4 of 12,000.
-        var desk = new Desk();
-        var harness = new Harness(desk).Start();
+        // Orders are small up to 10,000 USD and large from 250,000 USD. The two small orders cost 3 + 1 USD on a value
+        // of 10,000 + 2,000 USD.
+        var host = new SpreadsHost();
+        var harness = new Harness(host).Start();
         foreach (var (value, cost) in new[] { (10_000.0, 3.0), (10_001, 20), (2000, 1), (250_000, 1000), (0, 0) })
         {
-            (desk.Value, desk.Cost) = (value, cost);
+            (host.Value, host.Cost) = (value, cost);
             harness.Step();
         }
 
-        Assert.Equal(4 / 12_000.0, Value(desk.SpreadsPaid.EffectiveHalfSpreadSmall), 1e-15);
-        Assert.Equal(20 / 10_001.0, Value(desk.SpreadsPaid.EffectiveHalfSpreadMedium), 1e-15);
-        Assert.Equal(1000 / 250_000.0, Value(desk.SpreadsPaid.EffectiveHalfSpreadLarge), 1e-15);
+        Assert.Equal(4 / 12_000.0, Value(host.SpreadsPaid.EffectiveHalfSpreadSmall), 1e-15);
+        Assert.Equal(20 / 10_001.0, Value(host.SpreadsPaid.EffectiveHalfSpreadMedium), 1e-15);
+        Assert.Equal(1000 / 250_000.0, Value(host.SpreadsPaid.EffectiveHalfSpreadLarge), 1e-15);
     }
 
     [Fact]
-    public void Effective_spreads_rise_with_the_size()
+    public void Effective_spreads_rise_with_order_size()
     {
         var (venue, harness) = Make(Quiet);
-        harness.Step(30, tick => harness.Set(venue.Exchange.Sell, tick % 3 == 0 ? 2 : tick % 3 == 1 ? 50 : 2000));
+        double[] orderSizes = [2, 50, 2000];
+        harness.Step(30, tick => harness.Set(venue.Exchange.Sell, orderSizes[tick % 3]));
         double small = Value(venue.OrderBook.SpreadsPaid.EffectiveHalfSpreadSmall), medium =
             Value(venue.OrderBook.SpreadsPaid.EffectiveHalfSpreadMedium);
         var large = Value(venue.OrderBook.SpreadsPaid.EffectiveHalfSpreadLarge);
         Assert.True(0.0001 <= small && small < medium && medium < large);
     }
 
-    private sealed class Desk : Component
+    private sealed class SpreadsHost : Component
     {
         public SpreadsPaid SpreadsPaid { get; } = new(new OrderBookVenue.Parameters());
 

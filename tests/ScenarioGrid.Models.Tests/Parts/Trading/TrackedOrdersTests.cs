@@ -9,9 +9,10 @@ namespace ScenarioGrid.Models.Tests.Parts.Trading;
 public class TrackedOrdersTests
 {
     [Fact]
-    public void Time_fills_the_front_of_the_queue_and_pro_rata_everybody()
+    public void Time_priority_fills_the_front_of_the_queue_and_pro_rata_fills_all_orders()
     {
-        // The touch holds 2.5e-5 of 12,500 tokens; the tracked order is half of it and joins at the back.
+        // The best level holds a share of 2.5e-5 of 12,500 tokens. The tracked order is half of that and joins at the
+        // back.
         var touch = 12_500 * QuoteWeight();
         var p = Quiet with { TrackedSize = new(0.5 * touch * Price), RefillHalfLife = new(0.01) };
         foreach (var (matching, share) in new[] { (Matching.PriceTime, 0.0), (Matching.ProRata, 0.125) })
@@ -23,44 +24,46 @@ public class TrackedOrdersTests
             var fills = venue.OrderBook.TrackedOrders.TrackedFills;
             Assert.Equal(share * touch * Price, Value(fills), 1e-3 * touch * Price);
 
-            // With time on its side it is next now, as nobody joined before it.
+            // Under time priority, the tracked order has moved up the queue, because new orders join behind it.
             harness.Set(venue.Exchange.Sell, 0.5 * touch).Step();
             var next = matching == Matching.PriceTime ? 0.25 : 0.1875;
             Assert.Equal(next * touch * Price, Value(fills), 1e-3 * touch * Price);
         }
     }
 
-    /// <summary>An order of 10 behind 50, then 40 behind it, of whom buyers take half.</summary>
+    /// <summary>
+    /// An order of 10 joins behind 50. Another 40 join behind it, and then half of the total is traded.
+    /// </summary>
     [Theory]
     [InlineData(Matching.PriceTime, 0, 0)]
     [InlineData(Matching.ProRata, 5, 0.5)]
-    public void Orders_that_come_later_stand_behind(Matching matching, double filled, double ahead)
+    public void Later_orders_queue_behind_the_tracked_order(Matching matching, double filled, double ahead)
     {
-        var desk = new Desk(matching) { Before = 60, After = 60 };
-        var harness = new Harness(desk).Step();
-        Assert.Equal(50 / 60.0, Value(desk.TrackedOrders.QueueAhead), 1e-15);
-        (desk.Before, desk.After) = (100, 50);
+        var book = new TestBook(matching) { Before = 60, After = 60 };
+        var harness = new Harness(book).Step();
+        Assert.Equal(50 / 60.0, Value(book.TrackedOrders.QueueAhead), 1e-15);
+        (book.Before, book.After) = (100, 50);
         harness.Step();
-        Assert.Equal(0.5, Value(desk.TrackedOrders.QueueAhead));
-        Assert.Equal(2 * filled * Price, Value(desk.TrackedOrders.TrackedFills), 1e-9);
-        desk.Before = 50;
+        Assert.Equal(0.5, Value(book.TrackedOrders.QueueAhead));
+        Assert.Equal(2 * filled * Price, Value(book.TrackedOrders.TrackedFills), 1e-9);
+        book.Before = 50;
         harness.Step();
-        Assert.Equal(ahead, Value(desk.TrackedOrders.QueueAhead), 1e-15);
+        Assert.Equal(ahead, Value(book.TrackedOrders.QueueAhead), 1e-15);
     }
 
     [Fact]
-    public void A_price_that_moves_sends_the_order_to_the_back()
+    public void A_price_change_sends_the_order_to_the_back_of_the_queue()
     {
-        var desk = new Desk(Matching.PriceTime) { Before = 100, After = 50 };
-        var harness = new Harness(desk).Step(2);
-        Assert.Equal(0.4, Value(desk.TrackedOrders.QueueAhead), 1e-15);
-        desk.Stays = false;
+        var book = new TestBook(Matching.PriceTime) { Before = 100, After = 50 };
+        var harness = new Harness(book).Step(2);
+        Assert.Equal(0.4, Value(book.TrackedOrders.QueueAhead), 1e-15);
+        book.IsPriceUnchanged = false;
         harness.Step();
-        Assert.Equal(0.9, Value(desk.TrackedOrders.QueueAhead), 1e-15);
+        Assert.Equal(0.9, Value(book.TrackedOrders.QueueAhead), 1e-15);
     }
 
-    /// <summary>A book whose two sides fare alike.</summary>
-    private sealed class Desk(Matching matching) : Component
+    /// <summary>A book in which both sides change in the same way.</summary>
+    private sealed class TestBook(Matching matching) : Component
     {
         public TrackedOrders TrackedOrders { get; } =
             new(new OrderBookVenue.Parameters { Matching = matching, TrackedSize = new(10 * Price) });
@@ -69,9 +72,12 @@ public class TrackedOrdersTests
 
         public double After { get; set; }
 
-        public bool Stays { get; set; } = true;
+        public bool IsPriceUnchanged { get; set; } = true;
 
-        protected override void Step(in Tick tick, int i) => TrackedOrders.Follow(
-            i, Price, Vec.Zero < (Stays ? 1 : 0), (Before, After, Price), (Before, After, Price));
+        protected override void Step(in Tick tick, int i)
+        {
+            var change = new TouchChange(Before, After, Price);
+            TrackedOrders.Follow(i, Price, Vec.Zero < (IsPriceUnchanged ? 1 : 0), change, change);
+        }
     }
 }

@@ -7,7 +7,7 @@ namespace ScenarioGrid.Models.Tests.Parts.Trading;
 public class TraderTests
 {
     [Fact]
-    public void Nothing_is_won_or_lost_but_what_is_told()
+    public void Balances_change_only_by_the_reported_flows()
     {
         var owner = new Owner();
         var harness = new Harness(owner);
@@ -16,7 +16,8 @@ public class TraderTests
             .Set(trader.Sales.AveragePrice, 40).Set(trader.Purchases.Fill, 1).Set(trader.Sales.Fill, 0.5).Start();
         harness.Step(2);
 
-        // 1000 USD bought 20 tokens; of 10 tokens half were sold at 40 USD and half came back; 3 USD of gas a tick.
+        // 1000 USD bought 20 tokens. Of 10 tokens offered, half were sold at 40 USD and half were returned. Gas costs 3
+        // USD per tick.
         Assert.Equal(100_000 - 2 * 1000 - 2 * 3 + 5 * 40, trader.Cash.Span[0]);
         Assert.Equal(500 - 2 * 10 + 20 + 5, trader.Inventory.Span[0]);
         Assert.Equal((trader.Cash.Span[0] + 1000, trader.Inventory.Span[0] + 10),

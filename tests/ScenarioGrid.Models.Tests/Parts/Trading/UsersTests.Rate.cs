@@ -3,20 +3,20 @@ using ScenarioGrid.Models.Parts.Trading;
 
 namespace ScenarioGrid.Models.Tests.Parts.Trading;
 
-/// <summary>How many users trade in a tick.</summary>
+/// <summary>Tests of the arrival rate of noise trades.</summary>
 public partial class UsersTests
 {
     private const double Hour = 3600, Day = 86_400;
 
     [Fact]
-    public void Trades_follow_the_power_of_volatility() =>
+    public void The_trade_count_is_a_power_of_volatility() =>
         Assert.Equal(100 * 4, Rate(0, Hour, elasticity: 2).Mean(100, 1.6, 0.0)[0], 1e-10);
 
     [Fact]
-    public void In_the_long_run_the_mean_is_that_without_excitation() =>
+    public void Self_excitation_does_not_change_the_long_run_mean() =>
         Gen.Select(Gen.Double[0, 0.95], Gen.Double[1, Day], Gen.Double[0.25, Day]).Sample((excitation, time, seconds) =>
         {
-            // At X = X' the trades that are called forth are E of all, whatever the tick.
+            // In the steady state X = X', triggered trades are the share E of all trades, for any tick length.
             var rate = Rate(0, seconds, excitation: excitation, excitationTime: time);
             var excess = 2 * 7.0 * excitation / time / (1 - Math.Exp(-seconds / time));
             Assert.Equal(7, rate.Mean(7, 0.8, excess)[0], 1e-9);
@@ -24,40 +24,40 @@ public partial class UsersTests
         });
 
     [Fact]
-    public void One_trade_calls_forth_as_many_as_it_should()
+    public void Each_trade_triggers_as_many_trades_as_the_branching_ratio()
     {
         var rate = Rate(0, 60, excitation: 0.6, excitationTime: 1800);
-        var (excess, called) = (rate.Next(0.0, 1.0), 0.0);
+        var (excess, triggered) = (rate.Next(0.0, 1.0), 0.0);
         for (var tick = 0; tick < 1000; tick++)
         {
-            called += 2 * rate.Mean(0, 0.8, excess)[0];
+            triggered += 2 * rate.Mean(0, 0.8, excess)[0];
             excess = rate.Next(excess, 0.0);
         }
 
-        Assert.Equal(0.6, called, 1e-9);
+        Assert.Equal(0.6, triggered, 1e-9);
     }
 
     [Fact]
-    public void The_day_swings_around_its_mean_whatever_the_tick()
+    public void The_daily_cycle_averages_to_the_mean_for_any_tick_length()
     {
-        Assert.Equal(140, Rate(57_600 / 12 - 0.5, 12, swing: 0.4).Mean(100, 0.8, 0.0)[0], 1e-4);
-        Assert.Equal(60, Rate(14_400 / 12 - 0.5, 12, swing: 0.4).Mean(100, 0.8, 0.0)[0], 1e-4);
-        Assert.Equal(100, Rate(3, Day, swing: 0.4).Mean(100, 0.8, 0.0)[0], 1e-10);
+        Assert.Equal(140, Rate(57_600 / 12 - 0.5, 12, amplitude: 0.4).Mean(100, 0.8, 0.0)[0], 1e-4);
+        Assert.Equal(60, Rate(14_400 / 12 - 0.5, 12, amplitude: 0.4).Mean(100, 0.8, 0.0)[0], 1e-4);
+        Assert.Equal(100, Rate(3, Day, amplitude: 0.4).Mean(100, 0.8, 0.0)[0], 1e-10);
 
-        var hours = Enumerable.Range(0, 24).Average(hour => Rate(hour, Hour, swing: 1).Mean(100, 0.8, 0.0)[0]);
+        var hours = Enumerable.Range(0, 24).Average(hour => Rate(hour, Hour, amplitude: 1).Mean(100, 0.8, 0.0)[0]);
         Assert.Equal(100, hours, 1e-9);
-        var minutes = Enumerable.Range(0, 60).Average(m => Rate(600 + m, 60, swing: 1).Mean(100, 0.8, 0.0)[0]);
-        Assert.Equal(Rate(10, Hour, swing: 1).Mean(100, 0.8, 0.0)[0], minutes, 1e-9);
+        var minutes = Enumerable.Range(0, 60).Average(m => Rate(600 + m, 60, amplitude: 1).Mean(100, 0.8, 0.0)[0]);
+        Assert.Equal(Rate(10, Hour, amplitude: 1).Mean(100, 0.8, 0.0)[0], minutes, 1e-9);
     }
 
     private static Users Rate(
         double index, double seconds, double elasticity = 1, double excitation = 0, double excitationTime = 60,
-        double swing = 0)
+        double amplitude = 0)
     {
         var users = new Users(new()
         {
             CalmVolatility = new(0.8), VolumeElasticity = new(elasticity), Excitation = new(excitation),
-            ExcitationTime = new(excitationTime), DaySwing = new(swing), BusiestTime = new(57_600),
+            ExcitationTime = new(excitationTime), DaySwing = new(amplitude), BusiestTime = new(57_600),
         });
         users.Begin(new Tick((int)Math.Floor(index), 100_000, seconds, 0, 8, default, default), 1e6, 0);
         return users;

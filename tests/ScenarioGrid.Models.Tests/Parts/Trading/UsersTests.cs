@@ -9,21 +9,21 @@ using Book = ScenarioGrid.Models.Tests.Venues.OrderBookVenueTests;
 
 namespace ScenarioGrid.Models.Tests.Parts.Trading;
 
-/// <summary>Users of pools and books.</summary>
+/// <summary>Tests of noise traders at pools and order books.</summary>
 public partial class UsersTests
 {
     private const int Paths = 4000, Ticks = 20;
 
     [Fact]
-    public void Users_trade_the_turnover_in_proportion_to_volatility()
+    public void Noise_volume_is_proportional_to_volatility()
     {
-        foreach (var (volatility, pace) in new[] { (0.93, 1.0), (1.86, 2.0) })
+        foreach (var (volatility, multiple) in new[] { (0.93, 1.0), (1.86, 2.0) })
         {
             var (venue, harness) = Make(
                 new() { Arbitrage = false, Providers = new() { LiquiditySpeed = new(0) }, Turnover = new(36.5) },
                 10_000, 600);
             harness.Set(venue.Exchange.MarketVolatility, volatility).Step();
-            AssertMean(pace * 36.5 * 1e8 * 600 / Tick.YearSeconds, venue.Exchange.Volume.Span.ToArray());
+            AssertMean(multiple * 36.5 * 1e8 * 600 / Tick.YearSeconds, venue.Exchange.Volume.Span.ToArray());
             AssertMean(0, venue.Exchange.NetFlow.Span.ToArray(), 100);
         }
     }
@@ -31,7 +31,7 @@ public partial class UsersTests
     [Theory]
     [InlineData(0)]
     [InlineData(0.6)]
-    public void Users_trade_the_turnover_whatever_calls_forth_more_trades(double excitation)
+    public void Mean_noise_volume_does_not_depend_on_self_excitation(double excitation)
     {
         var (venue, harness) = Book.Make(Book.Quiet with
         {
@@ -42,13 +42,13 @@ public partial class UsersTests
     }
 
     [Fact]
-    public void Self_excitation_makes_volume_burst()
+    public void Self_excitation_increases_the_variance_of_volume()
     {
-        // Over times far above that of the excitation the variance of the count is 1/(1 - 0.6)^2 = 6.25 times that of a
-        // Poisson count; the sizes add their own.
-        Assert.InRange(Spread(0.6) / Spread(0), 2, 6.25);
+        // Over periods much longer than the excitation time, the variance of the count is 1/(1 - 0.6)^2 = 6.25 times
+        // that of a Poisson count. Random trade sizes add variance in both cases, which lowers the ratio.
+        Assert.InRange(RelativeVariance(0.6) / RelativeVariance(0), 2, 6.25);
 
-        static double Spread(double excitation)
+        static double RelativeVariance(double excitation)
         {
             var (venue, harness) = Book.Make(Book.Quiet with
             {
@@ -61,15 +61,15 @@ public partial class UsersTests
 
     [Theory]
     [MemberData(nameof(Curves), MemberType = typeof(VenueParts))]
-    public void Trades_that_call_forth_others_burst_around_the_same_turnover(string curve)
+    public void Self_excitation_at_a_pool_raises_the_variance_but_not_the_mean(string curve)
     {
-        // Over times far above that of the excitation the variance of the count is 1/(1 - 0.6)^2 = 6.25 times that of a
-        // Poisson count. So large a median cuts all trades at the same size, which leaves the count alone.
-        var (calm, burst) = (OfExcitation(0), OfExcitation(0.6));
+        // Over periods much longer than the excitation time, the variance of the count is 1/(1 - 0.6)^2 = 6.25 times
+        // that of a Poisson count. The large median caps all trades at the same size, so volume tracks the count.
+        var (calm, burst) = (VolumeMoments(0), VolumeMoments(0.6));
         Assert.Equal(calm.Mean, burst.Mean, 4 * Math.Sqrt((calm.Variance + burst.Variance) / 2000));
         Assert.InRange(burst.Variance / calm.Variance, 3, 7);
 
-        (double Mean, double Variance) OfExcitation(double excitation)
+        (double Mean, double Variance) VolumeMoments(double excitation)
         {
             var (venue, harness) = Make(curve, new()
             {
@@ -82,7 +82,7 @@ public partial class UsersTests
 
     [Theory]
     [MemberData(nameof(Curves), MemberType = typeof(VenueParts))]
-    public void Users_come_at_the_busy_hours(string curve)
+    public void Noise_volume_peaks_at_the_busiest_time_of_day(string curve)
     {
         var (venue, harness) = Make(curve, new()
         {
@@ -98,7 +98,7 @@ public partial class UsersTests
         Assert.Equal(1 / 3.0, At(4) / At(16), 0.03);
     }
 
-    /// <summary>Volume of each path over some ticks, when trades have come to call forth others.</summary>
+    /// <summary>Returns each path's total volume over several ticks, after a warm-up for the self-excitation.</summary>
     private static double[] Volumes(Venue venue, Harness harness)
     {
         harness.Set(venue.Exchange.MarketVolatility, 0.93).Step(10);

@@ -5,7 +5,7 @@ using ScenarioGrid.Models.Venues;
 
 namespace ScenarioGrid.Models.Tests.Parts.Trading;
 
-/// <summary>Venues with a pool, of any kind or of one, and the parts that a test looks at.</summary>
+/// <summary>Helpers that create pool venues of any kind and give access to their parts.</summary>
 internal static class VenueParts
 {
     internal const double Price = 2000;
@@ -17,19 +17,23 @@ internal static class VenueParts
 
     public static TheoryData<string> Ladders { get; } = ["weighted", "stableswap", "basket", "concentrated", "bell"];
 
-    /// <summary>The pool of any venue that has one curve.</summary>
+    /// <summary>Returns the pool of a venue that has a single curve.</summary>
     internal static LiquidityPool Pool(this Venue venue) =>
         (LiquidityPool)venue.GetType().GetProperty(nameof(LiquidityPool))!.GetValue(venue)!;
 
-    /// <summary>What a pool with a ladder tells.</summary>
+    /// <summary>Returns the extra measures of a pool that has a depth ladder.</summary>
     internal static PoolReport Report(this Venue venue) =>
         (PoolReport)venue.GetType().GetProperty(nameof(PoolReport))!.GetValue(venue)!;
 
-    /// <summary>A venue with what is set here and no users unless they are asked for.</summary>
+    /// <summary>
+    /// Creates a venue with the given parameters. Noise traders are disabled unless the turnover is set.
+    /// </summary>
     internal static (Venue Venue, Harness Harness) Make(
-        string curve, ConstantProductVenue.Parameters set, int paths = 8, double seconds = 12, double price = Price)
+        string curve, ConstantProductVenue.Parameters parameters, int paths = 8, double seconds = 12,
+        double price = Price)
     {
-        var quiet = set.Turnover == new ConstantProductVenue.Parameters().Turnover ? Still(set) : set;
+        var hasDefaultTurnover = parameters.Turnover == new ConstantProductVenue.Parameters().Turnover;
+        var quiet = hasDefaultTurnover ? Still(parameters) : parameters;
         Venue venue = curve switch
         {
             "constant-product" => new ConstantProductVenue(quiet),
@@ -47,12 +51,12 @@ internal static class VenueParts
         return Open(venue, paths, seconds, price);
     }
 
-    /// <summary>A constant product with what is set here.</summary>
+    /// <summary>Creates a constant-product venue with the given parameters.</summary>
     internal static (ConstantProductVenue Venue, Harness Harness) Make(
-        ConstantProductVenue.Parameters set, int paths = 8, double seconds = 12) =>
-        Open(new ConstantProductVenue(set), paths, seconds);
+        ConstantProductVenue.Parameters parameters, int paths = 8, double seconds = 12) =>
+        Open(new ConstantProductVenue(parameters), paths, seconds);
 
-    /// <summary>A venue in a market of calm volatility, its chain up.</summary>
+    /// <summary>Starts a venue in a market at calm volatility, with its chain up.</summary>
     internal static (TVenue Venue, Harness Harness) Open<TVenue>(
         TVenue venue, int paths = 8, double seconds = 12, double price = Price, double quote = 1)
         where TVenue : Venue
@@ -68,19 +72,23 @@ internal static class VenueParts
         return (venue, harness.Start());
     }
 
-    /// <summary>No users, no choice of providers: only orders and arbitrage move the pool.</summary>
+    /// <summary>
+    /// Disables noise traders and voluntary liquidity changes, so that only orders and arbitrage move the pool.
+    /// </summary>
     internal static T Still<T>(T p)
         where T : PoolParameters =>
         (T)((PoolParameters)p with { Turnover = new(0), Providers = new() { LiquiditySpeed = new(0) } });
 
-    /// <summary>Moves the market of every path by what a tick brings at a volatility, 0 in the mean.</summary>
+    /// <summary>
+    /// Applies one tick of a driftless random move at the given volatility to the market price of every path.
+    /// </summary>
     internal static void Shake(this Harness harness, Exchange exchange, double sigma, double seconds)
     {
-        var deviation = sigma * Math.Sqrt(seconds / Tick.YearSeconds);
+        var stdDev = sigma * Math.Sqrt(seconds / Tick.YearSeconds);
         for (var i = 0; i < harness.Tick.Vectors; i++)
         {
             exchange.MarketPrice[i] = Price
-                * LaneMath.Exp(deviation * harness.Tick.Normal(99, i) - 0.5 * deviation * deviation);
+                * LaneMath.Exp(stdDev * harness.Tick.Normal(99, i) - 0.5 * stdDev * stdDev);
         }
     }
 
