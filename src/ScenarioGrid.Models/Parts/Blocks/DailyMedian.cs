@@ -2,39 +2,39 @@ using ScenarioGrid.Models.Parts.Time;
 
 namespace ScenarioGrid.Models.Parts.Blocks;
 
-/// <summary>Median of the last 24 hourly values: what a bidder with a fixed rule looks at.</summary>
+/// <summary>Median of the last 24 hourly values, which a bidder with a fixed rule uses as its reference.</summary>
 /// <remarks>
 /// <code>
 /// sample(h mod 24) = value          whenever an hour h ends
 /// median           = mean of the 12th and the 13th of the 24 samples in order
 /// </code>
-/// <para>Ranks are counted, sample against sample, once an hour: no order of the samples is kept.</para>
+/// <para>Once an hour, each sample is ranked by comparing it with all others. The samples are not kept sorted.</para>
 /// <para>Source: definition of the median.</para>
 /// </remarks>
-/// <param name="isAsked">False where nobody looks at it: no samples are kept.</param>
-public sealed class DailyMedian<TUnit>(bool isAsked = true) : Part
+/// <param name="isEnabled">False if the median is not used, in which case no samples are kept.</param>
+public sealed class DailyMedian<TUnit>(bool isEnabled = true) : Part
     where TUnit : IUnit
 {
     private const int Samples = 24;
     private const double Hour = 3600;
 
     /// <summary>The value at the end of each of the last 24 hours.</summary>
-    public Ring<TUnit> Hours { get; } = new(isAsked ? Samples : 1);
+    public Ring<TUnit> Hours { get; } = new(isEnabled ? Samples : 1);
 
-    /// <summary>Their median.</summary>
+    /// <summary>Median of the hourly values.</summary>
     public Lane<TUnit> MedianOfDay { get; } = Lane.State<TUnit>();
 
-    /// <summary>Begins after a day of one value.</summary>
+    /// <summary>Initialises the history as if the value had been constant for a day.</summary>
     public void Start(int i, Vec value) => Hours.Fill(i, MedianOfDay[i] = value);
 
     /// <summary>Counts the hours that end within a tick.</summary>
     public void Begin(in Tick tick) =>
         Hours.Begin(Math.Floor(tick.Start / Hour + 1e-9), Math.Floor((tick.Start + tick.Seconds) / Hour + 1e-9));
 
-    /// <summary>Keeps the value at the end of the tick for each of those hours.</summary>
+    /// <summary>Records the end-of-tick value for each hour that ends within the tick.</summary>
     public void Record(int i, Vec value)
     {
-        if (isAsked && Hours.Opened > 0)
+        if (isEnabled && Hours.Opened > 0)
         {
             Hours.Open(i, value);
             MedianOfDay[i] = MedianOf(Hours.Slots, i);

@@ -1,37 +1,37 @@
 namespace ScenarioGrid.Models.Parts.Blocks;
 
-/// <summary>Demand that wanders around its usual.</summary>
+/// <summary>Mean-reverting random fluctuations of demand around its normal level.</summary>
 /// <remarks>
 /// <code>
 /// log' = log 2^(-h/halfLife) + noise       an Ornstein-Uhlenbeck process with median 0
 /// </code>
 /// </remarks>
-/// <param name="halfLife">Time in which the log loses half of its distance from the usual.</param>
-/// <param name="deviation">Its long-run standard deviation.</param>
-/// <param name="draw">Number of its draw.</param>
+/// <param name="halfLife">Half-life of a deviation of log demand.</param>
+/// <param name="deviation">Long-run standard deviation of log demand.</param>
+/// <param name="draw">Index of the random draw that this part uses.</param>
 public sealed class DemandSwings(double halfLife, double deviation, int draw) : Part
 {
-    private double _keep, _noise;
+    private double _decay, _noise;
 
-    /// <summary>Log of demand over its usual, without volatility and shocks.</summary>
+    /// <summary>Log of demand relative to its normal level, excluding the effects of volatility and shocks.</summary>
     public Lane<Number> LogDemand { get; } = Lane.State<Number>();
 
-    /// <summary>Demand over its usual.</summary>
+    /// <summary>Returns demand as a multiple of its normal level.</summary>
     public Vec Multiple(int i) => LaneMath.Exp(LogDemand[i]);
 
-    /// <summary>Works out how much of it stays as it is.</summary>
+    /// <summary>Computes the decay factor and the noise scale for the tick.</summary>
     public void Begin(in Tick tick)
     {
-        _keep = LaneMath.Exp(-LaneMath.Log(2) * tick.Seconds / halfLife);
-        _noise = deviation * Math.Sqrt(1 - _keep * _keep);
+        _decay = LaneMath.Exp(-LaneMath.Log(2) * tick.Seconds / halfLife);
+        _noise = deviation * Math.Sqrt(1 - _decay * _decay);
     }
 
-    /// <summary>Moves it by a tick.</summary>
+    /// <summary>Advances log demand by one tick.</summary>
     public void Step(in Tick tick, int i)
     {
         if (_noise != 0)
         {
-            LogDemand[i] = LogDemand[i] * _keep + _noise * tick.Normal(draw, i);
+            LogDemand[i] = LogDemand[i] * _decay + _noise * tick.Normal(draw, i);
         }
     }
 }

@@ -6,41 +6,49 @@ public sealed record ExitParameters : PartParameters
     /// <summary>Value locked at the start.</summary>
     [Bounds(0, 1e12)] public Quantity<Usd> Tvl { get; init; } = new(2_000_000_000);
 
-    /// <summary>Share of the locked value per year that asks to leave; 0.2 % a day (unverified).</summary>
+    /// <summary>
+    /// Withdrawal requests per year as a share of the locked value. The default is 0.2 % a day (unverified).
+    /// </summary>
     [Bounds(0, 3650)] public Quantity<PerYear> ExitRate { get; init; } = new(0.73);
 
-    /// <summary>Share of the locked value per year that comes in (unverified).</summary>
+    /// <summary>Deposits per year as a share of the locked value (unverified).</summary>
     [Bounds(0, 365)] public Quantity<PerYear> EntryRate { get; init; } = new(0.73);
 
-    /// <summary>Value per second that the parent chain can pay out: about five exits of 20,000 USD a block
-    /// (unverified).</summary>
+    /// <summary>
+    /// Value per second that the parent chain can pay out: about five withdrawals of 20,000 USD per block (unverified).
+    /// </summary>
     [Bounds(1, 1e9)] public Quantity<UsdPerSecond> ExitCapacity { get; init; } = new(8300);
 
-    /// <summary>Cost of capital per year of value that waits; 4 to 8 % (unverified).</summary>
+    /// <summary>Annual cost of capital for waiting withdrawals. Typically 4 to 8 % (unverified).</summary>
     [Bounds(0, 2)] public Quantity<PerYear> CapitalCost { get; init; } = new(0.05);
 
-    /// <summary>Share of exits that a liquidity provider pays out at once (unverified).</summary>
+    /// <summary>Share of withdrawals that a liquidity provider pays out immediately (unverified).</summary>
     [Bounds(0, 1)] public Quantity<Fraction> FastExitShare { get; init; } = new(0.3);
 
     /// <summary>Margin of the liquidity provider (unverified).</summary>
     [Bounds(0, 0.1)] public Quantity<Fraction> FastExitMargin { get; init; } = new(0.0005);
 }
 
-/// <summary>Value locked in a rollup, and the way out of it: under a root, through a wait, to the parent
-/// chain.</summary>
+/// <summary>
+/// Value locked in a rollup and its withdrawal process. A withdrawal is included in a state root, waits for the holding
+/// period, and is then paid on the parent chain.
+/// </summary>
 /// <remarks>
 /// <code>
-/// requested   exitRate of the value locked, until the next root
-/// waiting     hold, in 32 age cohorts that age only while nothing is paused
+/// requested   exitRate x value locked, accumulated until the next state root
+/// waiting     for the holding period, in 32 age cohorts that do not age during a pause
 /// matured     paid at exitCapacity while the parent chain is up
 /// lockedCost' = lockedCost + queue r h,   fast exit fee = (r + fraud) delay + margin
 /// </code>
-/// <para>The queue rounds a wait shorter than a tick up to one tick. Exits of one cohort leave evenly, so one may be
-/// paid a 32nd of the wait early or late; steady flows wait exactly the hold. What is stolen is taken pro rata from
-/// everything. Source: own derivation.</para>
+/// <para>
+/// A wait shorter than a tick is rounded up to one tick. Withdrawals in one cohort mature evenly, so an individual one
+/// may be paid up to 1/32 of the holding period early or late. Steady flows wait exactly the holding period. Thefts
+/// reduce all balances pro rata.
+/// </para>
+/// <para>Source: derived for this model.</para>
 /// </remarks>
 /// <param name="p">Parameters.</param>
-/// <param name="hold">Seconds from a root to payment.</param>
+/// <param name="hold">Holding period from a state root to payment, in seconds.</param>
 public sealed class Exits(ExitParameters p, double hold) : Part
 {
     private const int Cohorts = 32;
@@ -48,25 +56,25 @@ public sealed class Exits(ExitParameters p, double hold) : Part
     private int _oldest;
     private double _cohortWidth, _exitExponent, _exitShare, _feePerSecond;
 
-    /// <summary>Multiplies the rate of exits: a run on the rollup.</summary>
+    /// <summary>Multiplier on the withdrawal rate, used to model a run on the rollup.</summary>
     public Lane<Number> ExitMultiple { get; } = Lane.Dial<Number>(1);
 
-    /// <summary>Time since the last root.</summary>
+    /// <summary>Time since the last state root.</summary>
     public Lane<Second> RootAge { get; } = Lane.State<Second>();
 
-    /// <summary>Age of the youngest cohort of exits.</summary>
+    /// <summary>Age of the youngest cohort of withdrawals.</summary>
     public Lane<Second> CohortAge { get; } = Lane.State<Second>();
 
-    /// <summary>Exits that wait out the hold by age, youngest first.</summary>
+    /// <summary>Withdrawals in the holding period by age cohort, youngest first.</summary>
     [Holds("usd")] public Lane<Usd> Waiting { get; } = Lane.State<Usd>(0, Cohorts + 1);
 
-    /// <summary>Exits asked for, not yet under a root.</summary>
+    /// <summary>Requested withdrawals that are not yet included in a state root.</summary>
     [Holds("usd")] public Lane<Usd> Requested { get; } = Lane.State<Usd>();
 
-    /// <summary>Exits that are final and wait for block space.</summary>
+    /// <summary>Withdrawals that are final and are waiting for block space.</summary>
     [Holds("usd")] public Lane<Usd> Matured { get; } = Lane.Output<Usd>();
 
-    /// <summary>Time that exits now on their way have been paused.</summary>
+    /// <summary>Time for which pending withdrawals have been paused.</summary>
     public Lane<Second> Paused { get; } = Lane.State<Second>();
 
     /// <summary>Time since the last pause.</summary>
@@ -75,23 +83,23 @@ public sealed class Exits(ExitParameters p, double hold) : Part
     /// <summary>Value that came in during the tick.</summary>
     [Enters("usd")] public Lane<Usd> Entered { get; } = Lane.State<Usd>();
 
-    /// <summary>Value that went out during the tick: exits and loot.</summary>
+    /// <summary>Outflow during the tick: withdrawals and stolen funds.</summary>
     [Leaves("usd")] public Lane<Usd> Left { get; } = Lane.State<Usd>();
 
-    /// <summary>Value locked and not leaving.</summary>
+    /// <summary>Value locked, excluding pending withdrawals.</summary>
     [Holds("usd")] [Bounds(0)] [Called("value locked")]
     public Lane<Usd> Tvl { get; } = Lane.Output<Usd>(p.Tvl, Over.Final);
 
-    /// <summary>Time until an exit asked for now is paid, the slowest of those in flight.</summary>
+    /// <summary>Time until a withdrawal is paid, taken as the slowest of those now pending.</summary>
     [Bounds(0)] public Lane<Second> WithdrawalDelay { get; } = Lane.Output<Second>(hold, Over.Mean);
 
-    /// <summary>The longest of those times over the path.</summary>
+    /// <summary>Longest withdrawal delay on the path.</summary>
     [Bounds(0)] public Lane<Second> WithdrawalDelayMax { get; } = Lane.Output<Second>(hold, Over.Max);
 
-    /// <summary>Value of all exits that wait: asked for, on hold, or matured.</summary>
+    /// <summary>Value of all pending withdrawals: requested, in the holding period, or matured.</summary>
     [Bounds(0)] public Lane<Usd> ExitQueue { get; } = Lane.Output<Usd>(0, Over.Max);
 
-    /// <summary>Capital cost of the exit queue so far.</summary>
+    /// <summary>Cumulative capital cost of pending withdrawals.</summary>
     [Bounds(0)] [Called("cost of locked capital")]
     public Lane<Usd> LockedCost { get; } = Lane.Output<Usd>(0, Over.Final);
 
@@ -102,40 +110,46 @@ public sealed class Exits(ExitParameters p, double hold) : Part
     [Bounds(0)] [Harm] [Called("value stolen")]
     public Lane<Usd> Stolen { get; } = Lane.Output<Usd>(0, Over.Final);
 
-    /// <summary>Share of what everybody had that was stolen.</summary>
+    /// <summary>Share of each user's balance that has been stolen.</summary>
     [Bounds(0, 1)] public Lane<Fraction> Haircut { get; } = Lane.Output<Fraction>();
 
-    /// <summary>1 from the first false root accepted on: its mean is the probability of fraud.</summary>
+    /// <summary>
+    /// 1 once a fraudulent state root has been accepted. Its mean over the paths is the probability of fraud.
+    /// </summary>
     [Bounds(0, 1)] [Called("an accepted fraud", IsEvent = true)]
     public Lane<Fraction> FraudAccepted { get; } = Lane.Output<Fraction>(0, Over.Final);
 
-    /// <summary>Everything in the rollup.</summary>
+    /// <summary>Returns the total value in the rollup, including pending withdrawals.</summary>
     public Vec Total(int i) => Tvl[i] + ExitQueue[i];
 
-    /// <summary>Works out what is the same on every path. Fraud is the chance per year that an exit on its way is lost
-    /// to it.</summary>
-    public void Begin(in Tick tick, double fraud)
+    /// <summary>
+    /// Computes the per-tick values that all paths share. <paramref name="fraudRate"/> is the annual probability that a
+    /// pending withdrawal is lost to fraud.
+    /// </summary>
+    public void Begin(in Tick tick, double fraudRate)
     {
         _oldest = (int)Math.Clamp(Math.Floor(hold / tick.Seconds), 1, Cohorts);
         _cohortWidth = Math.Max(hold / _oldest, tick.Seconds);
         _exitExponent = -p.ExitRate * tick.Years;
         _exitShare = -LaneMath.Expm1(_exitExponent);
-        _feePerSecond = (p.CapitalCost + fraud) / Tick.YearSeconds;
+        _feePerSecond = (p.CapitalCost + fraudRate) / Tick.YearSeconds;
     }
 
-    /// <summary>Opens the books of a tick.</summary>
+    /// <summary>Resets the tick's inflow and outflow.</summary>
     public void Open(int i) => Entered[i] = Left[i] = 0;
 
-    /// <summary>Lets value in, and exits on their way: roots come at an interval where somebody can post one, and where
-    /// exits are held none comes nearer to its payment.</summary>
+    /// <summary>
+    /// Processes deposits and withdrawals. State roots are posted at the given interval on paths where posting is
+    /// possible. Withdrawals do not age on paths where they are held.
+    /// </summary>
     public void Step(in Tick tick, int i, Mask chainUp, Mask postable, Vec interval, Mask held)
     {
-        var wants = Tvl[i] * ExitShare(i);
+        var requested = Tvl[i] * ExitShare(i);
         var arrives = Vec.Where(chainUp, Tvl[i] * (p.EntryRate * tick.Years));
-        Tvl[i] += arrives - wants;
-        Requested[i] += wants;
-        ExitQueue[i] += wants;
-        FastExitFee[i] = wants * p.FastExitShare * (WithdrawalDelay[i] * _feePerSecond + p.FastExitMargin);
+        Tvl[i] += arrives - requested;
+        Requested[i] += requested;
+        ExitQueue[i] += requested;
+        FastExitFee[i] = requested * p.FastExitShare * (WithdrawalDelay[i] * _feePerSecond + p.FastExitMargin);
 
         RootAge[i] += Vec.Where(chainUp, tick.Seconds);
         var posts = chainUp & postable & (RootAge[i] >= interval);
@@ -154,7 +168,7 @@ public sealed class Exits(ExitParameters p, double hold) : Part
         Pause(i, paused, tick.Seconds);
     }
 
-    /// <summary>Takes value from everything in the rollup, pro rata.</summary>
+    /// <summary>Removes value from all balances in the rollup, pro rata.</summary>
     /// <returns>The value lost.</returns>
     public Vec Lose(int i, Mask lost, Vec value)
     {
@@ -164,26 +178,28 @@ public sealed class Exits(ExitParameters p, double hold) : Part
         }
 
         var total = Total(i);
-        var loot = Vec.Where(lost, Vec.Min(value, total));
-        var kept = Vec.Max(1 - loot / Vec.Max(total, 1e-300), 0);
-        Tvl[i] *= kept;
-        Requested[i] *= kept;
-        Matured[i] *= kept;
-        ExitQueue[i] *= kept;
+        var stolen = Vec.Where(lost, Vec.Min(value, total));
+        var retainedShare = Vec.Max(1 - stolen / Vec.Max(total, 1e-300), 0);
+        Tvl[i] *= retainedShare;
+        Requested[i] *= retainedShare;
+        Matured[i] *= retainedShare;
+        ExitQueue[i] *= retainedShare;
         for (var row = 0; row <= Cohorts; row++)
         {
-            Waiting[row, i] *= kept;
+            Waiting[row, i] *= retainedShare;
         }
 
-        Haircut[i] = 1 - (1 - Haircut[i]) * kept;
-        Stolen[i] += loot;
-        Left[i] += loot;
-        FraudAccepted[i] = Vec.Select(lost & (loot > 0), 1, FraudAccepted[i]);
-        return loot;
+        Haircut[i] = 1 - (1 - Haircut[i]) * retainedShare;
+        Stolen[i] += stolen;
+        Left[i] += stolen;
+        FraudAccepted[i] = Vec.Select(lost & (stolen > 0), 1, FraudAccepted[i]);
+        return stolen;
     }
 
-    /// <summary>Tells what waiting costs, and how long it takes from now on: an exit that nobody holds up has matured
-    /// after the wait.</summary>
+    /// <summary>
+    /// Publishes the capital cost and the current withdrawal delay. <paramref name="wait"/> is the time that an
+    /// unobstructed withdrawal takes to mature.
+    /// </summary>
     public void Publish(in Tick tick, int i, Vec wait)
     {
         LockedCost[i] += ExitQueue[i] * (p.CapitalCost * tick.Years);
@@ -192,7 +208,7 @@ public sealed class Exits(ExitParameters p, double hold) : Part
 
     private Vec ExitShare(int i)
     {
-        // The same bits either way: an undisturbed multiple only spares the exponential.
+        // Both branches give identical results. The first only avoids the exponential when there is no shock.
         var multiple = ExitMultiple[i];
         return Vec.Equal(multiple, 1).All
             ? _exitShare
@@ -224,8 +240,10 @@ public sealed class Exits(ExitParameters p, double hold) : Part
         return released;
     }
 
-    /// <summary>Keeps the time for which exits in flight were held up, until a whole wait has passed without a
-    /// pause.</summary>
+    /// <summary>
+    /// Tracks how long pending withdrawals have been paused. The total resets after a full holding period without a
+    /// pause.
+    /// </summary>
     private void Pause(int i, Mask paused, double seconds)
     {
         Quiet[i] = Vec.Where(!paused, Quiet[i] + seconds);

@@ -5,16 +5,18 @@ namespace ScenarioGrid.Models.Parts.Blocks;
 /// <summary>Parameters of <see cref="GasMarket"/>.</summary>
 public sealed record GasMarketParameters : PartParameters, IChecked
 {
-    /// <summary>Time from slot to slot.</summary>
+    /// <summary>Slot time.</summary>
     [Bounds(0.01, 3600)] public Quantity<Second> Slot { get; init; } = new(12);
 
-    /// <summary>Gas limit over gas target (EIP-1559).</summary>
+    /// <summary>Gas limit divided by the gas target (EIP-1559).</summary>
     [Bounds(1.01, 20)] public Quantity<Number> Elasticity { get; init; } = new(2);
 
     /// <summary>Divisor of the change of the base fee per block (EIP-1559).</summary>
     [Bounds(8, 100_000)] public Quantity<Number> FeeDenominator { get; init; } = new(8);
 
-    /// <summary>Base fee at which ordinary demand just fills the target; also the base fee at the start.</summary>
+    /// <summary>
+    /// Base fee at which normal demand exactly fills the gas target. It is also the initial base fee.
+    /// </summary>
     [Bounds(1e-9, 1e6)] public Quantity<Gwei> ReferenceBaseFee { get; init; } = new(20);
 
     /// <summary>Fall of demand in percent when the base fee rises by one percent.</summary>
@@ -24,117 +26,126 @@ public sealed record GasMarketParameters : PartParameters, IChecked
     /// elasticity.</summary>
     [Bounds(0, 3)] public Quantity<Number> DemandDeviation { get; init; } = new(0.46);
 
-    /// <summary>Time in which log-demand loses half of its distance from the usual. Default: 11.3 days,
-    /// fitted.</summary>
+    /// <summary>Half-life of a deviation of log demand from its normal level. Default: 11.3 days, fitted.</summary>
     [Bounds(60, 31_536_000)] public Quantity<Second> DemandHalfLife { get; init; } = new(978_000);
 
-    /// <summary>Rise of demand per unit of volatility above calm, in units of the calm volatility.</summary>
+    /// <summary>
+    /// Relative rise in demand per unit of excess volatility, measured in multiples of the calm volatility.
+    /// </summary>
     [Bounds(0, 10)] public Quantity<Number> VolatilityCoupling { get; init; } = new(0.3);
 
-    /// <summary>Volatility at and below which demand is ordinary. Default: ETH 2020-2023, hourly.</summary>
+    /// <summary>Volatility at or below which demand is normal. Default: ETH 2020-2023, hourly.</summary>
     [Bounds(0.01, 10)] public Quantity<Volatility> CalmVolatility { get; init; } = new(0.93);
 
-    /// <summary>Largest multiple of demand by volatility. Default: 15 in gas, the largest daily innovation of
-    /// 2015-2021.</summary>
+    /// <summary>
+    /// Maximum demand multiplier due to volatility. The default corresponds to a 15-fold gas price, the largest daily
+    /// innovation of 2015-2021.
+    /// </summary>
     [Bounds(1, 100)] public Quantity<Number> VolatilityDemandMax { get; init; } = new(3.9);
 
-    /// <summary>Mean time after which a transaction that waits is given up.</summary>
+    /// <summary>Mean time after which a pending transaction is abandoned.</summary>
     [Bounds(1, 86_400)] public Quantity<Second> BacklogLife { get; init; } = new(1800);
 
     /// <summary>Tip of a bid when blocks are not full.</summary>
     [Bounds(0, 1000)] public Quantity<Gwei> TipFloor { get; init; } = new(0.1);
 
-    /// <summary>Median tip in the book of bids when blocks are full, at the reference base fee; in proportion to
-    /// it.</summary>
+    /// <summary>
+    /// Median tip of pending bids when blocks are full, at the reference base fee. It scales in proportion to the base
+    /// fee.
+    /// </summary>
     [Bounds(0, 10_000)] public Quantity<Gwei> TipMedian { get; init; } = new(2);
 
-    /// <summary>Standard deviation of the log of the bids in the book.</summary>
+    /// <summary>Standard deviation of the log of pending bids.</summary>
     [Bounds(0.01, 5)] public Quantity<Number> BidDeviation { get; init; } = new(1);
 
-    /// <summary>Share of the backlog that has not given up after a slot.</summary>
+    /// <summary>Share of the backlog that is still pending after one slot.</summary>
     internal double Keep => LaneMath.Exp(-Slot / BacklogLife);
 
-    /// <summary>The rule of the base fee, which falls no lower than a least one.</summary>
+    /// <summary>Creates the base fee rule with the given minimum fee.</summary>
     internal FeeMarket MarketAbove(double feeMin) =>
         new(Elasticity, FeeDenominator, DemandElasticity, ReferenceBaseFee, Keep, feeMin);
 
     /// <inheritdoc/>
     public IEnumerable<(string Parameter, string Message)> Check()
     {
-        var least = 8 * (Elasticity - 1);
-        if (FeeDenominator < least)
+        var minimum = 8 * (Elasticity - 1);
+        if (FeeDenominator < minimum)
         {
             yield return ("feeDenominator", $"feeDenominator is {FeeDenominator.Value:0.####}; with an elasticity of "
-                + $"{Elasticity.Value:0.####} it must be at least {least:0.####}, so that the base fee rises by an "
-                + "eighth a block at most");
+                + $"{Elasticity.Value:0.####} it must be at least {minimum:0.####}, so that the base fee rises by at "
+                + "most one eighth per block");
         }
     }
 }
 
-/// <summary>Who bids for the blocks of a chain, and what he pays.</summary>
+/// <summary>Demand for block space on a chain, and the tip that users pay.</summary>
 /// <remarks>
 /// <code>
-/// rush        = max(min(1 + beta (sigma/sigma0 - 1)+, most), shock regime)     shock regime below 1 multiplies
-/// protocols   = gas pushed / (target slots) (b/b0)^e     joins the demand: at the fee b it asks for just that gas
-/// tip         = max(floor, median (b/b0) exp(s N^-1(1 - used/want)))      bid that the last one served has made
+/// surge       = max(min(1 + beta (sigma/sigma0 - 1)+, cap), m) min(m, 1)      m = shock x regime multiplier
+/// protocols   = protocol gas / (target slots) (b/b0)^e     added to demand, so that exactly this gas bids at fee b
+/// tip         = max(floor, median (b/b0) exp(s N^-1(1 - used/demand)))        the lowest included bid
 /// </code>
-/// <para>Bids are lognormal with deviation s. Source: own derivation.</para>
+/// <para>Bids are lognormal with log standard deviation s. Source: derived for this model.</para>
 /// </remarks>
 public sealed class GasMarket(GasMarketParameters p) : Part
 {
-    /// <summary>Of all bids, at least this share is served in the book, so that a tip is finite.</summary>
-    private const double ShareMin = 1e-4;
+    /// <summary>Minimum share of bids that is treated as included, which keeps the tip finite.</summary>
+    private const double MinIncludedShare = 1e-4;
 
-    /// <summary>Demand in calm times.</summary>
+    /// <summary>Random fluctuations of demand in calm markets.</summary>
     public DemandSwings DemandSwings { get; } = new(p.DemandHalfLife, p.DemandDeviation, draw: 0);
 
     /// <summary>Price of the token that pays for gas.</summary>
     public Lane<UsdPerToken> MarketPrice { get; } = Lane.Input<UsdPerToken>("market.price", absent: 2000);
 
-    /// <summary>Realised volatility of that token; without a market demand is not coupled to it.</summary>
+    /// <summary>Realised volatility of the gas token. Without a market, volatility does not affect demand.</summary>
     public Lane<Volatility> MarketVolatility { get; } = Lane.Input<Volatility>("market.volatility", absent: 0);
 
-    /// <summary>Multiple of the demand that comes with the regime of the market.</summary>
+    /// <summary>Demand multiplier of the current market regime.</summary>
     public Lane<Number> MarketDemand { get; } = Lane.Input<Number>("market.demandScale", absent: 1);
 
-    /// <summary>Multiple of the demand for gas.</summary>
+    /// <summary>Multiplier on the demand for gas.</summary>
     public Lane<Number> DemandMultiple { get; } = Lane.Dial<Number>(1);
 
-    /// <summary>Gas of protocols for which no slot has ended yet.</summary>
+    /// <summary>Protocol gas that is waiting for the current slot to end.</summary>
     public Lane<Gas> ProtocolGasWaiting { get; } = Lane.State<Gas>();
 
-    /// <summary>Base fee after the last block; of a sharded chain on the shard of its home app.</summary>
+    /// <summary>Base fee after the last block. On a sharded chain, it refers to the home app's shard.</summary>
     [Bounds(0)] public Lane<Gwei> BaseFee { get; } = Lane.Output<Gwei>();
 
-    /// <summary>Tip that is just included, on the same shard.</summary>
+    /// <summary>Lowest tip that is included. On a sharded chain, it refers to the home app's shard.</summary>
     [Bounds(0)] public Lane<Gwei> Tip { get; } = Lane.Output<Gwei>();
 
-    /// <summary>Gas used over the target of the blocks of this tick.</summary>
+    /// <summary>Gas used in this tick's blocks, divided by their gas target.</summary>
     [Bounds(0, 20)] public Lane<Fraction> Utilisation { get; } = Lane.Output<Fraction>(1);
 
     /// <summary>Slots that end in the tick.</summary>
     public int Slots { get; private set; }
 
-    /// <summary>Tells the time.</summary>
+    /// <summary>Counts the slots in the tick and prepares the demand process.</summary>
     public void Begin(in Tick tick)
     {
         Slots = (int)(SlotsUntil(tick.Start + tick.Seconds) - SlotsUntil(tick.Start));
         DemandSwings.Begin(tick);
     }
 
-    /// <summary>Multiple of the usual demand: volatility, regime and shocks tell of one rush, so that the largest
-    /// counts; what they take away multiplies.</summary>
+    /// <summary>
+    /// Returns demand as a multiple of its normal level. Volatility, the market regime and shocks describe the same
+    /// surge, so only the largest increase applies. Decreases are multiplied in.
+    /// </summary>
     public Vec Rush(int i)
     {
-        var told = DemandMultiple[i] * MarketDemand[i];
+        var external = DemandMultiple[i] * MarketDemand[i];
         var excess = Vec.Max(MarketVolatility[i] * (1 / p.CalmVolatility) - 1, 0);
         var byVolatility = Vec.Min(1 + p.VolatilityCoupling * excess, p.VolatilityDemandMax);
-        return Vec.Max(byVolatility, told) * Vec.Min(told, 1);
+        return Vec.Max(byVolatility, external) * Vec.Min(external, 1);
     }
 
-    /// <summary>Takes the gas that protocols push, which waits for the end of a slot, at the fee before the tick and
-    /// the gas target of a block.</summary>
-    /// <returns>What it adds to the demand at the reference fee, in targets a slot.</returns>
+    /// <summary>
+    /// Converts protocol gas into demand, given the base fee before the tick and the gas target per block. The gas is
+    /// carried over if no slot ends in the tick.
+    /// </summary>
+    /// <returns>The additional demand at the reference fee, in gas targets per slot.</returns>
     public Vec TakeProtocolGas(int i, Vec pushed, Vec fee, double target)
     {
         var gas = ProtocolGasWaiting[i] + pushed;
@@ -144,26 +155,28 @@ public sealed class GasMarket(GasMarketParameters p) : Part
             : gas * (1 / (target * Slots)) * LaneMath.Pow(fee / p.ReferenceBaseFee, p.DemandElasticity);
     }
 
-    /// <summary>How much the gas of protocols moves the price.</summary>
+    /// <summary>Returns the elasticity of the gas price with respect to protocol gas.</summary>
     public Vec FeeResponse(Vec protocols, Vec others) =>
         Vec.Where(protocols > 0, protocols / (protocols + others) * (1 / p.DemandElasticity));
 
-    /// <summary>Sets the tip that is included last, where blocks are made, from the gas used and asked for; the least
-    /// one where they are not full.</summary>
-    public void SetTip(int i, Mask up, Vec used, Vec want)
+    /// <summary>
+    /// Sets the lowest included tip from the gas used and demanded, on paths where blocks are produced. The tip is at
+    /// its floor if blocks are not full.
+    /// </summary>
+    public void SetTip(int i, Mask up, Vec used, Vec demanded)
     {
-        var isFull = up & (want > used);
+        var isFull = up & (demanded > used);
         Vec tip = p.TipFloor;
         if (isFull.Any)
         {
             var median = BaseFee[i] * (p.TipMedian / p.ReferenceBaseFee);
-            var last = median * LaneMath.Exp(p.BidDeviation * Gaussian.Inverse(1 - Vec.Max(used / want, ShareMin)));
-            tip = Vec.Select(isFull, Vec.Max(tip, last), tip);
+            var lowest = median * LaneMath.Exp(p.BidDeviation * Gaussian.Inverse(1 - Vec.Max(used / demanded, MinIncludedShare)));
+            tip = Vec.Select(isFull, Vec.Max(tip, lowest), tip);
         }
 
         Tip[i] = Vec.Select(up, tip, Tip[i]);
     }
 
-    /// <summary>Slots that end until a time.</summary>
+    /// <summary>Returns the number of slots that have ended by the given time.</summary>
     private double SlotsUntil(double seconds) => Math.Floor(seconds / p.Slot + 1e-9);
 }

@@ -1,81 +1,95 @@
 namespace ScenarioGrid.Models.Parts.Blocks;
 
-/// <summary>What a chain or a rollup offers those who live on it: whatever they read is here, under one name.</summary>
+/// <summary>Common ports through which a chain or a rollup serves the protocols deployed on it.</summary>
 /// <remarks>
 /// <code>
-/// delay = that of a block + time halted so far, at most a day         while no blocks are made; nothing is included
-/// reorg = rise of its dial                                            blocks undone, once for each shock
+/// delay = block time + time halted so far, at most a day       during a halt, when nothing is included
+/// reorg = increase of the reorg stress input                   blocks reorganised, once per shock
 /// </code>
 /// </remarks>
-/// <param name="finality">How the time until a transaction is final is measured.</param>
+/// <param name="finality">Aggregation over time of the finality delay measure.</param>
 public sealed class Host(Over finality) : Part
 {
-    /// <summary>Longest expected delay that is told.</summary>
+    /// <summary>Upper limit on the reported delay, in seconds.</summary>
     public const double DelayLimit = 86_400;
 
-    /// <summary>From one half on no blocks are made.</summary>
+    /// <summary>Halt of the chain. No blocks are produced at values of 0.5 and above.</summary>
     public Lane<Fraction> Halted { get; } = Lane.Dial<Fraction>(0);
 
-    /// <summary>Gas that protocols and traders used in the last tick: it bids for the blocks of this one.</summary>
+    /// <summary>Gas that protocols and traders used in the previous tick. It adds to the demand in this tick.</summary>
     public Lane<Gas> ProtocolGas { get; } = Lane.Inbox<Gas>();
 
-    /// <summary>Seconds of the halt so far.</summary>
+    /// <summary>Duration of the current halt.</summary>
     public Lane<Second> HaltTime { get; } = Lane.State<Second>();
 
-    /// <summary>1 while blocks are made.</summary>
+    /// <summary>1 while blocks are produced.</summary>
     [Called("share of time open")]
     [Bounds(0, 1)] public Lane<Fraction> IsUp { get; } = Lane.Output<Fraction>(1, Over.Mean);
 
-    /// <summary>Blocks made in this tick, in expectation over missed slots; of a sharded chain by each shard.</summary>
+    /// <summary>
+    /// Expected number of blocks produced in this tick, allowing for missed slots. On a sharded chain, it is per shard.
+    /// </summary>
     [Bounds(0)] public Lane<Block> Blocks { get; } = Lane.Output<Block>();
 
-    /// <summary>Price of gas; mean over the ticks as a measure.</summary>
+    /// <summary>Gas price. The measure is its mean over the ticks.</summary>
     [Bounds(0)] public Lane<Gwei> GasPrice { get; } = Lane.Output<Gwei>(0, Over.Mean);
 
-    /// <summary>Price of gas; the highest as a measure.</summary>
+    /// <summary>Gas price. The measure is its maximum over the ticks.</summary>
     [Bounds(0)] public Lane<Gwei> GasPriceMax { get; } = Lane.Output<Gwei>(0, Over.Max);
 
     /// <summary>Price of the token that pays for gas.</summary>
     [Bounds(0)] public Lane<UsdPerToken> NativePrice { get; } = Lane.Output<UsdPerToken>();
 
-    /// <summary>Rise of the gas price, in percent, when protocols use one percent more gas: their share of the demand
-    /// over its elasticity.</summary>
+    /// <summary>
+    /// Percentage rise in the gas price when protocols use one percent more gas. It equals their share of demand
+    /// divided by the demand elasticity.
+    /// </summary>
     [Bounds(0)] public Lane<Number> FeeResponse { get; } = Lane.Output<Number>();
 
-    /// <summary>Probability per block that a standard bid is included; of a sharded chain, one over the expected delay
-    /// of its home app in slots, messages to other shards and repetitions included.</summary>
+    /// <summary>
+    /// Probability per block that a standard bid is included. On a sharded chain, it is the reciprocal of the home
+    /// app's expected delay in slots, including cross-shard messages and retries.
+    /// </summary>
     [Bounds(0, 1)] public Lane<Fraction> Inclusion { get; } = Lane.Output<Fraction>(1);
 
-    /// <summary>Probability per block that a bid by a fixed rule is included: a multiple of the usual price, whatever
-    /// the market does.</summary>
+    /// <summary>
+    /// Probability per block that a fixed bid is included. A fixed bid is a multiple of the usual price and does not
+    /// follow the market.
+    /// </summary>
     [Called("reachable by fixed bids")]
     [Bounds(0, 1)] public Lane<Fraction> StaticInclusion { get; } = Lane.Output<Fraction>(1, Over.Mean);
 
-    /// <summary>Expected time until a standard bid is done, at most a day; mean over the ticks as a measure.</summary>
+    /// <summary>
+    /// Expected time until a standard bid is executed, capped at a day. The measure is its mean over the ticks.
+    /// </summary>
     [Bounds(0, DelayLimit)] public Lane<Second> Delay { get; } = Lane.Output<Second>(0, Over.Mean);
 
-    /// <summary>Expected time until a standard bid is done; the longest as a measure.</summary>
+    /// <summary>Expected time until a standard bid is executed. The measure is its maximum over the ticks.</summary>
     [Bounds(0, DelayLimit)] public Lane<Second> DelayMax { get; } = Lane.Output<Second>(0, Over.Max);
 
-    /// <summary>Wait that no bid shortens: 0 where blocks go to who pays most, else the line before them.</summary>
+    /// <summary>
+    /// Queueing time that a higher bid cannot shorten. It is 0 on chains that order transactions by fee.
+    /// </summary>
     [Bounds(0, DelayLimit)] public Lane<Second> QueueTime { get; } = Lane.Output<Second>();
 
     /// <summary>Expected time until a transaction included now is final.</summary>
     [Bounds(0)] public Lane<Second> FinalityDelay { get; } = Lane.Output<Second>(0, finality);
 
-    /// <summary>Blocks that a shock or an attacker undoes, in the tick in which it rises.</summary>
+    /// <summary>
+    /// Number of blocks that a shock or an attacker reorganises. It applies in the tick in which it rises.
+    /// </summary>
     public Lane<Block> Reorg { get; } = Lane.Dial<Block>(0);
 
-    /// <summary>That of the last tick.</summary>
+    /// <summary>Value of the reorg stress input in the previous tick.</summary>
     public Lane<Block> ReorgBefore { get; } = Lane.State<Block>();
 
-    /// <summary>Blocks undone in the tick.</summary>
+    /// <summary>Number of blocks reorganised in the tick.</summary>
     [Bounds(0)] public Lane<Block> ReorgDepth { get; } = Lane.Output<Block>();
 
-    /// <summary>Time from block to block.</summary>
+    /// <summary>Time between blocks.</summary>
     [Bounds(0)] public Lane<Second> BlockInterval { get; } = Lane.Output<Second>();
 
-    /// <summary>Counts the time of a halt, and the blocks undone.</summary>
+    /// <summary>Updates the halt duration and the reorg depth.</summary>
     public void Run(int i, Mask up, double seconds)
     {
         ReorgDepth[i] = Vec.Where(up, Vec.Max(Reorg[i] - ReorgBefore[i], 0));
@@ -84,15 +98,17 @@ public sealed class Host(Over finality) : Part
         HaltTime[i] = Vec.Select(up, 0, HaltTime[i] + seconds);
     }
 
-    /// <summary>In a halt nothing is included, and the delay is that of the halt and of the time from block to
-    /// block.</summary>
-    public void Wait(int i, Mask up, Vec block)
+    /// <summary>
+    /// Publishes the block time and the delay. During a halt nothing is included, and the delay is the halt duration
+    /// plus the block time.
+    /// </summary>
+    public void Wait(int i, Mask up, Vec blockTime)
     {
-        BlockInterval[i] = block;
+        BlockInterval[i] = blockTime;
         if (!up.All)
         {
             Inclusion[i] = Vec.Where(up, Inclusion[i]);
-            Delay[i] = Vec.Select(up, Delay[i], Vec.Min(block + HaltTime[i], DelayLimit));
+            Delay[i] = Vec.Select(up, Delay[i], Vec.Min(blockTime + HaltTime[i], DelayLimit));
         }
 
         DelayMax[i] = Delay[i];

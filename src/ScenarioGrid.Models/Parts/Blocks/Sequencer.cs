@@ -3,16 +3,16 @@ using ScenarioGrid.Models.Parts.Trading;
 
 namespace ScenarioGrid.Models.Parts.Blocks;
 
-/// <summary>Where a rollup puts its data.</summary>
+/// <summary>Location at which a rollup posts its data.</summary>
 public enum DataPlace
 {
-    /// <summary>Into transactions of the parent chain.</summary>
+    /// <summary>Calldata of transactions on the parent chain.</summary>
     Calldata,
 
-    /// <summary>Into blobs of the data layer.</summary>
+    /// <summary>Blobs on the data layer.</summary>
     Blobs,
 
-    /// <summary>Wherever it is cheaper when the batch is posted.</summary>
+    /// <summary>The cheaper of calldata and blobs at the time of posting.</summary>
     Cheapest,
 }
 
@@ -22,31 +22,31 @@ public sealed record SequencerParameters : PartParameters, IChecked
     /// <summary>Time between blocks of the rollup (Arbitrum One: 0.25 s).</summary>
     [Bounds(0.01, 60)] public Quantity<Second> BlockTime { get; init; } = new(0.25);
 
-    /// <summary>Price of gas on the rollup besides its data (Arbitrum One: 0.01 gwei).</summary>
+    /// <summary>Gas price on the rollup, excluding data costs (Arbitrum One: 0.01 gwei).</summary>
     [Bounds(0, 1000)] public Quantity<Gwei> GasFloor { get; init; } = new(0.01);
 
     /// <summary>Gas that the sequencer can execute in a second (Arbitrum One: 7 M; unverified).</summary>
     [Bounds(1e3, 1e10)] public Quantity<Gas> CapacityPerSecond { get; init; } = new(7e6);
 
-    /// <summary>Gas that users ask for in a second (own assumption).</summary>
+    /// <summary>Gas demanded by users per second (assumed, not calibrated).</summary>
     [Bounds(0, 1e10)] public Quantity<Gas> DemandPerSecond { get; init; } = new(2e6);
 
-    /// <summary>Gas of a transaction on the rollup (own assumption).</summary>
+    /// <summary>Gas used by one transaction on the rollup (assumed, not calibrated).</summary>
     [Bounds(21_000, 1e7)] public Quantity<Gas> TransactionGas { get; init; } = new(150_000);
 
     /// <summary>Bytes of a transaction after compression (unverified).</summary>
     [Bounds(1, 10_000)] public Quantity<Count> TransactionBytes { get; init; } = new(100);
 
-    /// <summary>Mean time after which a transaction that waits is given up (own assumption).</summary>
+    /// <summary>Mean time after which a pending transaction is abandoned (assumed, not calibrated).</summary>
     [Bounds(1, 86_400)] public Quantity<Second> Patience { get; init; } = new(1800);
 
-    /// <summary>Time between batches (own assumption).</summary>
+    /// <summary>Time between batches (assumed, not calibrated).</summary>
     [Bounds(1, 86_400)] public Quantity<Second> BatchInterval { get; init; } = new(300);
 
-    /// <summary>Gas of the parent chain for a batch besides its data (unverified).</summary>
+    /// <summary>Parent chain gas per batch, excluding its data (unverified).</summary>
     [Bounds(21_000, 1e8)] public Quantity<Gas> BatchGas { get; init; } = new(200_000);
 
-    /// <summary>Where the data goes.</summary>
+    /// <summary>Location at which the rollup posts its data.</summary>
     public DataPlace Data { get; init; } = DataPlace.Blobs;
 
     /// <summary>Mean time between failures of the sequencer: 720 h (unverified).</summary>
@@ -58,7 +58,7 @@ public sealed record SequencerParameters : PartParameters, IChecked
     /// <summary>Largest delay buffer: 14,400 blocks of 12 s on Arbitrum One.</summary>
     [Bounds(0, 31_536_000)] public Quantity<Second> BufferMost { get; init; } = new(172_800);
 
-    /// <summary>Delay of the sequencer that costs no buffer: 150 blocks of 12 s on Arbitrum One.</summary>
+    /// <summary>Sequencer delay that does not consume the delay buffer: 150 blocks of 12 s on Arbitrum One.</summary>
     [Bounds(0, 31_536_000)] public Quantity<Second> BufferThreshold { get; init; } = new(1800);
 
     /// <summary>Share of elapsed time that fills the buffer: 500 basis points on Arbitrum One.</summary>
@@ -78,54 +78,61 @@ public sealed record SequencerParameters : PartParameters, IChecked
     }
 }
 
-/// <summary>Sequencer of a rollup: it fails and comes back, executes so much in a second, and posts batches to the
-/// parent chain.</summary>
+/// <summary>
+/// Rollup sequencer that fails and recovers, executes transactions up to its capacity, and posts batches to the parent
+/// chain.
+/// </summary>
 /// <remarks>
-/// <para>Per path and tick of h seconds; G = capacity, m = multiple of the demand:</para>
+/// <para>The equations apply per path and tick of h seconds. G is the capacity and m the demand multiplier.</para>
 /// <code>
-/// works   two states, rates 1 / uptime and 1 / repair, exact over h
-/// buffer  calcBuffer over h, delay = time it is down; anybody can go on without it after min(buffer, forced delay)
+/// status  two-state Markov chain with rates 1 / uptime and 1 / repair, exact over h
+/// buffer  the contract's calcBuffer over h, with delay = downtime.
+///         Users can force inclusion after min(buffer, forced delay).
 /// done    = min(queue + demand m h + gas of protocols, G h)              0 while it is down
 /// queue'  = (queue + demand m h + gas of protocols - done) exp(-h/patience)
-/// gas price = floor + bytes per gas x price of a byte        calldata: 16 gas, blobs: one blob gas, the cheaper one
+/// gas price = floor + bytes per gas x price per byte       a byte costs 16 gas as calldata, or one blob gas
 /// bytes'  = bytes + done transactionBytes / transactionGas,   age' = age + h while bytes wait
 /// posted once age reaches the interval and the parent chain is up, b = max(1, h/interval) batches:
 /// calldata = 16 bytes gasPrice,   blobs = 131072 ceil(bytes/131072) blobFee
 /// cost     = (b batchGas gasPrice + data) native
 /// </code>
-/// <para>First come, first served: no price keeps anybody out, so a full sequencer makes everybody wait. Transactions
-/// are alike. Without a data layer a blob costs one wei per gas, the least there is.</para>
-/// <para>Sources: OffchainLabs/nitro-contracts at 6748733 (delay buffer); EIP-2028 (16 gas a byte), EIP-4844 (blob of
-/// 131 072 gas and bytes); queue own derivation.</para>
+/// <para>
+/// Transactions are identical and are served in order of arrival. Fees do not ration demand, so an overloaded sequencer
+/// delays all users. Without a data layer, blob gas costs the minimum of one wei.
+/// </para>
+/// <para>
+/// Sources: OffchainLabs/nitro-contracts at 6748733 (delay buffer); EIP-2028 (16 gas a byte), EIP-4844 (blob of 131 072
+/// gas and bytes). The queue is derived for this model.
+/// </para>
 /// </remarks>
 public sealed class Sequencer(SequencerParameters p) : Part
 {
     private const double GasPerByte = 16, BlobBytes = 131_072;
 
-    private double _staysUp, _comesUp, _staysInLine;
+    private double _staysUp, _recovers, _queueRetention;
 
-    /// <summary>Where it runs.</summary>
+    /// <summary>Infrastructure on which the sequencer runs.</summary>
     public Hosting Hosting { get; } = new();
 
-    /// <summary>What it offers those who live on the rollup.</summary>
+    /// <summary>Ports that protocols on the rollup read.</summary>
     public Host Host { get; } = new(Over.Mean);
 
-    /// <summary>What gas costs on the parent chain.</summary>
+    /// <summary>Cost of gas on the parent chain.</summary>
     public GasBill Parent { get; } = new();
 
-    /// <summary>1 while the parent chain makes blocks.</summary>
+    /// <summary>1 while the parent chain produces blocks.</summary>
     public Lane<Fraction> ChainIsUp { get; } = Lane.Input<Fraction>("chain.isUp");
 
     /// <summary>Time until a block of the parent chain is final.</summary>
     public Lane<Second> ChainFinality { get; } = Lane.Input<Second>("chain.finalityDelay");
 
-    /// <summary>Fee of blob gas on the data layer, mostly the parent chain itself.</summary>
+    /// <summary>Blob gas fee on the data layer, which is usually the parent chain itself.</summary>
     public Lane<Gwei> BlobFee { get; } = Lane.Input<Gwei>("dataLayer.blobFee", absent: 1e-9);
 
-    /// <summary>Multiple of the demand for gas on the rollup.</summary>
+    /// <summary>Multiplier on the demand for gas on the rollup.</summary>
     public Lane<Number> DemandMultiple { get; } = Lane.Dial<Number>(1);
 
-    /// <summary>1 while it works.</summary>
+    /// <summary>1 while the sequencer is operational.</summary>
     public Lane<Fraction> Works { get; } = Lane.State<Fraction>(1);
 
     /// <summary>Time since the rollup stopped, while the parent chain was up.</summary>
@@ -137,44 +144,46 @@ public sealed class Sequencer(SequencerParameters p) : Part
     /// <summary>Bytes executed and not posted.</summary>
     public Lane<Count> Bytes { get; } = Lane.State<Count>();
 
-    /// <summary>Gas that users ask for in the tick.</summary>
+    /// <summary>Gas demanded in the tick.</summary>
     public Lane<Gas> Asked { get; } = Lane.State<Gas>();
 
-    /// <summary>Transactions of the batches of the tick.</summary>
+    /// <summary>Number of transactions in the batches posted in the tick.</summary>
     public Lane<Count> Posted { get; } = Lane.State<Count>();
 
-    /// <summary>Gas that waits for the sequencer.</summary>
+    /// <summary>Gas of transactions waiting for the sequencer.</summary>
     [Bounds(0)] public Lane<Gas> Queue { get; } = Lane.Output<Gas>();
 
-    /// <summary>Gas executed over the capacity.</summary>
+    /// <summary>Gas executed, divided by the capacity.</summary>
     [Bounds(0, 1)] public Lane<Fraction> Utilisation { get; } = Lane.Output<Fraction>(0, Over.Mean);
 
-    /// <summary>Transactions given up in the tick.</summary>
+    /// <summary>Number of transactions abandoned in the tick.</summary>
     [Bounds(0)] public Lane<Count> DroppedTransactions { get; } = Lane.Output<Count>(0, Over.Total);
 
-    /// <summary>Time since the oldest transaction that is not posted: so much is lost with the sequencer.</summary>
+    /// <summary>
+    /// Age of the oldest transaction that has not been posted. This much history is lost if the sequencer is lost.
+    /// </summary>
     [Bounds(0)] public Lane<Second> UnpostedAge { get; } = Lane.Output<Second>(0, Over.Max);
 
-    /// <summary>Cost of the batches of the tick.</summary>
+    /// <summary>Cost of the batches posted in the tick.</summary>
     [Bounds(0)] public Lane<Usd> BatchCost { get; } = Lane.Output<Usd>(0, Over.Total);
 
-    /// <summary>Cost of the last batch for each of its transactions.</summary>
+    /// <summary>Cost per transaction of the last batch.</summary>
     [Bounds(0)] [MeanOver(nameof(Posted))] public Lane<Usd> TransactionCost { get; } = Lane.Output<Usd>(0, Over.Mean);
 
-    /// <summary>Works out what is the same on every path.</summary>
+    /// <summary>Computes the per-tick values that all paths share.</summary>
     public void Begin(in Tick tick)
     {
         var up = p.SequencerUptime / (p.SequencerUptime + p.SequencerRepair);
         var mixing = -LaneMath.Expm1(-tick.Seconds * (1 / p.SequencerUptime + 1 / p.SequencerRepair));
-        (_staysUp, _comesUp) = (1 - (1 - up) * mixing, up * mixing);
-        _staysInLine = LaneMath.Exp(-tick.Seconds / p.Patience);
+        (_staysUp, _recovers) = (1 - (1 - up) * mixing, up * mixing);
+        _queueRetention = LaneMath.Exp(-tick.Seconds / p.Patience);
     }
 
-    /// <summary>Fails or comes back, by a uniform, and serves where nothing else keeps it from working.</summary>
-    /// <returns>Paths on which the parent chain makes blocks.</returns>
+    /// <summary>Draws a failure or recovery, and processes transactions on paths where the sequencer can run.</summary>
+    /// <returns>The paths on which the parent chain produces blocks.</returns>
     public Mask Step(in Tick tick, int i, Vec uniform)
     {
-        var works = uniform < Vec.Select(Works[i] > 0, _staysUp, _comesUp);
+        var works = uniform < Vec.Select(Works[i] > 0, _staysUp, _recovers);
         Works[i] = works.AsOne();
         Hosting.Pay(i);
         var chainUp = ChainIsUp[i] >= 0.5;
@@ -187,30 +196,32 @@ public sealed class Sequencer(SequencerParameters p) : Part
         return chainUp;
     }
 
-    /// <summary>Time until others can go on without it; 0 once they can, and while it works.</summary>
+    /// <summary>
+    /// Returns the time until users can force inclusion. It is 0 once they can, and while the sequencer is up.
+    /// </summary>
     public Vec ForcedWait(int i) =>
         Vec.Where(Host.IsUp[i] <= 0, Vec.Max(Vec.Min(Buffer[i], p.ForcedDelay) - DownFor[i], 0));
 
-    /// <summary>Gas executed in the tick.</summary>
+    /// <summary>Returns the gas executed in the tick.</summary>
     public Vec Executed(int i, double seconds) => Utilisation[i] * (p.CapacityPerSecond * seconds);
 
-    /// <summary>Executes what is asked for, posts batches, and offers its blocks.</summary>
+    /// <summary>Executes pending transactions, posts batches and publishes the rollup's ports.</summary>
     private void Serve(in Tick tick, int i, Mask up, Mask isPosting)
     {
         var capacity = p.CapacityPerSecond * tick.Seconds;
         Asked[i] = p.DemandPerSecond * tick.Seconds * DemandMultiple[i] + Host.ProtocolGas[i];
-        var asked = Queue[i] + Asked[i];
-        var done = Vec.Where(up, Vec.Min(asked, capacity));
-        var waits = Vec.Max(asked - done, 0);
-        Queue[i] = waits * _staysInLine;
-        DroppedTransactions[i] = waits * ((1 - _staysInLine) / p.TransactionGas);
+        var pending = Queue[i] + Asked[i];
+        var done = Vec.Where(up, Vec.Min(pending, capacity));
+        var waits = Vec.Max(pending - done, 0);
+        Queue[i] = waits * _queueRetention;
+        DroppedTransactions[i] = waits * ((1 - _queueRetention) / p.TransactionGas);
         Utilisation[i] = Vec.Min(done / capacity, 1);
         Bytes[i] += done * (p.TransactionBytes / p.TransactionGas);
         Post(i, isPosting, tick.Seconds);
 
         Host.Blocks[i] = Vec.Where(up, tick.Seconds / p.BlockTime);
         Host.GasPrice[i] = Host.GasPriceMax[i] =
-            p.GasFloor + p.TransactionBytes / p.TransactionGas * ByPlace(GasPerByte * Parent.GasPrice[i], BlobFee[i]);
+            p.GasFloor + p.TransactionBytes / p.TransactionGas * DataCost(GasPerByte * Parent.GasPrice[i], BlobFee[i]);
         Host.NativePrice[i] = Parent.NativePrice[i];
         Host.QueueTime[i] = Vec.Min(Queue[i] * (1 / p.CapacityPerSecond), Host.DelayLimit);
         Host.Delay[i] = Vec.Min(p.BlockTime + Host.QueueTime[i], Host.DelayLimit);
@@ -218,22 +229,22 @@ public sealed class Sequencer(SequencerParameters p) : Part
         Host.Wait(i, up, p.BlockTime);
     }
 
-    /// <summary>The buffer after some time, as the contract computes it but for the rounding to whole blocks.</summary>
+    /// <summary>Computes the next delay buffer as the contract does, but without rounding to whole blocks.</summary>
     /// <param name="buffer">Time in the buffer.</param>
     /// <param name="elapsed">Time since the last update, at least 0.</param>
-    /// <param name="delay">How late the sequencer is.</param>
-    /// <param name="threshold">Delay that costs nothing.</param>
-    /// <param name="most">Largest buffer, at least the threshold.</param>
-    /// <param name="replenish">Share of elapsed time that comes back.</param>
-    public static Vec NextBuffer(Vec buffer, Vec elapsed, Vec delay, Vec threshold, Vec most, Vec replenish)
+    /// <param name="delay">Current delay of the sequencer.</param>
+    /// <param name="threshold">Delay that does not consume the buffer.</param>
+    /// <param name="maxBuffer">Maximum buffer, which must be at least the threshold.</param>
+    /// <param name="replenish">Share of the elapsed time that is added back to the buffer.</param>
+    public static Vec NextBuffer(Vec buffer, Vec elapsed, Vec delay, Vec threshold, Vec maxBuffer, Vec replenish)
     {
         var filled = buffer + elapsed * replenish;
         var unexpected = Vec.Min(Vec.Max(delay - threshold, 0), elapsed);
-        return Vec.Min(Vec.Max(filled - unexpected, threshold), most);
+        return Vec.Min(Vec.Max(filled - unexpected, threshold), maxBuffer);
     }
 
-    /// <summary>What data costs where it is put.</summary>
-    private Vec ByPlace(Vec calldata, Vec blobs) => p.Data switch
+    /// <summary>Selects the data cost for the configured data location.</summary>
+    private Vec DataCost(Vec calldata, Vec blobs) => p.Data switch
     {
         DataPlace.Calldata => calldata,
         DataPlace.Blobs => blobs,
@@ -248,7 +259,7 @@ public sealed class Sequencer(SequencerParameters p) : Part
         var calldata = GasPerByte * waiting * price;
         var blobs = -Vec.Floor(-waiting * (1 / BlobBytes)) * BlobBytes * BlobFee[i];
         var batches = Math.Max(1, Math.Floor(seconds / p.BatchInterval));
-        var paid = GasBill.Of(batches * p.BatchGas * price + ByPlace(calldata, blobs), Parent.NativePrice[i], 1);
+        var paid = GasBill.Of(batches * p.BatchGas * price + DataCost(calldata, blobs), Parent.NativePrice[i], 1);
         BatchCost[i] = Vec.Where(posts, paid);
         TransactionCost[i] = Vec.Select(posts, paid / waiting * p.TransactionBytes, TransactionCost[i]);
         Posted[i] = Vec.Where(posts, waiting * (1 / p.TransactionBytes));

@@ -2,18 +2,22 @@ using ScenarioGrid.Models.Formulas.Probability;
 
 namespace ScenarioGrid.Models.Parts.Blocks;
 
-/// <summary>How apps come to their shards.</summary>
+/// <summary>Policy that assigns apps to shards.</summary>
 public enum Assignment
 {
-    /// <summary>By a hash of the app, for good.</summary>
+    /// <summary>Permanent assignment by a hash of the app.</summary>
     StaticHash,
 
-    /// <summary>By a hash; while load is uneven, the largest app that helps is moved from the most to the least loaded
-    /// shard.</summary>
+    /// <summary>
+    /// Initial assignment by hash. While the load is uneven, the largest app that reduces the imbalance is moved from
+    /// the most loaded to the least loaded shard.
+    /// </summary>
     Dynamic,
 
-    /// <summary>By a hash; while load is uneven, the largest app of the most loaded shard is split over all shards, as
-    /// far as it can be divided.</summary>
+    /// <summary>
+    /// Initial assignment by hash. While the load is uneven, the divisible part of the largest app on the most loaded
+    /// shard is split across all shards.
+    /// </summary>
     Split,
 }
 
@@ -23,37 +27,49 @@ public sealed record ShardBalancerParameters : PartParameters, IChecked
     /// <summary>Number of shards (64 were planned for Ethereum; unverified).</summary>
     [Bounds(1, 64, Whole = true)] public Quantity<Count> Shards { get; init; } = new(8);
 
-    /// <summary>Number of apps whose traffic is assigned to shards (own assumption).</summary>
+    /// <summary>Number of apps whose traffic is assigned to shards (assumed, not calibrated).</summary>
     [Bounds(2, 256, Whole = true)] public Quantity<Count> Apps { get; init; } = new(64);
 
-    /// <summary>Fall of traffic with the rank of an app: share rank^-s; 1 is Zipf's law (own assumption).</summary>
+    /// <summary>
+    /// Zipf exponent s. An app's share of traffic is proportional to rank^-s, and 1 gives Zipf's law (assumed, not
+    /// calibrated).
+    /// </summary>
     [Bounds(0, 3)] public Quantity<Number> ZipfExponent { get; init; } = new(0.8);
 
-    /// <summary>How apps come to their shards.</summary>
+    /// <summary>Policy that assigns apps to shards.</summary>
     public Assignment Assignment { get; init; } = Assignment.StaticHash;
 
-    /// <summary>Load of the most loaded shard over the mean above which the balancer begins (own assumption).</summary>
+    /// <summary>
+    /// Ratio of the highest shard load to the mean load above which balancing starts (assumed, not calibrated).
+    /// </summary>
     [Bounds(1, 64)] public Quantity<Number> Threshold { get; init; } = new(1.5);
 
-    /// <summary>Load of the most loaded shard over the mean at which the balancer rests (own assumption).</summary>
+    /// <summary>
+    /// Ratio of the highest shard load to the mean load at which balancing stops (assumed, not calibrated).
+    /// </summary>
     [Bounds(1, 64)] public Quantity<Number> Release { get; init; } = new(1.2);
 
-    /// <summary>Time from the decision to move or split an app until it is done (own assumption: an epoch of 32
-    /// slots).</summary>
+    /// <summary>Time needed to move or split an app (assumed to be one epoch of 32 slots).</summary>
     [Bounds(0, 604_800)] public Quantity<Second> MigrationDelay { get; init; } = new(384);
 
-    /// <summary>Cost of moving or splitting an app of mean size; in proportion to its usual traffic (own
-    /// assumption).</summary>
+    /// <summary>
+    /// Cost of moving or splitting an app of mean size. It scales with the app's normal traffic (assumed, not
+    /// calibrated).
+    /// </summary>
     [Bounds(0, 1e9)] public Quantity<Usd> CostPerApp { get; init; } = new(2_000);
 
-    /// <summary>Share of the traffic of an app that does not need its one account, and so can be split (own
-    /// assumption).</summary>
+    /// <summary>
+    /// Share of an app's traffic that does not touch its main account and can therefore be split (assumed, not
+    /// calibrated).
+    /// </summary>
     [Bounds(0, 1)] public Quantity<Fraction> Divisible { get; init; } = new(0.7);
 
-    /// <summary>Rank of the app whose users see the fees and delays published; the hot app is 0.</summary>
+    /// <summary>
+    /// Rank of the home app, whose fees and delays the chain reports. Rank 0 is the busiest app, called the hot app.
+    /// </summary>
     [Bounds(1, 255, Whole = true)] public Quantity<Count> HomeApp { get; init; } = new(5);
 
-    /// <summary>Shard on which that app begins; 0 is the one on which the hot app begins.</summary>
+    /// <summary>Initial shard of the home app. The hot app starts on shard 0.</summary>
     [Bounds(0, 63, Whole = true)] public Quantity<Count> HomeShard { get; init; } = new(0);
 
     /// <inheritdoc/>
@@ -79,85 +95,94 @@ public sealed record ShardBalancerParameters : PartParameters, IChecked
     }
 }
 
-/// <summary>Which app is on which shard, and what a balancer does about uneven load.</summary>
+/// <summary>Assignment of apps to shards, with a balancer that responds to uneven load.</summary>
 /// <remarks>
 /// <code>
-/// load(s)   = traffic of the apps on s, what is split counting 1/S on every shard
-/// imbalance = max load / mean load           begins above the threshold, rests at the release
-/// moves     the largest app below the gap from the most to the least loaded shard, one at a time
-/// splits    the divisible part of the largest app of the most loaded shard; not undone
+/// load(s)   = traffic of the apps on shard s, with split traffic counting 1/S on every shard
+/// imbalance = max load / mean load           balancing starts above threshold and stops at release
+/// move      the largest app smaller than the load gap, from the most to the least loaded shard, one at a time
+/// split     the divisible part of the largest app on the most loaded shard, permanently
 /// </code>
-/// <para>Each move lowers the higher of both loads; where none is left, the highest load exceeds the lowest by less
-/// than the smallest app on it, and is within one app of the optimum. A moving app works until it has moved. Before the
-/// start the balancer has done what it does in a calm, but has not touched the hot and the home app.</para>
-/// <para>Source: own derivation.</para>
+/// <para>
+/// Each move lowers the higher of the two loads. When no move is left, the gap between the highest and lowest load is
+/// smaller than the smallest app on the most loaded shard, so the result is within one app of the optimum. An app keeps
+/// running while it is moved. The simulation starts from a state balanced for normal traffic, in which the hot app and
+/// the home app have not been moved.
+/// </para>
+/// <para>Source: derived for this model.</para>
 /// </remarks>
 public sealed class ShardBalancer(ShardBalancerParameters p) : Part
 {
-    /// <summary>A move must lower the higher load by more than rounding could.</summary>
-    private const double LeastGain = 1e-9;
+    /// <summary>Minimum relative improvement of a move, which excludes moves caused by rounding error.</summary>
+    private const double MinImprovement = 1e-9;
 
     private readonly double[] _shares = Zipf.Shares((int)p.Apps, p.ZipfExponent);
     private readonly int _shards = (int)p.Shards;
 
-    /// <summary>Traffic of a tick in shares of the usual one.</summary>
+    /// <summary>Traffic of one tick, in shares of the normal traffic.</summary>
     public struct Traffic
     {
-        /// <summary>Targets a slot per unit of share.</summary>
+        /// <summary>Demand per unit of traffic share, in gas targets per slot.</summary>
         public Vec Demand;
 
-        /// <summary>The hot app: all of it, what stays with its account, and the shard of that.</summary>
+        /// <summary>
+        /// The hot app's total traffic, the part that stays with its account, and the shard of that account.
+        /// </summary>
         public Vec Hot, HotAccount, HotAt;
 
-        /// <summary>What is split, on each shard; and all traffic.</summary>
+        /// <summary>The split traffic on each shard, and the total traffic.</summary>
         public Vec Even, Sum;
     }
 
-    /// <summary>Most and least loaded shard, the first among equals, and their traffic.</summary>
+    /// <summary>The most and least loaded shards and their traffic. Ties go to the first shard.</summary>
     public struct Extremes
     {
         public Vec Most, MostAt, Least, LeastAt;
     }
 
-    /// <summary>Share of usual traffic bound to each shard, the hot app and what is split left out.</summary>
+    /// <summary>Share of normal traffic assigned to each shard, excluding the hot app and split traffic.</summary>
     public Lane<Fraction> ShardShare { get; } = Lane.State<Fraction>(0, (int)p.Shards);
 
-    /// <summary>Shard of the account of each app; the hot app is the first.</summary>
+    /// <summary>Shard of each app's account. The first row is the hot app.</summary>
     public Lane<Count> Placement { get; } = Lane.State<Count>(0, (int)p.Apps);
 
     /// <summary>1 for each app that is split.</summary>
     public Lane<Fraction> IsSplit { get; } = Lane.State<Fraction>(0, SplitRows(p));
 
-    /// <summary>Share of usual traffic that is spread over all shards, the hot app left out.</summary>
+    /// <summary>Share of normal traffic that is split across all shards, excluding the hot app.</summary>
     public Lane<Fraction> Spread { get; } = Lane.State<Fraction>();
 
-    /// <summary>1 while the balancer is at work.</summary>
+    /// <summary>1 while the balancer is active.</summary>
     public Lane<Fraction> IsBalancing { get; } = Lane.State<Fraction>();
 
-    /// <summary>The app that is being moved or split; -1 for none.</summary>
+    /// <summary>The app that is being moved or split, or -1 if there is none.</summary>
     public Lane<Count> MovingApp { get; } = Lane.State<Count>(-1);
 
-    /// <summary>The shard it goes to.</summary>
+    /// <summary>Destination shard of the app that is being moved.</summary>
     public Lane<Count> MovingTo { get; } = Lane.State<Count>();
 
-    /// <summary>Time until it is there.</summary>
+    /// <summary>Time until the move or split is complete.</summary>
     public Lane<Second> MovingTime { get; } = Lane.State<Second>();
 
-    /// <summary>Load of the most loaded shard over the mean of all, at the reference fee: 1 is even. What is used does
-    /// not show it, because fees press it to the target everywhere.</summary>
+    /// <summary>
+    /// Highest shard load divided by the mean load, at the reference fee. 1 means an even load. Gas used does not show
+    /// the imbalance, because fees push it towards the target on every shard.
+    /// </summary>
     [Bounds(1, 64)] public Lane<Number> Imbalance { get; } = Lane.Output<Number>(1, Over.Mean);
 
-    /// <summary>Load of the most loaded shard over the mean of all; the largest as a measure.</summary>
+    /// <summary>Highest shard load divided by the mean load. The measure is its maximum over the ticks.</summary>
     [Bounds(1, 64)] public Lane<Number> ImbalanceMax { get; } = Lane.Output<Number>(1, Over.Max);
 
     /// <summary>Apps that the balancer began to move or split in this tick.</summary>
     [Bounds(0)] public Lane<Count> Migrations { get; } = Lane.Output<Count>(0, Over.Total);
 
-    /// <summary>Cost of moving or splitting them.</summary>
+    /// <summary>Cost of the moves and splits started in this tick.</summary>
     [Bounds(0)] public Lane<Usd> MigrationCost { get; } = Lane.Output<Usd>(0, Over.Total);
 
-    /// <summary>The hot app comes to shard 0, the home app to its own, every other one to a shard drawn for the path;
-    /// then the balancer does what it does in a calm, at no cost.</summary>
+    /// <summary>
+    /// Places the hot app on shard 0, the home app on its home shard and every other app on a random shard. Then
+    /// balances the load for normal traffic, at no cost.
+    /// </summary>
     public void Start(in Tick tick, int i)
     {
         Spread[i] = IsBalancing[i] = MovingTime[i] = MovingTo[i] = 0;
@@ -170,7 +195,8 @@ public sealed class ShardBalancer(ShardBalancerParameters p) : Part
         for (var app = 0; app < _shares.Length; app++)
         {
             var drawn = Vec.Min(Vec.Floor(tick.PathUniform(app, i) * _shards), _shards - 1);
-            Placement[app, i] = app == 0 ? 0 : app == (int)p.HomeApp ? p.HomeShard : drawn;
+            var shard = app == (int)p.HomeApp ? p.HomeShard : drawn;
+            Placement[app, i] = app == 0 ? 0 : shard;
             IsSplit[Math.Min(app, IsSplit.Rows - 1), i] = 0;
             AddShare(i, Placement[app, i], app == 0 ? 0 : _shares[app]);
         }
@@ -223,22 +249,23 @@ public sealed class ShardBalancer(ShardBalancerParameters p) : Part
     private Vec ImbalanceOf(in Extremes extremes, in Traffic traffic) =>
         Vec.Clamp(extremes.Most * _shards / traffic.Sum, 1, _shards);
 
-    /// <summary>What the balancer has done before the first tick, at no cost: all but to move the hot and the home
-    /// app.</summary>
+    /// <summary>
+    /// Balances the load before the first tick, at no cost and without moving the hot app or the home app.
+    /// </summary>
     private void Settle(int i)
     {
         for (var round = 0; round < 4 * _shares.Length && p.Assignment != Assignment.StaticHash; round++)
         {
             var traffic = Weigh(i, 1, 1);
             var extremes = FindExtremes(i, traffic);
-            var starts = Watch(i, ImbalanceOf(extremes, traffic));
-            var chosen = Choose(i, starts, traffic, extremes, spares: true, out _);
+            var starts = UpdateActivity(i, ImbalanceOf(extremes, traffic));
+            var chosen = Choose(i, starts, traffic, extremes, pinsApps: true, out _);
             if (chosen.None)
             {
                 break;
             }
 
-            Arrive(i, chosen);
+            CompleteMigration(i, chosen);
         }
     }
 
@@ -254,31 +281,33 @@ public sealed class ShardBalancer(ShardBalancerParameters p) : Part
         var arrives = isMoving & up & (MovingTime[i] <= 0);
         if (arrives.Any)
         {
-            Arrive(i, arrives);
+            CompleteMigration(i, arrives);
         }
 
-        var starts = Watch(i, ImbalanceOf(extremes, traffic)) & up & !isMoving;
-        var chosen = Choose(i, starts, traffic, extremes, spares: false, out var share);
+        var starts = UpdateActivity(i, ImbalanceOf(extremes, traffic)) & up & !isMoving;
+        var chosen = Choose(i, starts, traffic, extremes, pinsApps: false, out var share);
         Migrations[i] = chosen.AsOne();
         MigrationCost[i] = Vec.Where(chosen, share * (p.CostPerApp * _shares.Length));
         MovingTime[i] = Vec.Select(chosen, p.MigrationDelay, MovingTime[i]);
         if (p.MigrationDelay == 0 && chosen.Any)
         {
-            Arrive(i, chosen);
+            CompleteMigration(i, chosen);
         }
     }
 
-    /// <summary>Paths on which the balancer is at work.</summary>
-    private Mask Watch(int i, Vec imbalance)
+    /// <summary>Updates and returns the paths on which the balancer is active.</summary>
+    private Mask UpdateActivity(int i, Vec imbalance)
     {
         var isActive = (imbalance > p.Threshold) | ((imbalance > p.Release) & (IsBalancing[i] > 0));
         IsBalancing[i] = isActive.AsOne();
         return isActive;
     }
 
-    /// <summary>The largest app on the most loaded shard that may go; apps are numbered by falling size.</summary>
+    /// <summary>
+    /// Selects the largest eligible app on the most loaded shard. Apps are numbered by decreasing size.
+    /// </summary>
     private Mask Choose(
-        int i, Mask starts, in Traffic traffic, in Extremes extremes, bool spares, out Vec share)
+        int i, Mask starts, in Traffic traffic, in Extremes extremes, bool pinsApps, out Vec share)
     {
         share = 0;
         if (starts.None)
@@ -287,21 +316,21 @@ public sealed class ShardBalancer(ShardBalancerParameters p) : Part
         }
 
         var isSplitting = p.Assignment == Assignment.Split;
-        var gap = (extremes.Most - extremes.Least) * (1 - LeastGain);
+        var gap = (extremes.Most - extremes.Least) * (1 - MinImprovement);
         var divides = !isSplitting || p.Divisible > 0;
         Vec chosen = -1.0;
         for (var app = _shares.Length - 1; app >= 0 && divides; app--)
         {
-            if (spares && !isSplitting && (app == 0 || app == (int)p.HomeApp))
+            if (pinsApps && !isSplitting && (app == 0 || app == (int)p.HomeApp))
             {
                 continue;
             }
 
             var size = app == 0 ? traffic.Hot : _shares[app];
-            var may = starts & Vec.Equal(Placement[app, i], extremes.MostAt) & (size > share);
-            may &= isSplitting ? IsSplit[app, i] <= 0 : size < gap;
-            chosen = Vec.Select(may, app, chosen);
-            share = Vec.Select(may, _shares[app], share);
+            var isEligible = starts & Vec.Equal(Placement[app, i], extremes.MostAt) & (size > share);
+            isEligible &= isSplitting ? IsSplit[app, i] <= 0 : size < gap;
+            chosen = Vec.Select(isEligible, app, chosen);
+            share = Vec.Select(isEligible, _shares[app], share);
         }
 
         var found = starts & (chosen >= 0);
@@ -310,23 +339,23 @@ public sealed class ShardBalancer(ShardBalancerParameters p) : Part
         return found;
     }
 
-    /// <summary>Ends the move or the split that is under way.</summary>
-    private void Arrive(int i, Mask arrives)
+    /// <summary>Completes the move or split that is in progress.</summary>
+    private void CompleteMigration(int i, Mask arrives)
     {
         var isSplitting = p.Assignment == Assignment.Split;
         Vec share = 0, from = 0, to = MovingTo[i];
         for (var app = 0; app < _shares.Length; app++)
         {
-            var isIt = arrives & Vec.Equal(MovingApp[i], app);
-            if (isIt.None)
+            var isSelected = arrives & Vec.Equal(MovingApp[i], app);
+            if (isSelected.None)
             {
                 continue;
             }
 
             Lane state = isSplitting ? IsSplit : Placement;
-            from = Vec.Select(isIt, Placement[app, i], from);
-            share = Vec.Select(isIt, app == 0 ? 0 : _shares[app], share);
-            state[app, i] = Vec.Select(isIt, isSplitting ? 1.0 : to, state[app, i]);
+            from = Vec.Select(isSelected, Placement[app, i], from);
+            share = Vec.Select(isSelected, app == 0 ? 0 : _shares[app], share);
+            state[app, i] = Vec.Select(isSelected, isSplitting ? 1.0 : to, state[app, i]);
         }
 
         var leaves = isSplitting ? share * p.Divisible : share;
@@ -343,7 +372,7 @@ public sealed class ShardBalancer(ShardBalancerParameters p) : Part
         MovingApp[i] = Vec.Select(arrives, -1.0, MovingApp[i]);
     }
 
-    /// <summary>Tells the imbalance.</summary>
+    /// <summary>Publishes the imbalance.</summary>
     public void Publish(int i, in Extremes extremes, in Traffic traffic) =>
         Imbalance[i] = ImbalanceMax[i] = ImbalanceOf(extremes, traffic);
 

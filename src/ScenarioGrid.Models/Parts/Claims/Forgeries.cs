@@ -3,80 +3,95 @@ namespace ScenarioGrid.Models.Parts.Claims;
 /// <summary>Parameters of <see cref="Forgeries"/>.</summary>
 public sealed record ForgeryParameters : PartParameters
 {
-    /// <summary>Wait after a proof before value leaves (ZKsync: 21 h, then 3 h).</summary>
+    /// <summary>Delay between a proof and the release of funds (ZKsync: 21 h, later 3 h).</summary>
     [Bounds(0, 5_184_000)] public Quantity<Second> ExecutionDelay { get; init; } = new(75_600);
 
-    /// <summary>Most false blocks per year, made while a false proof costs nothing (own assumption).</summary>
+    /// <summary>
+    /// Maximum number of fraudulent blocks per year, reached when forging a proof is free (assumed, not calibrated).
+    /// </summary>
     [Bounds(0, 100_000), Chance("more fraud", Worse.Higher)]
     public Quantity<PerYear> FalseBlocks { get; init; } = new(12);
 
-    /// <summary>Share of all value that a false block would take.</summary>
+    /// <summary>Share of the total value that a fraudulent block would steal.</summary>
     [Bounds(0, 1)] public Quantity<Fraction> ClaimShare { get; init; } = new(1);
 
-    /// <summary>Exponent of the decision to forge: 0 is half of all whatever the odds, 32 nearly the rational
-    /// ones.</summary>
+    /// <summary>
+    /// Exponent of the logit decision to forge a proof. At 0, half of the possible attempts are made regardless of
+    /// profit. At 32, almost only the profitable ones are made.
+    /// </summary>
     [Bounds(0, 32)] public Quantity<Number> Rationality { get; init; } = new(4);
 }
 
-/// <summary>False blocks whose proofs hold, and people who may freeze them before they pay.</summary>
+/// <summary>
+/// Fraudulent blocks with forged validity proofs, which a security council may freeze before they pay out.
+/// </summary>
 /// <remarks>
 /// <code>
-/// false block at most falseBlocks a year, made where forging a proof costs less than fraudOdds x claimShare x value
+/// attempts    at most falseBlocks a year, made if forging a proof costs less than fraudOdds x claimShare x value
 /// fraudOdds   = o + (1 - o) exp(-D / m)                 1 without a council
-/// frozen      from then on nobody leaves until an upgrade has brought proofs that nobody would forge
+/// freeze      blocks all withdrawals until an upgrade has made forgery unprofitable
 /// </code>
+/// <para>
+/// D is the execution delay, m the council's mean reaction time and o the probability that it misses the block.
+/// </para>
 /// </remarks>
 public sealed class Forgeries(ForgeryParameters p) : Part
 {
     private const int DelayDraw = 1;
 
-    private double _tried;
+    private double _attemptProbability;
 
-    /// <summary>Its proofs, and who may change the contracts.</summary>
+    /// <summary>The rollup's proof system and the council that can upgrade its contracts.</summary>
     public Trust Trust { get; } = new();
 
-    /// <summary>A false block on its way.</summary>
+    /// <summary>The fraudulent block that is waiting for its execution delay to expire.</summary>
     public Reprieve FalseBlock { get; } = new();
 
-    /// <summary>Chance that nobody freezes a false block of now in time.</summary>
-    [Called("chance that a false block gets through")]
+    /// <summary>Probability that a fraudulent block submitted now is not frozen in time.</summary>
+    [Called("probability that a fraudulent block succeeds")]
     [Bounds(0, 1)] public Lane<Fraction> FraudOdds { get; } = Lane.Output<Fraction>(0, Over.Max);
 
-    /// <summary>1 while nothing may leave.</summary>
+    /// <summary>1 while withdrawals are frozen.</summary>
     [Called("share of time frozen")]
     [Bounds(0, 1)] public Lane<Fraction> IsFrozen { get; } = Lane.Output<Fraction>(0, Over.Mean);
 
-    /// <summary>Begins with the proofs as they are.</summary>
+    /// <summary>Initialises the state from the current cost of forging a proof.</summary>
     public void Start(int i)
     {
         Trust.Start(i);
         FraudOdds[i] = Trust.Unfrozen(i, p.ExecutionDelay);
     }
 
-    /// <summary>Tells the time.</summary>
-    public void Begin(in Tick tick) => _tried = -LaneMath.Expm1(-p.FalseBlocks * tick.Years);
+    /// <summary>Computes the probability of an attempt in this tick.</summary>
+    public void Begin(in Tick tick) => _attemptProbability = -LaneMath.Expm1(-p.FalseBlocks * tick.Years);
 
-    /// <summary>False blocks where they pay, and what becomes of them; paths on which one takes its share of the value.
-    /// The delay runs for some seconds of the tick; others are losses of everything, per year.</summary>
+    /// <summary>Starts fraudulent blocks where they are profitable and advances the pending ones.</summary>
+    /// <param name="tick">The current tick.</param>
+    /// <param name="i">The vector of paths.</param>
+    /// <param name="uniform">Uniform draw that decides whether an attempt is made.</param>
+    /// <param name="running">Seconds of the tick during which the execution delay runs.</param>
+    /// <param name="value">Value at risk, in USD.</param>
+    /// <param name="others">Annual rate of total losses from other causes.</param>
+    /// <returns>The paths on which a fraudulent block takes effect.</returns>
     public Mask Step(in Tick tick, int i, Vec uniform, Vec running, Vec value, Vec others = default)
     {
         FraudOdds[i] = Trust.Unfrozen(i, p.ExecutionDelay);
-        var prize = FraudOdds[i] * p.ClaimShare * value;
+        var expectedGain = FraudOdds[i] * p.ClaimShare * value;
 
         // Without a prover there is nothing to forge.
-        var tempted = Vec.Where(Trust.ProvingTime[i] > 0, Temptation.Share(Trust.Forgery[i], prize, p.Rationality));
-        Trust.Publish(tick, i, value, p.FalseBlocks, tempted, FraudOdds[i] * p.ClaimShare, others);
+        var attackerShare = Vec.Where(Trust.ProvingTime[i] > 0, Temptation.Share(Trust.Forgery[i], expectedGain, p.Rationality));
+        Trust.Publish(tick, i, value, p.FalseBlocks, attackerShare, FraudOdds[i] * p.ClaimShare, others);
 
-        var lands = FalseBlock.Step(i, running, tick.Seconds, out var stopped);
-        var frozen = stopped | lands | ((IsFrozen[i] > 0) & (tempted >= 0.5));
+        var succeeds = FalseBlock.Step(i, running, tick.Seconds, out var stopped);
+        var frozen = stopped | succeeds | ((IsFrozen[i] > 0) & (attackerShare >= 0.5));
         IsFrozen[i] = frozen.AsOne();
-        var starts = !frozen & (FalseBlock.IsPending[i] <= 0) & (uniform < _tried * tempted);
+        var starts = !frozen & (FalseBlock.IsPending[i] <= 0) & (uniform < _attemptProbability * attackerShare);
         if (starts.Any)
         {
             FalseBlock.Begin(i, starts, p.ExecutionDelay, Trust.Reaction[i], Trust.Overlooked[i],
                 tick.Uniform(DelayDraw, i));
         }
 
-        return lands;
+        return succeeds;
     }
 }

@@ -8,17 +8,18 @@ public sealed record AttendanceParameters : PartParameters
     /// <summary>Share of time each signer is online (unverified).</summary>
     [Bounds(0.01, 1)] public Quantity<Fraction> Availability { get; init; } = new(0.95);
 
-    /// <summary>Mean outage of a signer (unverified).</summary>
+    /// <summary>Mean duration of a signer's outage (unverified).</summary>
     [Bounds(60, 31_536_000)] public Quantity<Second> OutageTime { get; init; } = new(14_400);
 
-    /// <summary>Mean time one signer takes (unverified).</summary>
+    /// <summary>Mean time that one signer takes to sign (unverified).</summary>
     [Bounds(0, 86_400)] public Quantity<Second> SigningTime { get; init; } = new(30);
 }
 
-/// <summary>Signers that fail and return, and how long k of those online take to sign.</summary>
+/// <summary>Availability of signers that fail and recover, and the time needed to collect k signatures.</summary>
 /// <remarks>
 /// <code>
-/// signing = (H_m - H_{m-k}) signing time, m signers online         below k nothing is signed
+/// signing = (H_m - H_{m-k}) signingTime         m = signers online, H = harmonic number
+/// Nothing is signed while fewer than k signers are online.
 /// </code>
 /// </remarks>
 /// <param name="signers">Signers n.</param>
@@ -28,10 +29,10 @@ public sealed class Attendance(double signers, double threshold, AttendanceParam
 {
     private const int FirstDraw = 2000;
 
-    private readonly double _return = 1 / p.OutageTime,
-        _failure = 1 / p.OutageTime * (1 - p.Availability) / p.Availability;
+    private readonly double _recoveryRate = 1 / p.OutageTime,
+        _failureRate = 1 / p.OutageTime * (1 - p.Availability) / p.Availability;
 
-    /// <summary>Failures and returns.</summary>
+    /// <summary>Clock of signer failures and recoveries.</summary>
     public HazardClock SignerClock { get; } = new();
 
     /// <summary>Signers online.</summary>
@@ -43,38 +44,38 @@ public sealed class Attendance(double signers, double threshold, AttendanceParam
     /// <summary>Paths on which enough signers are online.</summary>
     public Mask HasQuorum(int i) => SignersOnline[i] >= threshold;
 
-    /// <summary>Draws who is online at the start.</summary>
+    /// <summary>Draws the number of signers that are online at the start.</summary>
     public void Start(in Tick tick, int i, int draw, int clockDraw)
     {
         SignersOnline[i] = Counts.Binomial(signers, p.Availability, tick.PathUniform(draw, i));
         SignerClock.Start(tick, i, clockDraw);
-        TimeSignatures(i);
+        UpdateSigningTime(i);
     }
 
-    /// <summary>Failures and returns of a tick.</summary>
+    /// <summary>Simulates the failures and recoveries of one tick.</summary>
     public void Step(in Tick tick, int i)
     {
-        Vec left = tick.Seconds, before = SignersOnline[i];
+        Vec remaining = tick.Seconds, before = SignersOnline[i];
         for (var draw = FirstDraw; draw < FirstDraw + HazardClock.EventsMost; draw++)
         {
-            var failures = SignersOnline[i] * _failure;
-            var hazard = failures + (signers - SignersOnline[i]) * _return;
-            var fires = SignerClock.Next(tick, i, draw, hazard, ref left, out var what);
+            var failures = SignersOnline[i] * _failureRate;
+            var hazard = failures + (signers - SignersOnline[i]) * _recoveryRate;
+            var fires = SignerClock.Next(tick, i, draw, hazard, ref remaining, out var eventDraw);
             if (fires.None)
             {
                 break;
             }
 
-            SignersOnline[i] += Vec.Where(fires, Vec.Select(what * hazard < failures, -1, 1));
+            SignersOnline[i] += Vec.Where(fires, Vec.Select(eventDraw * hazard < failures, -1, 1));
         }
 
         if (!Vec.Equal(before, SignersOnline[i]).All)
         {
-            TimeSignatures(i);
+            UpdateSigningTime(i);
         }
     }
 
-    private void TimeSignatures(int i)
+    private void UpdateSigningTime(int i)
     {
         var sum = Vec.Zero;
         for (var signed = 0; signed < threshold; signed++)

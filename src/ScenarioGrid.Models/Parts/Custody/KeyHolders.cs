@@ -17,33 +17,39 @@ public sealed record KeyParameters : PartParameters, IChecked
     /// <summary>Keys held by each other organisation.</summary>
     [Bounds(1, 64, Whole = true)] public Quantity<Count> KeysPerOrganisation { get; init; } = new(1);
 
-    /// <summary>Probability that a breach of an organisation takes each further key it holds; 0.1 to 0.3
-    /// (unverified).</summary>
+    /// <summary>
+    /// Probability that a breach of an organisation also compromises each further key that it holds. Typically 0.1 to
+    /// 0.3 (unverified).
+    /// </summary>
     [Bounds(0, 1)] public Quantity<Fraction> Correlation { get; init; } = new(0.2);
 
     /// <summary>Breaches per year of each organisation (unverified).</summary>
     [Bounds(0, 1000), Chance("weaker keys", Worse.Higher)]
     public Quantity<PerYear> KeyCompromise { get; init; } = new(0.1);
 
-    /// <summary>Renewals per year of the keys of a breached organisation; 1 to 4 (unverified).</summary>
+    /// <summary>Key rotations per year of a breached organisation. Typically 1 to 4 (unverified).</summary>
     [Bounds(0, 1000), Chance("weaker keys", Worse.Lower)]
     public Quantity<PerYear> KeyRotation { get; init; } = new(2);
 
-    /// <summary>What it costs an organisation to renew its keys (own assumption).</summary>
+    /// <summary>Cost of one key rotation for one organisation (assumed, not calibrated).</summary>
     [Bounds(0, 1e9)] public Quantity<Usd> RenewalCost { get; init; } = new(50_000);
 
-    /// <summary>Faults per year that give every key away at once: verifier bug, shared build or custody
-    /// (unverified).</summary>
+    /// <summary>
+    /// Common-cause failures per year that compromise all keys at once, such as a verifier bug, a shared build system
+    /// or a shared custodian (unverified).
+    /// </summary>
     [Bounds(0, 1000)] public Quantity<PerYear> CommonCause { get; init; } = new(0.01);
 
-    /// <summary>Organisations: the largest, and as many of the usual size as the other keys need.</summary>
+    /// <summary>
+    /// Number of organisations: the largest one, plus enough of the standard size to hold the other keys.
+    /// </summary>
     internal int Organisations =>
         1 + (int)Math.Ceiling(Math.Max(Signers - LargestOrganisation, 0) / KeysPerOrganisation);
 
-    /// <summary>Keys that a breach takes in the mean over the organisations.</summary>
+    /// <summary>Mean number of keys compromised per breach, averaged over the organisations.</summary>
     internal double PerBreach => 1 + Math.Max(Signers / Organisations - 1, 0) * Correlation;
 
-    /// <summary>Keys of an organisation; the last one holds what is left.</summary>
+    /// <summary>Returns the number of keys that an organisation holds. The last one holds the remainder.</summary>
     internal double HeldBy(int organisation)
     {
         var largest = Math.Min(LargestOrganisation, Signers);
@@ -74,71 +80,80 @@ public sealed record KeyParameters : PartParameters, IChecked
     }
 }
 
-/// <summary>k of n keys, held by organisations that are breached and renew them.</summary>
+/// <summary>
+/// A k-of-n multisig whose keys are held by organisations that suffer breaches and rotate their keys.
+/// </summary>
 /// <remarks>
 /// <code>
-/// an organisation with a sound key is breached at rate keyCompromise + pushed: one key falls, each of its other sound
-/// keys with probability correlation; one that lost keys renews them all at rate keyRotation; commonCause takes all
+/// breach        Occurs at rate keyCompromise + attack rate for each organisation with an uncompromised key.
+///               One key is compromised, and each of its other keys with probability correlation.
+/// rotation      A breached organisation replaces all its keys at rate keyRotation.
+/// common cause  Compromises all keys at rate commonCause.
 /// </code>
-/// <para>Sources: post-mortems of Ronin and Harmony (keys of one organisation); birth-death chain, own
-/// derivation.</para>
+/// <para>
+/// Sources: post-mortems of Ronin and Harmony (keys of one organisation). The birth-death chain is derived for this
+/// model.
+/// </para>
 /// </remarks>
 public sealed class KeyHolders(KeyParameters p) : Part
 {
     private const int FirstDraw = 100;
 
-    /// <summary>Extra breaches per year of each organisation, made by an attack.</summary>
+    /// <summary>Additional breaches per year of each organisation, caused by an attack.</summary>
     public Lane<PerYear> CompromiseRate { get; } = Lane.Inbox<PerYear>();
 
     /// <summary>Compromised keys of each organisation, the largest first.</summary>
     public Lane<Count> Keys { get; } = Lane.State<Count>(0, p.Organisations);
 
-    /// <summary>Breaches and renewals.</summary>
+    /// <summary>Clock of breaches and key rotations.</summary>
     public HazardClock KeyClock { get; } = new();
 
-    /// <summary>Organisations with a sound key.</summary>
+    /// <summary>Number of organisations with at least one uncompromised key.</summary>
     [Bounds(0, 64)] public Lane<Count> Sound { get; } = Lane.Output<Count>();
 
     /// <summary>Organisations with a compromised key.</summary>
     public Lane<Count> Breached { get; } = Lane.State<Count>();
 
-    /// <summary>1 from a breach during an attack until all keys are sound again: a theft then counts as the attack's,
-    /// and is not part of <see cref="KeyTheftRate"/>.</summary>
+    /// <summary>
+    /// 1 from a breach during an attack until no key is compromised. A theft in this period is attributed to the attack
+    /// and is not part of <see cref="KeyTheftRate"/>.
+    /// </summary>
     public Lane<Fraction> IsAttacked { get; } = Lane.State<Fraction>();
 
-    /// <summary>Keys in wrong hands.</summary>
+    /// <summary>Number of compromised keys.</summary>
     [Bounds(0, 64)] public Lane<Count> KeysCompromised { get; } = Lane.Output<Count>(0, Over.Max);
 
-    /// <summary>1 from the first moment enough keys were compromised.</summary>
-    [Called("enough keys in wrong hands", IsEvent = true)]
+    /// <summary>1 once the number of compromised keys has reached the signature threshold.</summary>
+    [Called("a compromised signing quorum", IsEvent = true)]
     [Bounds(0, 1)] public Lane<Fraction> IsCompromised { get; } = Lane.Output<Fraction>(0, Over.Final);
 
-    /// <summary>Breaches of further organisations after which enough keys are in wrong hands, each with the keys that
-    /// it takes in the mean.</summary>
+    /// <summary>
+    /// Number of further breaches needed to reach the signature threshold, if each compromises the mean number of keys.
+    /// </summary>
     [Bounds(0, 64)] public Lane<Count> BreachesMissing { get; } = Lane.Output<Count>();
 
-    /// <summary>Renewals per year of the keys of a breached organisation.</summary>
+    /// <summary>Key rotations per year of a breached organisation.</summary>
     public Lane<PerYear> Renewals { get; } = Lane.Output<PerYear>(p.KeyRotation);
 
-    /// <summary>Times a year that enough keys get into wrong hands without an attack, in the long run.</summary>
-    [Called("times a year that enough keys get into wrong hands")] [Bounds(0)]
+    /// <summary>Long-run annual rate at which a signing quorum is compromised without a targeted attack.</summary>
+    [Called("annual rate of quorum compromise")] [Bounds(0)]
     public Lane<PerYear> KeyTheftRate { get; } = Lane.Output<PerYear>(KeyOdds.TheftsPerYear(p), Over.Final);
 
-    /// <summary>What all organisations spend on renewing their keys by plan, breached or not.</summary>
+    /// <summary>Cost of scheduled key rotation for all organisations, whether breached or not.</summary>
     [Called("cost of renewing keys")] [Bounds(0)]
     public Lane<Usd> KeyCost { get; } = Lane.Output<Usd>(0, Over.Total);
 
-    /// <summary>Paths on which thieves can sign.</summary>
+    /// <summary>Returns the paths on which the attacker holds enough keys to sign.</summary>
     public Mask CanSign(int i) => KeysCompromised[i] >= p.Threshold;
 
-    /// <summary>Begins with sound keys.</summary>
+    /// <summary>Initialises the state with no compromised keys.</summary>
     public void Start(in Tick tick, int i, int draw)
     {
         KeyClock.Start(tick, i, draw);
-        Count(i);
+        UpdateCounts(i);
     }
 
-    /// <summary>Breaches and renewals of a tick.</summary>
+    /// <summary>Simulates the breaches and key rotations of one tick.</summary>
     public void Step(in Tick tick, int i)
     {
         KeyCost[i] = p.Organisations * p.KeyRotation * p.RenewalCost * tick.Years;
@@ -148,20 +163,23 @@ public sealed class KeyHolders(KeyParameters p) : Part
         {
             Vec attacks = Sound[i] * breach, renewals = Breached[i] * p.KeyRotation;
             var hazard = attacks + renewals + p.CommonCause;
-            var fires = KeyClock.Next(tick, i, draw, hazard, ref left, out var what);
+            var fires = KeyClock.Next(tick, i, draw, hazard, ref left, out var eventDraw);
             if (fires.None)
             {
                 return;
             }
 
-            var at = what * hazard;
-            Change(i, fires & (at < attacks), fires & (at >= attacks) & (at < attacks + renewals),
-                fires & (at >= attacks + renewals), at / Vec.Max(breach, 1e-300),
-                (at - attacks) / Math.Max(p.KeyRotation, 1e-300), tick.Uniform(draw + 1, i));
+            var position = eventDraw * hazard;
+            var isBreach = fires & (position < attacks);
+            var isRotation = fires & (position >= attacks) & (position < attacks + renewals);
+            var isCommonCause = fires & (position >= attacks + renewals);
+            var intactIndex = position / Vec.Max(breach, 1e-300);
+            var breachedIndex = (position - attacks) / Math.Max(p.KeyRotation, 1e-300);
+            ApplyEvent(i, isBreach, isRotation, isCommonCause, intactIndex, breachedIndex, tick.Uniform(draw + 1, i));
         }
     }
 
-    /// <summary>Gives new keys to everybody.</summary>
+    /// <summary>Replaces all keys on the given paths.</summary>
     public void RenewAll(int i, Mask where)
     {
         if (where.None)
@@ -174,41 +192,43 @@ public sealed class KeyHolders(KeyParameters p) : Part
             Keys[organisation, i] = Vec.Where(!where, Keys[organisation, i]);
         }
 
-        Count(i);
+        UpdateCounts(i);
     }
 
-    /// <summary>One event: the organisation that is breached or renewed is the one whose turn the uniform points
-    /// at.</summary>
-    private void Change(int i, Mask breach, Mask renewal, Mask common, Vec soundTurn, Vec breachedTurn, Vec spread)
+    /// <summary>
+    /// Applies one event. The integer part of each index selects the organisation that is breached or that rotates its
+    /// keys.
+    /// </summary>
+    private void ApplyEvent(int i, Mask breach, Mask renewal, Mask common, Vec intactIndex, Vec breachedIndex, Vec uniform)
     {
         var isBelowThreshold = !CanSign(i);
         IsAttacked[i] = Vec.Select(breach & isBelowThreshold & (CompromiseRate[i] > 0), 1, IsAttacked[i]);
         IsAttacked[i] = Vec.Where(!(common & isBelowThreshold), IsAttacked[i]);
 
-        Vec sound = 0, breached = 0;
+        Vec intact = 0, breached = 0;
         for (var organisation = 0; organisation < Keys.Rows; organisation++)
         {
             ref var lost = ref Keys[organisation, i];
             var held = p.HeldBy(organisation);
-            Mask isSound = lost < held, isBreached = lost > 0;
-            var hit = breach & isSound & (soundTurn >= sound) & (soundTurn < sound + 1);
-            var renewed = renewal & isBreached & (breachedTurn >= breached) & (breachedTurn < breached + 1);
-            sound += isSound.AsOne();
+            Mask hasIntactKey = lost < held, isBreached = lost > 0;
+            var hit = breach & hasIntactKey & (intactIndex >= intact) & (intactIndex < intact + 1);
+            var renewed = renewal & isBreached & (breachedIndex >= breached) & (breachedIndex < breached + 1);
+            intact += hasIntactKey.AsOne();
             breached += isBreached.AsOne();
             if (hit.Any)
             {
                 var others = Vec.Max(held - lost - 1, 0);
-                var more = Counts.Binomial(Vec.Where(hit, others), p.Correlation, spread);
+                var more = Counts.Binomial(Vec.Where(hit, others), p.Correlation, uniform);
                 lost = Vec.Select(hit, lost + 1 + more, lost);
             }
 
             lost = Vec.Select(common, held, Vec.Where(!renewed, lost));
         }
 
-        Count(i);
+        UpdateCounts(i);
     }
 
-    private void Count(int i)
+    private void UpdateCounts(int i)
     {
         Sound[i] = Breached[i] = KeysCompromised[i] = 0;
         for (var organisation = 0; organisation < Keys.Rows; organisation++)

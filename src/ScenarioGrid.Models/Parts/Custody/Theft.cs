@@ -5,40 +5,46 @@ namespace ScenarioGrid.Models.Parts.Custody;
 /// <summary>Parameters of <see cref="Theft"/>.</summary>
 public sealed record TheftParameters : PartParameters
 {
-    /// <summary>Launches per year of a theft by those who hold enough keys, when it pays for certain
-    /// (unverified).</summary>
+    /// <summary>
+    /// Annual rate at which an attacker who holds enough keys starts a theft, when it is clearly profitable
+    /// (unverified).
+    /// </summary>
     [Bounds(0, 1e9)] public Quantity<PerYear> LaunchRate { get; init; } = new(365);
 
-    /// <summary>What a theft costs those who hold the keys: laundering, pursuit (unverified).</summary>
+    /// <summary>Cost of a theft to the attacker, such as laundering and the risk of prosecution (unverified).</summary>
     [Bounds(0, 1e12)] public Quantity<Usd> TheftCost { get; init; } = new(1_000_000);
 
-    /// <summary>Exponent of the decision to steal: at 0 half the rate whatever the odds, large values weigh them
-    /// strictly.</summary>
+    /// <summary>
+    /// Exponent of the logit decision to steal. At 0, thefts start at half the launch rate regardless of profit. At
+    /// high values, only profitable thefts start.
+    /// </summary>
     [Bounds(0, 32)] public Quantity<Number> Rationality { get; init; } = new(4);
 
     /// <summary>Mean time until a theft is noticed (unverified; six days at Ronin).</summary>
     [Bounds(0, 31_536_000)] public Quantity<Second> DetectionTime { get; init; } = new(1800);
 
-    /// <summary>Time from notice to pause (unverified).</summary>
+    /// <summary>Time from detection until the pause (unverified).</summary>
     [Bounds(0, 31_536_000)] public Quantity<Second> ResponseTime { get; init; } = new(600);
 }
 
-/// <summary>Thieves who hold enough keys, and take what the limits let through until somebody stops them.</summary>
+/// <summary>
+/// Theft by an attacker who holds enough keys and withdraws as much as the rate limits allow until stopped.
+/// </summary>
 /// <remarks>
 /// <code>
-/// theft   launched at rate launchRate / (1 + (theftCost / V)^rationality), V = value in reach
-/// loot    min(V, limits) in each tick, until detection (exponential) + response; after 24 h a limit per day stops
-///         nobody who is unnoticed
+/// theft   starts at rate launchRate / (1 + (theftCost / V)^rationality), V = value accessible
+/// stolen  min(V, limits) in each tick, until detection (exponential) + response.
+///         The daily limit no longer applies once a theft has run undetected for 24 h.
 /// </code>
 /// </remarks>
 public sealed class Theft(TheftParameters p) : Part
 {
     private const double DaySeconds = 86_400;
 
-    /// <summary>What they took.</summary>
+    /// <summary>Funds stolen so far.</summary>
     public Loot Loot { get; } = new();
 
-    /// <summary>1 while a theft runs that nobody has stopped.</summary>
+    /// <summary>1 while a theft is in progress.</summary>
     [Bounds(0, 1)] public Lane<Fraction> IsDraining { get; } = Lane.Output<Fraction>();
 
     /// <summary>Time since the theft began.</summary>
@@ -47,15 +53,20 @@ public sealed class Theft(TheftParameters p) : Part
     /// <summary>Time until the theft is stopped.</summary>
     public Lane<Second> DrainLeft { get; } = Lane.State<Second>();
 
-    /// <summary>What a theft that is noticed in the usual time would bring, less what it costs the thieves.</summary>
+    /// <summary>Attacker's net gain from a theft that is detected after the mean detection time.</summary>
     [Bounds(0)] public Lane<Usd> Prize { get; } = Lane.Output<Usd>();
 
-    /// <summary>Value lost to thefts and, at a bridge, to undone deposits. Random thefts count at their rates, and the
-    /// rest as simulated, including the scenario's attacks. Do not add stolen or undone to it.</summary>
+    /// <summary>
+    /// Expected value lost to thefts and, for a bridge, to reorganised deposits. Random thefts are counted at their
+    /// rates, and all other losses as simulated, including the scenario's attacks. It already includes the stolen value
+    /// and the reorg loss, so do not add them.
+    /// </summary>
     [Bounds(0)] public Lane<Usd> ExpectedLoss { get; } = Lane.Output<Usd>(0, Over.Total);
 
-    /// <summary>Begins where those who hold enough keys dare and anything can be taken; paths on which a theft
-    /// runs.</summary>
+    /// <summary>
+    /// Starts a theft where the attacker holds enough keys, funds can leave and the attacker decides to act. Returns
+    /// the paths on which a theft is in progress.
+    /// </summary>
     public Mask Launch(in Tick tick, int i, Mask canSign, Mask isOpen, Vec value)
     {
         var drains = (IsDraining[i] > 0) & canSign;
@@ -66,8 +77,8 @@ public sealed class Theft(TheftParameters p) : Part
             if (starts.Any)
             {
                 starts &= Temptation.Yields(tick.Uniform(1, i), p.TheftCost, value, p.Rationality);
-                var notice = -LaneMath.Log(tick.Uniform(2, i)) * p.DetectionTime + p.ResponseTime;
-                DrainLeft[i] = Vec.Select(starts, notice, DrainLeft[i]);
+                var timeToStop = -LaneMath.Log(tick.Uniform(2, i)) * p.DetectionTime + p.ResponseTime;
+                DrainLeft[i] = Vec.Select(starts, timeToStop, DrainLeft[i]);
                 DrainAge[i] = Vec.Where(!starts, DrainAge[i]);
                 drains |= starts;
             }
@@ -77,36 +88,41 @@ public sealed class Theft(TheftParameters p) : Part
         return drains;
     }
 
-    /// <summary>Takes what the limits let through in the tick.</summary>
+    /// <summary>Steals as much as the rate limits allow in the tick, and returns that value.</summary>
     public Vec Take(in Tick tick, int i, Mask takes, OutflowLimit limit, Vec value)
     {
         var active = Vec.Min(Vec.Max(DrainLeft[i], 0), tick.Seconds);
         var isLate = DrainAge[i] + active >= DaySeconds;
-        var most = Vec.Min(limit.Within(i, active, tick.Seconds),
+        var maxTheft = Vec.Min(limit.Within(i, active, tick.Seconds),
             Vec.Select(isLate, OutflowLimit.Endless, limit.Today(i)));
-        var taken = Vec.Where(takes, Vec.Min(value, Vec.Max(most, 0)));
+        var taken = Vec.Where(takes, Vec.Min(value, Vec.Max(maxTheft, 0)));
         limit.Tokens[i] -= taken;
         limit.Count(i, Vec.Where(!isLate, taken));
         Loot.Add(i, taken);
         return taken;
     }
 
-    /// <summary>Lets the tick pass; paths on which the theft is stopped. It is at once where somebody has halted all
-    /// and searches for the reason.</summary>
-    public Mask Notice(in Tick tick, int i, Mask drains, Mask isSearched)
+    /// <summary>
+    /// Advances the detection timer and returns the paths on which the theft is stopped. It is stopped immediately
+    /// where operations are already halted for an investigation.
+    /// </summary>
+    public Mask Notice(in Tick tick, int i, Mask drains, Mask isInvestigated)
     {
         DrainAge[i] += Vec.Where(drains, tick.Seconds);
         DrainLeft[i] -= Vec.Where(drains, tick.Seconds);
-        var ends = drains & ((DrainLeft[i] <= 0) | isSearched);
+        var ends = drains & ((DrainLeft[i] <= 0) | isInvestigated);
         IsDraining[i] = Vec.Where(!ends, IsDraining[i]);
         return ends;
     }
 
-    /// <summary>Tells what a theft of the value in reach would bring, and what so many a year take.</summary>
+    /// <summary>
+    /// Publishes the net gain from stealing the accessible value, and the expected loss at the given annual rate of
+    /// thefts.
+    /// </summary>
     public void Publish(in Tick tick, int i, OutflowLimit limit, Vec value, Vec rate)
     {
-        var most = Vec.Min(value, limit.Most(p.DetectionTime + p.ResponseTime));
-        Prize[i] = Vec.Max(most - p.TheftCost, 0);
-        ExpectedLoss[i] = rate * most * tick.Years;
+        var maxTheft = Vec.Min(value, limit.Most(p.DetectionTime + p.ResponseTime));
+        Prize[i] = Vec.Max(maxTheft - p.TheftCost, 0);
+        ExpectedLoss[i] = rate * maxTheft * tick.Years;
     }
 }
