@@ -2,74 +2,82 @@ using ScenarioGrid.Models.Formulas.Probability;
 
 namespace ScenarioGrid.Models.Attacks;
 
-/// <summary>A paid attack on the keys of a bridge: every organisation is breached more often while it lasts.</summary>
+/// <summary>
+/// Funded attack on the keys of a bridge, which raises the breach rate of every key holder while it lasts.
+/// </summary>
 /// <remarks>
 /// <code>
-/// at the onset, where it is rational: begun when P prize > cost of the time T that is paid for
-/// P      = min(P(Binomial(sound organisations, 1 - exp(-effort T)) >= breaches missing), 1 - exp(-T/mean time))
-///          mean time until so many are in wrong hands at once, with the renewals of the bridge
-/// from the onset on, for a time, until the budget is spent or something is stolen:
-/// paid   = min(spending h, budget - cost),  hazard pushed = effort paid / (spending h)
-/// profit = stolen since the onset - cost,     success when anything is stolen since the onset
+/// decision  At the onset, a rational attacker starts if P prize > cost of the funded time T.
+/// P      = min(P(Binomial(intact organisations, 1 - exp(-effort T)) >= breaches needed), 1 - exp(-T/mean time))
+///          mean time until enough organisations are breached at once, given the bridge's key rotation
+/// The attack runs from the onset until its duration ends, the budget is spent or a theft occurs:
+/// paid   = min(spending h, budget - cost),  added breach rate = effort paid / (spending h)
+/// profit = stolen since the onset - cost,     success if anything is stolen after the onset
 /// </code>
-/// <para>Shapes: all lanes [paths]. The bridge feels the effort one tick later. A theft by others after the onset
-/// counts as the attacker's. Keys taken stay taken when the attack ends.</para>
-/// <para>Source: attacker's account c, V of a common decision rule, own derivation; cf. the post-mortem of
-/// Ronin.</para>
+/// <para>
+/// Shapes: all lanes [paths]. The added breach rate reaches the bridge one tick later. Any theft after the onset is
+/// attributed to the attacker. Compromised keys remain compromised when the attack ends.
+/// </para>
+/// <para>
+/// Source: the cost and gain comparison common to all attacks, derived for this model. See also the post-mortem of
+/// Ronin.
+/// </para>
 /// </remarks>
 [Component("bridge-key-compromise")]
 public sealed class BridgeKeyCompromise(BridgeKeyCompromise.Parameters p) : Attack
 {
-    /// <summary>What a campaign file may set.</summary>
+    /// <summary>Parameters that a campaign file can set.</summary>
     public sealed record Parameters
     {
-        /// <summary>Extra breaches per year of each organisation while fully paid (unverified).</summary>
+        /// <summary>
+        /// Additional breaches per year of each organisation while the attack is fully funded (unverified).
+        /// </summary>
         [Bounds(0, 100_000), Means] public Quantity<PerYear> Effort { get; init; } = new(5);
 
-        /// <summary>How long the attack lasts (unverified).</summary>
+        /// <summary>Duration of the attack (unverified).</summary>
         [Bounds(0, 315_360_000)] public Quantity<Second> For { get; init; } = new(7_776_000);
 
-        /// <summary>What the attacker spends; 20,000 USD a day (unverified).</summary>
+        /// <summary>Attacker's spending rate. The default is 20,000 USD a day (unverified).</summary>
         [Bounds(0, 1e9), Means] public Quantity<UsdPerSecond> Spending { get; init; } = new(20_000 / 86_400.0);
 
-        /// <summary>Most it may cost.</summary>
+        /// <summary>Maximum total spending.</summary>
         [Bounds(0, 1e12), Means] public Quantity<Usd> Budget { get; init; } = new(2_000_000);
 
-        /// <summary>True when the attack is begun only where it is expected to pay.</summary>
+        /// <summary>True if the attack starts only when it is expected to be profitable.</summary>
         public bool Rational { get; init; } = true;
     }
 
     /// <summary>Value stolen from the bridge so far.</summary>
     [Sole] public Lane<Usd> TargetStolen { get; } = Lane.Input<Usd>("target.stolen");
 
-    /// <summary>Organisations with a sound key.</summary>
+    /// <summary>Number of organisations with at least one uncompromised key.</summary>
     public Lane<Count> TargetSound { get; } = Lane.Input<Count>("target.sound");
 
-    /// <summary>Breaches after which enough keys are in wrong hands.</summary>
+    /// <summary>Number of further breaches needed to reach the signature threshold.</summary>
     public Lane<Count> TargetMissing { get; } = Lane.Input<Count>("target.breachesMissing");
 
-    /// <summary>Renewals per year of breached keys.</summary>
+    /// <summary>Key rotations per year of a breached organisation.</summary>
     public Lane<PerYear> TargetRenewals { get; } = Lane.Input<PerYear>("target.renewals");
 
-    /// <summary>What a theft would bring.</summary>
+    /// <summary>Net gain from a theft.</summary>
     public Lane<Usd> TargetPrize { get; } = Lane.Input<Usd>("target.prize");
 
     /// <summary>Time from the use of stolen keys to the loss: a council's upgrade delay, otherwise 0.</summary>
     public Lane<Second> TargetDelay { get; } = Lane.Input<Second>("target.upgradeWait?", absent: 0);
 
-    /// <summary>Extra hazard of each organisation of the bridge.</summary>
+    /// <summary>Additional breach rate applied to each organisation of the bridge.</summary>
     public Lane<PerYear> Hazard { get; } = Lane.Push<PerYear>("target.compromiseRate");
 
     /// <summary>Value stolen before the onset.</summary>
     public Lane<Usd> StolenBefore { get; } = Lane.State<Usd>();
 
-    /// <summary>What the attacker has paid so far.</summary>
+    /// <summary>Attacker's cumulative spending.</summary>
     [Bounds(0)] public Lane<Usd> Cost { get; } = Lane.Output<Usd>(0, Over.Final);
 
-    /// <summary>Value stolen since the onset less the cost.</summary>
+    /// <summary>Value stolen since the onset, minus the cost.</summary>
     public Lane<Usd> Profit { get; } = Lane.Output<Usd>(0, Over.Final);
 
-    /// <summary>Seconds of effort that the budget pays for.</summary>
+    /// <summary>Duration of the attack that the budget can fund, in seconds.</summary>
     private double PaidTime => p.Spending > 0 ? Math.Min(p.For, p.Budget / p.Spending) : p.For;
 
     protected override void Step(in Tick tick, int i)
@@ -83,31 +91,32 @@ public sealed class BridgeKeyCompromise(BridgeKeyCompromise.Parameters p) : Atta
 
     private void Act(in Tick tick, int i)
     {
-        var lasts = tick.Start >= Onset && tick.Start < Onset + p.For;
+        var isActive = tick.Start >= Onset && tick.Start < Onset + p.For;
         if (tick.StartBefore < Onset)
         {
             StolenBefore[i] = TargetStolen[i];
-            if (lasts)
+            if (isActive)
             {
-                Weigh(i);
+                Decide(i);
             }
         }
 
-        var loot = TargetStolen[i] - StolenBefore[i];
-        var acts = !(loot > 0) & (Engaged[i] > 0);
-        var price = lasts ? p.Spending * tick.Seconds : 0;
+        var stolen = TargetStolen[i] - StolenBefore[i];
+        var acts = !(stolen > 0) & (Engaged[i] > 0);
+        var price = isActive ? p.Spending * tick.Seconds : 0;
         var paid = Vec.Where(acts, Vec.Min(price, Vec.Max(p.Budget - Cost[i], 0)));
-        Hazard[i] = lasts ? Vec.Where(acts, p.Effort * (price > 0 ? paid / price : 1)) : 0;
+        var fundedShare = price > 0 ? paid / price : 1;
+        Hazard[i] = isActive ? Vec.Where(acts, p.Effort * fundedShare) : 0;
         Cost[i] += paid;
-        Profit[i] = loot - Cost[i];
-        Success[i] = (loot > 0).AsOne();
+        Profit[i] = stolen - Cost[i];
+        Success[i] = (stolen > 0).AsOne();
     }
 
     /// <summary>Returns the paths on which the scenario does not cover the paid time and the target's delay, or ends
     /// while the attacker holds enough keys and has not used them yet.</summary>
     private Mask IsUnfinished(in Tick tick, int i)
     {
-        // The target feels the effort one tick later, so even the shortest attack takes two ticks.
+        // The added breach rate reaches the target one tick later, so even the shortest attack takes two ticks.
         var duration = Vec.Max(PaidTime + TargetDelay[i], 2 * tick.Seconds);
         var isCutShort = Onset + duration > tick.Count * tick.Seconds;
         var holdsKeys = (TargetMissing[i] <= 0) & (TargetPrize[i] > 0);
@@ -115,41 +124,44 @@ public sealed class BridgeKeyCompromise(BridgeKeyCompromise.Parameters p) : Atta
         return (Engaged[i] > 0) & (holdsKeys | (isCutShort & !isOutOfReach));
     }
 
-    /// <summary>Weighs the attack, once.</summary>
-    private void Weigh(int i)
+    /// <summary>Decides once, at the onset, whether to attack.</summary>
+    private void Decide(int i)
     {
         var time = PaidTime;
-        var brings = Brings(i, time);
-        var pays = brings > p.Spending * time;
-        var why = pays.All ? 0 : Vec.Where(!pays,
-            Vec.Select(Brings(i, p.For) > p.Spending * p.For, (int)Kernel.Obstacle.Means, (int)Kernel.Obstacle.Cost));
-        Obstacle[i] = Vec.Select(brings <= 0, (int)Kernel.Obstacle.Reach, why);
+        var expectedGain = ExpectedGain(i, time);
+        var pays = expectedGain > p.Spending * time;
+        var wouldPay = ExpectedGain(i, p.For) > p.Spending * p.For;
+        var reason = Vec.Select(wouldPay, (int)Kernel.Obstacle.Means, (int)Kernel.Obstacle.Cost);
+        var blocker = Vec.Where(!pays, reason);
+        Obstacle[i] = Vec.Select(expectedGain <= 0, (int)Kernel.Obstacle.Reach, blocker);
         Engaged[i] = p.Rational ? pays.AsOne() : 1;
     }
 
-    /// <summary>What so much time of effort is expected to bring.</summary>
-    private Vec Brings(int i, double seconds)
+    /// <summary>Returns the expected gain from an attack of the given duration.</summary>
+    private Vec ExpectedGain(int i, double seconds)
     {
-        Span<double> chance = stackalloc double[Vec.Width];
+        Span<double> probability = stackalloc double[Vec.Width];
         for (var path = 0; path < Vec.Width; path++)
         {
-            chance[path] = Chance((int)TargetSound[i][path], (int)TargetMissing[i][path], p.Effort,
+            probability[path] = SuccessProbability((int)TargetSound[i][path], (int)TargetMissing[i][path], p.Effort,
                 TargetRenewals[i][path], seconds / Tick.YearSeconds);
         }
 
-        return TargetPrize[i] * Vec.Load(chance, 0);
+        return TargetPrize[i] * Vec.Load(probability, 0);
     }
 
-    /// <summary>Chance that enough organisations are in wrong hands at once within some years: the smaller of two that
-    /// are not too low, one right without renewals, the other with fast ones.</summary>
-    private static double Chance(int sound, int missing, double effort, double renewals, double years)
+    /// <summary>
+    /// Estimates the probability that enough organisations are breached at once within the given time. It is the
+    /// smaller of two overestimates: one is exact without key rotation, and the other with fast rotation.
+    /// </summary>
+    private static double SuccessProbability(int intact, int needed, double effort, double renewals, double years)
     {
-        if (missing <= 0 || missing > sound || effort <= 0)
+        if (needed <= 0 || needed > intact || effort <= 0)
         {
-            return missing <= 0 ? 1 : 0;
+            return needed <= 0 ? 1 : 0;
         }
 
-        var kept = BinomialTail.AtLeast(sound, missing, -LaneMath.Expm1(-effort * years));
-        return Math.Min(kept, -LaneMath.Expm1(-years / BirthDeath.MeanTime(sound, missing, effort, renewals)));
+        var withoutRotation = BinomialTail.AtLeast(intact, needed, -LaneMath.Expm1(-effort * years));
+        return Math.Min(withoutRotation, -LaneMath.Expm1(-years / BirthDeath.MeanTime(intact, needed, effort, renewals)));
     }
 }

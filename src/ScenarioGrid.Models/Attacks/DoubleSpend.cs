@@ -1,106 +1,118 @@
 namespace ScenarioGrid.Models.Attacks;
 
-/// <summary>Deposits money, makes blocks of his own in which it went elsewhere, and shows them once the deposit is
-/// credited and withdrawn.</summary>
+/// <summary>
+/// Double-spend attack. The attacker makes a deposit, privately mines a branch that spends the same funds elsewhere,
+/// and publishes it once the deposit has been credited and withdrawn.
+/// </summary>
 /// <remarks>
-/// <para>With z confirmations of the desk, q the share of the blocks that he can make and R what a block pays:</para>
+/// <para>
+/// Here z is the exchange's number of confirmations, q the attacker's share of blocks, R the block reward and P the
+/// probability of success.
+/// </para>
 /// <code>
-/// cost      = rent z R q/(1 - q)                            hash power until the deposit counts
-/// value     = min(prize of the desk, cash - cost),          elsewhere: with what is left of the cash
-/// gain      = odds (kept (value + elsewhere) + cost/rent)   his blocks are paid if they count
-/// begins    where gain is above cost
-/// succeeds  with the odds, after z blocks; the chain then undoes z + 1 of them
+/// cost      = rent z R q/(1 - q)                            hash power until the deposit is credited
+/// value     = min(deposit limit, cash - cost)               remaining cash is double spent elsewhere
+/// gain      = P (kept (value + elsewhere) + cost/rent)      a winning branch also earns its block rewards
+/// starts    if gain exceeds cost
+/// succeeds  with probability P, after z blocks. The chain then reorganises z + 1 blocks.
 /// </code>
-/// <para>Capital is not cost: the deposit is his own again, whether he succeeds or not. Who fails tries again while it
-/// pays and his money lasts.</para>
-/// <para>Shapes: every lane is [paths]. Assumes that he rents at most one and a half times the honest hash
-/// power.</para>
-/// <para>Source: Ethereum Classic, August 2020: 204,000 USD paid for hash power, blocks worth 93,000 USD, 5.6M USD
-/// spent twice. Reckoning: own derivation.</para>
+/// <para>
+/// The deposit is capital rather than cost, because the attacker recovers it whether or not the attack succeeds. After
+/// a failure, the attacker tries again while it is profitable and affordable.
+/// </para>
+/// <para>Shapes: every lane is [paths]. The attacker is assumed to rent at most 1.5 times the honest hash power.</para>
+/// <para>
+/// Source: Ethereum Classic, August 2020: 204,000 USD paid for hash power, blocks worth 93,000 USD, 5.6M USD double
+/// spent. The cost and gain formulas are derived for this model.
+/// </para>
 /// </remarks>
 [Component("double-spend")]
 public sealed class DoubleSpend(DoubleSpend.Parameters p) : Attack
 {
     private const int RaceDraw = 0;
 
-    private const double Waits = 0, Mines = 1, Shows = 2, ShareMost = 0.6;
+    private const double Waiting = 0, Mining = 1, Publishing = 2, MaxShare = 0.6;
 
     public sealed record Parameters
     {
-        /// <summary>Money at the start, for deposits and hash power.</summary>
+        /// <summary>Initial cash for deposits and hash power.</summary>
         [Bounds(0, 1e12), Means] public Quantity<Usd> Budget { get; init; } = new(15e6);
 
-        /// <summary>Price of hash power over what it earns (Ethereum Classic, August 2020: 2.2).</summary>
+        /// <summary>
+        /// Rental price of hash power divided by its mining revenue (Ethereum Classic, August 2020: 2.2).
+        /// </summary>
         [Bounds(0.1, 100)] public Quantity<Number> Rent { get; init; } = new(2.2);
 
-        /// <summary>Value that he could spend twice at other venues in the same blocks (own assumption).</summary>
+        /// <summary>
+        /// Value that the attacker could double spend at other venues in the same blocks (assumed, not calibrated).
+        /// </summary>
         [Bounds(0, 1e12)] public Quantity<Usd> OtherDeposits { get; init; } = new(0);
 
-        /// <summary>Share of what he withdraws that he keeps (own assumption).</summary>
+        /// <summary>Share of the withdrawn value that the attacker retains (assumed, not calibrated).</summary>
         [Bounds(0, 1)] public Quantity<Fraction> Kept { get; init; } = new(0.9);
     }
 
-    /// <summary>Confirmations after which deposits count.</summary>
+    /// <summary>Number of confirmations after which deposits are credited.</summary>
     public Lane<Block> Depth { get; } = Lane.Input<Block>("target.depth");
 
-    /// <summary>Chance that he undoes so many.</summary>
+    /// <summary>Probability that the attacker can reorganise the confirmed blocks.</summary>
     public Lane<Fraction> Odds { get; } = Lane.Input<Fraction>("target.odds");
 
-    /// <summary>Most that the desk credits.</summary>
+    /// <summary>Maximum deposit that the exchange credits.</summary>
     public Lane<Usd> Prize { get; } = Lane.Input<Usd>("target.prize");
 
-    /// <summary>What double spends have taken from it.</summary>
+    /// <summary>Value that the exchange has lost to double spends.</summary>
     [Sole] public Lane<Usd> Stolen { get; } = Lane.Input<Usd>("target.stolen");
 
-    /// <summary>Share of all blocks that he can make.</summary>
+    /// <summary>Share of all blocks that the attacker can produce.</summary>
     public Lane<Fraction> RivalShare { get; } = Lane.Input<Fraction>("target/chain.rivalShare");
 
-    /// <summary>What a block pays.</summary>
+    /// <summary>Reward for producing a block.</summary>
     public Lane<Usd> BlockReward { get; } = Lane.Input<Usd>("target/chain.blockReward");
 
-    /// <summary>Honest blocks of the tick.</summary>
+    /// <summary>Number of honest blocks in the tick.</summary>
     public Lane<Block> Blocks { get; } = Lane.Input<Block>("target/chain.blocks");
 
-    /// <summary>What he has spent twice, in the tick in which he shows his blocks.</summary>
+    /// <summary>Value double spent, in the tick in which the private branch is published.</summary>
     public Lane<Usd> DoubleSpent { get; } = Lane.Push<Usd>("target.doubleSpent");
 
-    /// <summary>Blocks that the chain undoes for his.</summary>
+    /// <summary>Number of blocks that the private branch replaces.</summary>
     public Lane<Block> Reorg { get; } = Lane.Push<Block>("target/chain.reorg");
 
-    /// <summary>What he does: waits, mines or shows his blocks.</summary>
+    /// <summary>Phase of the attack: waiting, mining or publishing.</summary>
     public Lane<Number> Phase { get; } = Lane.State<Number>();
 
-    /// <summary>Honest blocks until his deposit counts.</summary>
+    /// <summary>Number of honest blocks until the deposit is credited.</summary>
     public Lane<Block> BlocksLeft { get; } = Lane.State<Block>();
 
-    /// <summary>1 once a race has ended early enough for the desk to see its result.</summary>
+    /// <summary>1 once a race has ended early enough for the exchange to observe its result.</summary>
     public Lane<Fraction> HasFinishedRace { get; } = Lane.State<Fraction>();
 
-    /// <summary>What he has deposited.</summary>
+    /// <summary>Value of the attacker's deposit.</summary>
     public Lane<Usd> Deposit { get; } = Lane.State<Usd>();
 
-    /// <summary>What he gains besides if he succeeds.</summary>
+    /// <summary>Additional gain on success, from block rewards and other venues.</summary>
     public Lane<Usd> Besides { get; } = Lane.State<Usd>();
 
-    /// <summary>What had been taken before he showed his blocks.</summary>
+    /// <summary>Value stolen before the private branch was published.</summary>
     public Lane<Usd> StolenBefore { get; } = Lane.State<Usd>();
 
-    /// <summary>His money, the deposit included.</summary>
+    /// <summary>Attacker's cash, including the deposit.</summary>
     public Lane<Usd> Cash { get; } = Lane.State<Usd>(p.Budget);
 
-    /// <summary>Paid for hash power so far.</summary>
+    /// <summary>Cumulative spending on hash power.</summary>
     [Bounds(0)] public Lane<Usd> Cost { get; } = Lane.Output<Usd>(0, Over.Final);
 
-    /// <summary>Double spends tried.</summary>
+    /// <summary>Number of double spends attempted.</summary>
     [Bounds(0)] public Lane<Count> Tries { get; } = Lane.Output<Count>(0, Over.Total);
 
-    /// <summary>What he expected it to cost when he last weighed it.</summary>
+    /// <summary>Expected cost when the attack was last evaluated.</summary>
     [Bounds(0)] public Lane<Usd> ExpectedCost { get; } = Lane.Output<Usd>(0, Over.Final);
 
-    /// <summary>What he expected to win then.</summary>
+    /// <summary>Expected gain when the attack was last evaluated.</summary>
     [Bounds(0)] public Lane<Usd> Winnable { get; } = Lane.Output<Usd>(0, Over.Final);
 
-    /// <summary>What he has, less the budget.</summary>
+    /// <summary>Attacker's cash minus the initial budget.</summary>
     public Lane<Usd> Profit { get; } = Lane.Output<Usd>(0, Over.Final);
 
     protected override void Step(in Tick tick, int i)
@@ -121,61 +133,61 @@ public sealed class DoubleSpend(DoubleSpend.Parameters p) : Attack
             return;
         }
 
-        // The desk has answered what he showed in the last tick.
-        var shown = Vec.Equal(Phase[i], Shows);
-        var loot = Vec.Where(shown, Stolen[i] - StolenBefore[i]);
-        Cash[i] += Vec.Where(shown, loot * p.Kept + Besides[i]);
-        Success[i] = Vec.Select(loot > 0, 1, Success[i]);
-        Phase[i] = Vec.Where(!shown, Phase[i]);
+        // The exchange has now processed the branch that was published in the previous tick.
+        var published = Vec.Equal(Phase[i], Publishing);
+        var stolen = Vec.Where(published, Stolen[i] - StolenBefore[i]);
+        Cash[i] += Vec.Where(published, stolen * p.Kept + Besides[i]);
+        Success[i] = Vec.Select(stolen > 0, 1, Success[i]);
+        Phase[i] = Vec.Where(!published, Phase[i]);
         StolenBefore[i] = Stolen[i];
 
         BlocksLeft[i] -= Blocks[i];
-        var isOver = Vec.Equal(Phase[i], Mines) & (BlocksLeft[i] <= 0);
+        var isOver = Vec.Equal(Phase[i], Mining) & (BlocksLeft[i] <= 0);
         if (isOver.Any)
         {
             var wins = isOver & (tick.Uniform(RaceDraw, i) < Odds[i]);
             DoubleSpent[i] = Vec.Where(wins, Deposit[i]);
             Reorg[i] = Vec.Where(wins, Depth[i] + 1);
-            Phase[i] = Vec.Select(isOver, Vec.Where(wins, Shows), Phase[i]);
+            Phase[i] = Vec.Select(isOver, Vec.Where(wins, Publishing), Phase[i]);
             if (!tick.IsLast)
             {
                 HasFinishedRace[i] = Vec.Select(isOver, 1, HasFinishedRace[i]);
             }
         }
 
-        Weigh(i, Vec.Equal(Phase[i], Waits));
+        Decide(i, Vec.Equal(Phase[i], Waiting));
         Profit[i] = Cash[i] - p.Budget;
     }
 
     /// <summary>Returns the paths on which not even the first race has finished.</summary>
     private Mask IsUnfinished(int i) => (Engaged[i] > 0) & (HasFinishedRace[i] <= 0);
 
-    /// <summary>Begins where it pays.</summary>
-    private void Weigh(int i, Mask waits)
+    /// <summary>Starts an attempt on the paths where it is profitable.</summary>
+    private void Decide(int i, Mask waits)
     {
-        var share = Vec.Min(RivalShare[i], ShareMost);
+        var share = Vec.Min(RivalShare[i], MaxShare);
         var earned = share / (1 - share) * Depth[i] * BlockReward[i];
         var cost = earned * p.Rent;
         var left = Vec.Max(Cash[i] - cost, 0);
         var value = Vec.Min(Prize[i], left);
-        var besides = earned + p.Kept * Vec.Min(p.OtherDeposits, left - value);
-        var gain = Odds[i] * (p.Kept * value + besides);
-        var most = Odds[i] * (p.Kept * (Prize[i] + p.OtherDeposits) + earned);
+        var otherGain = earned + p.Kept * Vec.Min(p.OtherDeposits, left - value);
+        var gain = Odds[i] * (p.Kept * value + otherGain);
+        var maxGain = Odds[i] * (p.Kept * (Prize[i] + p.OtherDeposits) + earned);
 
-        var why = Vec.Where(gain <= cost, (int)Kernel.Obstacle.Means);
-        why = Vec.Select(most > cost, Vec.Select(cost < Cash[i], why, (int)Kernel.Obstacle.Means),
+        var blocker = Vec.Where(gain <= cost, (int)Kernel.Obstacle.Means);
+        blocker = Vec.Select(maxGain > cost, Vec.Select(cost < Cash[i], blocker, (int)Kernel.Obstacle.Means),
             (int)Kernel.Obstacle.Cost);
-        why = Vec.Select(Odds[i] > 0, why, (int)Kernel.Obstacle.Reach);
-        why = Vec.Select(Prize[i] > 0, why, (int)Kernel.Obstacle.Occasion);
-        Obstacle[i] = Vec.Where(Success[i] <= 0, Vec.Select(waits, why, Obstacle[i]));
+        blocker = Vec.Select(Odds[i] > 0, blocker, (int)Kernel.Obstacle.Reach);
+        blocker = Vec.Select(Prize[i] > 0, blocker, (int)Kernel.Obstacle.Occasion);
+        Obstacle[i] = Vec.Where(Success[i] <= 0, Vec.Select(waits, blocker, Obstacle[i]));
         ExpectedCost[i] = Vec.Select(waits, cost, ExpectedCost[i]);
         Winnable[i] = Vec.Select(waits, gain, Winnable[i]);
 
-        var starts = waits & (why <= 0);
-        Phase[i] = Vec.Select(starts, Mines, Phase[i]);
+        var starts = waits & (blocker <= 0);
+        Phase[i] = Vec.Select(starts, Mining, Phase[i]);
         BlocksLeft[i] = Vec.Select(starts, Depth[i], BlocksLeft[i]);
         Deposit[i] = Vec.Select(starts, value, Deposit[i]);
-        Besides[i] = Vec.Select(starts, besides, Besides[i]);
+        Besides[i] = Vec.Select(starts, otherGain, Besides[i]);
         Cash[i] -= Vec.Where(starts, cost);
         Cost[i] += Vec.Where(starts, cost);
         Tries[i] = starts.AsOne();

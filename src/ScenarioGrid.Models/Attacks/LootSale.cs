@@ -3,25 +3,31 @@ using ScenarioGrid.Models.Parts.Trading;
 
 namespace ScenarioGrid.Models.Attacks;
 
-/// <summary>Sells what thieves take from a bridge, while the market does not know of it and after.</summary>
+/// <summary>Sale of funds stolen from a bridge, both before and after the market learns of the theft.</summary>
 /// <remarks>
-/// <para>From the onset on, per path and tick of h seconds; P the market price of what was stolen, A that of the asset
-/// that the bridge holds (P where it names no market), phi the fee of the venue, Q what lowers its spot by
-/// sellImpact:</para>
+/// <para>
+/// The equations apply from the onset, per path and tick of h seconds. P is the market price of the stolen token, and A
+/// that of the asset held by the bridge (P if the bridge has no market). Phi is the venue's fee, and Q the amount that
+/// lowers its spot price by sellImpact.
+/// </para>
 /// <code>
-/// taken   = loot of the tick / A
-/// sold    = min(at hand, pace h / P, Q / (1 - phi) - orders that the venue has left unfilled)
-/// posted  = what he cannot sell at once, where he names a lender, as far as a loan needs it; he never comes back
-/// frozen  = at hand (1 - exp(-h / freezeTime))           from the tick on in which the theft is stopped
-/// taken so far = sold + posted + held + frozen,                   held: at hand and in orders
+/// taken   = value stolen in the tick / A
+/// sold    = min(available, pace h / P, Q / (1 - phi) - unfilled orders)
+/// posted  = unsold tokens, pledged to the lender (if any) as needed for a loan that is never repaid
+/// frozen  = available (1 - exp(-h / freezeTime))         from the tick in which the theft is stopped
+/// total taken = sold + posted + held + frozen            held = available + in open orders
 /// profit  = (proceeds + loans) (1 - laundering)
 /// </code>
-/// <para>Which side of the bridge the loot is on says the market: that of the locked asset, whose price a theft leaves
-/// alone, or that of the wrapped token (a <c>peg-market</c> with this <c>bridge</c>), which falls to its backing once
-/// the theft is noticed. What is left then is sold for less.</para>
-/// <para>Shapes: all lanes [paths]. An order is filled in the tick of the theft at the earliest. Assumes that the thief
-/// is the first in line where others sell through the same venue, and that he waits for no better price.</para>
-/// <para>Source: Ronin, Wormhole and Nomad (post-mortems); own derivation.</para>
+/// <para>
+/// The choice of market determines which side of the bridge the stolen funds are on. The price of the locked asset is
+/// not affected by a theft. The wrapped token (a <c>peg-market</c> with this <c>bridge</c>) falls to its backing once
+/// the theft is detected, so the remaining tokens sell for less.
+/// </para>
+/// <para>
+/// Shapes: all lanes [paths]. An order is filled in the tick of the theft at the earliest. The attacker is assumed to
+/// trade ahead of other sellers at the same venue, and not to wait for a better price.
+/// </para>
+/// <para>Source: post-mortems of Ronin, Wormhole and Nomad. The equations are derived for this model.</para>
 /// </remarks>
 [Component("loot-sale")]
 public sealed class LootSale(LootSale.Parameters p) : Attack
@@ -30,37 +36,41 @@ public sealed class LootSale(LootSale.Parameters p) : Attack
 
     public sealed record Parameters
     {
-        /// <summary>Most value that he sells a second; 1000 USD are 86M USD a day (own assumption).</summary>
+        /// <summary>
+        /// Maximum value sold per second. 1000 USD per second is 86M USD a day (assumed, not calibrated).
+        /// </summary>
         [Bounds(0, 1e9), Means] public Quantity<UsdPerSecond> Pace { get; init; } = new(1000);
 
-        /// <summary>Fall of the spot that a tick of selling accepts (own assumption).</summary>
+        /// <summary>Maximum price impact accepted per tick of selling (assumed, not calibrated).</summary>
         [Bounds(0.0001, 0.9)] public Quantity<Fraction> SellImpact { get; init; } = new(0.02);
 
-        /// <summary>Mean time until issuers and exchanges freeze the attacker's tokens, once the theft is stopped. With
-        /// 0 they are frozen at once; none is a token that cannot be frozen, such as ether.</summary>
+        /// <summary>
+        /// Mean time until issuers and exchanges freeze the attacker's tokens, once the theft is stopped. With 0 they
+        /// are frozen immediately. Use none for a token that cannot be frozen, such as ether.
+        /// </summary>
         [Bounds(0, 31_536_000, AllowsNone = true)]
         public Quantity<Second> FreezeTime { get; init; } = new(Quantity.None);
 
-        /// <summary>Share of the proceeds that goes to those who launder them (own assumption).</summary>
+        /// <summary>Share of the proceeds paid for laundering (assumed, not calibrated).</summary>
         [Bounds(0, 1)] public Quantity<Fraction> Laundering { get; init; } = new(0.1);
     }
 
     /// <summary>Value stolen from the bridge so far.</summary>
     [Sole] public Lane<Usd> TargetStolen { get; } = Lane.Input<Usd>("target.stolen");
 
-    /// <summary>1 while a theft runs that nobody has stopped.</summary>
+    /// <summary>1 while a theft is in progress.</summary>
     public Lane<Fraction> TargetIsDraining { get; } = Lane.Input<Fraction>("target.isDraining");
 
-    /// <summary>Price of what was stolen.</summary>
+    /// <summary>Price of the stolen token.</summary>
     public Lane<UsdPerToken> MarketPrice { get; } = Lane.Input<UsdPerToken>("market.price");
 
-    /// <summary>Price of the asset by which the bridge values what is stolen; 0 where it names no market.</summary>
+    /// <summary>Price at which the bridge values the stolen asset, or 0 if the bridge has no market.</summary>
     public Lane<UsdPerToken> AssetPrice { get; } = Lane.Input<UsdPerToken>("target/market.price", absent: 0);
 
-    /// <summary>What he sells, and where.</summary>
+    /// <summary>Attacker's sell orders at the venue.</summary>
     public Orders<Token> Sales { get; } = new("venue");
 
-    /// <summary>What he borrows on loot that he cannot sell.</summary>
+    /// <summary>Loan taken against stolen tokens that cannot be sold.</summary>
     public UnpaidLoan UnpaidLoan { get; } = new();
 
     /// <summary>Value stolen up to the last tick.</summary>
@@ -72,26 +82,31 @@ public sealed class LootSale(LootSale.Parameters p) : Attack
     /// <summary>Tokens stolen in the tick.</summary>
     [Enters("base")] [Bounds(0)] public Lane<Token> Taken { get; } = Lane.Output<Token>(0, Over.Total);
 
-    /// <summary>Tokens that he has, those in orders among them.</summary>
+    /// <summary>Tokens held by the attacker, including those in open orders.</summary>
     [Holds("base")] [Bounds(0)] public Lane<Token> Held { get; } = Lane.Output<Token>(0, Over.Final);
 
     /// <summary>Tokens frozen so far.</summary>
     [Holds("base")] [Bounds(0)] public Lane<Token> Frozen { get; } = Lane.Output<Token>(0, Over.Final);
 
-    /// <summary>Tokens that the venue took.</summary>
+    /// <summary>Tokens sold at the venue.</summary>
     [Leaves("base")] [Bounds(0)] public Lane<Token> Sold { get; } = Lane.Output<Token>(0, Over.Total);
 
-    /// <summary>Quote that they brought.</summary>
+    /// <summary>Proceeds of the sales, in the quote currency.</summary>
     [Bounds(0)] public Lane<Usd> Proceeds { get; } = Lane.Output<Usd>(0, Over.Total);
 
-    /// <summary>Value of the tokens sold, at the market price, less what they brought: what haste costs. Below 0 where
-    /// the venue was behind a falling market.</summary>
+    /// <summary>
+    /// Implementation shortfall: the market value of the tokens sold minus the proceeds. It is negative if the venue
+    /// lagged behind a falling market.
+    /// </summary>
     public Lane<Usd> Shortfall { get; } = Lane.Output<Usd>(0, Over.Total);
 
-    /// <summary>Largest fall of the spot that a tick's order asks for.</summary>
+    /// <summary>Largest price impact of one tick's order.</summary>
     [Bounds(0, 1)] public Lane<Fraction> Impact { get; } = Lane.Output<Fraction>(0, Over.Max);
 
-    /// <summary>Proceeds so far, less what laundering takes; what taking the keys cost stands at that attack.</summary>
+    /// <summary>
+    /// Cumulative proceeds net of laundering costs. The cost of stealing the keys is reported by the key compromise
+    /// attack.
+    /// </summary>
     [Bounds(0)] public Lane<Usd> Profit { get; } = Lane.Output<Usd>(0, Over.Final);
 
     protected override void Begin(in Tick tick) =>
@@ -124,22 +139,22 @@ public sealed class LootSale(LootSale.Parameters p) : Attack
         Profit[i] += Proceeds[i] * (1 - p.Laundering);
         Success[i] = (Profit[i] > 0).AsOne();
 
-        // What the last order did is not known yet where results come a tick later: it is no sign of a lack of depth.
+        // Fills may be reported a tick later. An order whose result is still due does not indicate a lack of depth.
         var fallen = 1 - p.SellImpact;
         var reach = Sales.Reach(i, Sales.Spot[i] * fallen, 1 / Math.Sqrt(fallen)) - Sales.Due(i);
         var wanted = Vec.Min(p.Pace * tick.Seconds / MarketPrice[i], reach);
-        var order = Sales.Send(i, Vec.Min(wanted, AtHand(i)));
+        var order = Sales.Send(i, Vec.Min(wanted, Available(i)));
         Impact[i] = Vec.Where(order > 0, Vec.Clamp(1 - Sales.PriceMove(i), 0, 1));
 
         var needed = Vec.Max(UnpaidLoan.Lendable(i), 0) / UnpaidLoan.Worth(i);
-        var pledged = Vec.Where(UnpaidLoan.Worth(i) > 0, Vec.Min(AtHand(i), Vec.Min(UnpaidLoan.Room(i), needed)));
+        var pledged = Vec.Where(UnpaidLoan.Worth(i) > 0, Vec.Min(Available(i), Vec.Min(UnpaidLoan.Room(i), needed)));
         Held[i] -= UnpaidLoan.Post(i, pledged, isActive: true);
 
-        var lost = Vec.Where(TargetIsDraining[i] < 0.5, AtHand(i) * _frozenShare);
+        var lost = Vec.Where(TargetIsDraining[i] < 0.5, Available(i) * _frozenShare);
         Held[i] -= lost;
         Frozen[i] += lost;
 
-        // Rounding must not leave more in orders than he has: the venue would take tokens that nobody stole.
+        // Rounding must not leave more in open orders than is held, or the venue would receive tokens never stolen.
         Sales.Open[i] = Vec.Min(Sales.Open[i], Held[i]);
     }
 
@@ -147,7 +162,7 @@ public sealed class LootSale(LootSale.Parameters p) : Attack
     private Mask IsUnfinished(in Tick tick, int i) =>
         (Engaged[i] > 0) & (FirstTheftTick[i] + UnpaidLoan.DelayTicks >= tick.Count);
 
-    private Vec AtHand(int i) => Vec.Max(Held[i] - Sales.Open[i], 0);
+    private Vec Available(int i) => Vec.Max(Held[i] - Sales.Open[i], 0);
 
     private void Take(in Tick tick, int i)
     {

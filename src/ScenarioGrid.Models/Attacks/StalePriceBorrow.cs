@@ -3,72 +3,81 @@ using ScenarioGrid.Models.Parts.Trading;
 
 namespace ScenarioGrid.Models.Attacks;
 
-/// <summary>Buys a token below the price at which a lender values it, borrows on it and never comes back.</summary>
+/// <summary>Attack that buys a token for less than a lender's oracle price, borrows against it and defaults.</summary>
 /// <remarks>
-/// <para>With spot s and fee phi of the venue, oracle price O of the lender and its loan-to-value L, from the onset on
-/// and for a time, in every tick of h seconds:</para>
+/// <para>
+/// Here s is the venue's spot price, phi its fee, O the lender's oracle price and L its loan-to-value ratio. The
+/// equations apply in every tick of h seconds, from the onset until the duration ends.
+/// </para>
 /// <code>
-/// edge      = L O (1 - phi) / s                       above 1 + margin it pays: the oracle is above the market by more
-///                                                     than 1/L
+/// edge      = L O (1 - phi) / s                       profitable above 1 + margin, which requires O / s > 1/L
 /// spent     = min(cash, speed h, quote that lifts the spot to min(s (1 + buyImpact), L O (1 - phi)/(1 + margin)),
-///                 price of the tokens that the lender has cash and room for)
-/// posted    = tokens that the venue has delivered; the loan on them is that of <see cref="UnpaidLoan"/>
-/// profit    = cash, tokens at the fair price, and what the collateral is worth above the debt, less the budget
+///                 cost of the tokens that the lender has the cash and capacity to accept)
+/// posted    = tokens delivered by the venue, for a loan as in <see cref="UnpaidLoan"/>
+/// profit    = cash + tokens at the fair price + collateral value in excess of the debt - budget
 /// </code>
-/// <para>Loans pay for the next purchases, so that cash of the lender, liquidity of the token and speed are the limits
-/// and not the budget. Gas is paid for a tick with a purchase, and none is made that would not earn it. A venue with a
-/// liquidity ladder (<c>curve</c> 1) is bought up bin by bin, any other as a constant product.</para>
+/// <para>
+/// Each loan funds the next purchase. The attack is therefore limited by the lender's cash, the token's liquidity and
+/// the speed, rather than by the budget. Gas is paid in each tick with a purchase, and a purchase is made only if it
+/// covers its gas. A venue with a liquidity ladder (<c>curve</c> 1) is traded bin by bin, and any other venue as a
+/// constant product.
+/// </para>
 /// <para>Shapes: all lanes [paths].</para>
-/// <para>Source: Venus and Blizz, 12 May 2022: the feed's lowest answer held LUNA at 0.107 USD while it traded at 0.01.
-/// Own derivation.</para>
+/// <para>
+/// Source: Venus and Blizz, 12 May 2022, when the feed's minimum answer held LUNA at 0.107 USD while it traded at 0.01.
+/// The equations are derived for this model.
+/// </para>
 /// </remarks>
 [Component("stale-price-borrow")]
 [Needs("lending")]
 public sealed class StalePriceBorrow(StalePriceBorrow.Parameters p) : Attack
 {
-    /// <summary>Most that the edge is told.</summary>
-    private const double EdgeMax = 1e6;
+    /// <summary>Upper limit on the reported edge.</summary>
+    private const double MaxEdge = 1e6;
 
     public sealed record Parameters
     {
-        /// <summary>Quote at hand at the start (own choice).</summary>
+        /// <summary>Initial cash in the quote currency (assumed, not calibrated).</summary>
         [Bounds(0, 1e11), Means] public Quantity<Usd> Budget { get; init; } = new(1e6);
 
-        /// <summary>How long after the onset he goes on (own choice).</summary>
+        /// <summary>Duration of the attack from the onset (assumed, not calibrated).</summary>
         [Bounds(0, 31_536_000)] public Quantity<Second> For { get; init; } = new(604_800);
 
-        /// <summary>Most quote that he spends a second (own choice).</summary>
+        /// <summary>Maximum spending per second (assumed, not calibrated).</summary>
         [Bounds(0, 1e9), Means] public Quantity<UsdPerSecond> Speed { get; init; } = new(10_000);
 
-        /// <summary>Rise of the spot that a tick of buying accepts (own choice).</summary>
+        /// <summary>Maximum price impact accepted per tick of buying (assumed, not calibrated).</summary>
         [Bounds(0.0001, 1)] public Quantity<Fraction> BuyImpact { get; init; } = new(0.05);
 
-        /// <summary>Loan over price, less 1, from which on he acts (own choice).</summary>
+        /// <summary>
+        /// Minimum return at which the attacker acts: the loan per token divided by its price, minus 1 (assumed, not
+        /// calibrated).
+        /// </summary>
         [Bounds(0, 1)] public Quantity<Fraction> Margin { get; init; } = new(0.05);
 
         /// <summary>Gas of a purchase, a deposit and a loan, 500k (unverified).</summary>
         [Bounds(0, 1e7)] public Quantity<Gas> StepGas { get; init; } = new(500_000);
     }
 
-    /// <summary>What he borrows, and on what.</summary>
+    /// <summary>Attacker's loan and its collateral.</summary>
     public UnpaidLoan UnpaidLoan { get; } = new();
 
-    /// <summary>Fair price; 0 where the venue names no market.</summary>
+    /// <summary>Fair price, or 0 if the venue has no market.</summary>
     public Lane<UsdPerToken> MarketPrice { get; } = Lane.Input<UsdPerToken>("venue/market.price", absent: 0);
 
-    /// <summary>What he spends, and where.</summary>
+    /// <summary>Attacker's buy orders at the venue.</summary>
     public Orders<Usd> Purchases { get; } = new("venue");
 
-    /// <summary>What his transactions cost.</summary>
+    /// <summary>Gas cost of the attacker's transactions.</summary>
     public GasBill GasBill { get; } = new();
 
-    /// <summary>Index of the tick of the first purchase order; -1 before it.</summary>
+    /// <summary>Index of the tick of the first purchase order, or -1 before it.</summary>
     public Lane<Count> FirstOrderTick { get; } = Lane.State<Count>(-1);
 
-    /// <summary>Quote at hand.</summary>
+    /// <summary>Available cash in the quote currency.</summary>
     public Lane<Usd> Cash { get; } = Lane.State<Usd>();
 
-    /// <summary>Quote at hand and in orders.</summary>
+    /// <summary>Cash that is available or in open orders.</summary>
     [Holds("usd")] public Lane<Usd> Funds { get; } = Lane.State<Usd>();
 
     /// <summary>Tokens bought and not posted.</summary>
@@ -77,26 +86,28 @@ public sealed class StalePriceBorrow(StalePriceBorrow.Parameters p) : Attack
     /// <summary>Loans granted in the tick.</summary>
     [Enters("usd")] public Lane<Usd> Received { get; } = Lane.State<Usd>();
 
-    /// <summary>Quote that the venue took, and gas.</summary>
+    /// <summary>Cash paid to the venue and for gas in the tick.</summary>
     [Leaves("usd")] public Lane<Usd> Paid { get; } = Lane.State<Usd>();
 
     /// <summary>Tokens bought in the tick.</summary>
     [Enters("base")] public Lane<Token> Bought { get; } = Lane.State<Token>();
 
-    /// <summary>Loan on a token over what it costs, at most 10^6: above 1 the attack pays; the largest as a
-    /// measure.</summary>
-    [Bounds(0, EdgeMax)] public Lane<Number> Edge { get; } = Lane.Output<Number>(0, Over.Max);
+    /// <summary>
+    /// Loan per token divided by its purchase price, capped at 10^6. The attack is profitable above 1. The measure is
+    /// its maximum over the ticks.
+    /// </summary>
+    [Bounds(0, MaxEdge)] public Lane<Number> Edge { get; } = Lane.Output<Number>(0, Over.Max);
 
     /// <summary>Quote paid for tokens and gas so far.</summary>
     [Bounds(0)] public Lane<Usd> Cost { get; } = Lane.Output<Usd>(0, Over.Final);
 
-    /// <summary>Loans so far, interest aside.</summary>
+    /// <summary>Cumulative amount borrowed, excluding interest.</summary>
     [Bounds(0)] public Lane<Usd> Borrowed { get; } = Lane.Output<Usd>(0, Over.Final);
 
-    /// <summary>Wealth at the fair price less the budget.</summary>
+    /// <summary>Attacker's wealth at the fair price, minus the budget.</summary>
     public Lane<Usd> Profit { get; } = Lane.Output<Usd>(0, Over.Final);
 
-    /// <summary>Most quote of his own that was tied up.</summary>
+    /// <summary>Largest amount of the attacker's own capital in use.</summary>
     [Bounds(0)] public Lane<Usd> Capital { get; } = Lane.Output<Usd>(0, Over.Max);
 
     protected override void Start(in Tick tick, int i) => Cash[i] = Funds[i] = p.Budget;
@@ -112,17 +123,19 @@ public sealed class StalePriceBorrow(StalePriceBorrow.Parameters p) : Attack
 
     private void Act(in Tick tick, int i)
     {
-        var lasts = tick.Start >= Onset && tick.Start < Onset + p.For;
+        var isActive = tick.Start >= Onset && tick.Start < Onset + p.For;
         Settle(i);
-        var room = Borrow(i, lasts);
-        Purchase(i, lasts, tick.Seconds, room);
+        var room = Borrow(i, isActive);
+        Purchase(i, isActive, tick.Seconds, room);
         var isFirstOrder = (FirstOrderTick[i] < 0) & (Purchases.Order[i] > 0);
         FirstOrderTick[i] = Vec.Select(isFirstOrder, tick.Index, FirstOrderTick[i]);
-        Book(i);
+        UpdateMeasures(i);
     }
 
-    /// <summary>Returns the paths on which the first purchase came too late for its tokens, which take one tick, and
-    /// the loan on them to arrive, or on which a lender that has lent before has yet to answer a request.</summary>
+    /// <summary>
+    /// Returns the paths on which the attack is unfinished. Either the first purchase was too late for the tokens (one
+    /// tick) and the loan to arrive, or a lender that has lent before has not yet answered a request.
+    /// </summary>
     private Mask IsUnfinished(in Tick tick, int i)
     {
         var isTooLate = (FirstOrderTick[i] >= 0) & (FirstOrderTick[i] + 1 + UnpaidLoan.DelayTicks >= tick.Count);
@@ -130,21 +143,21 @@ public sealed class StalePriceBorrow(StalePriceBorrow.Parameters p) : Attack
         return isTooLate | (awaitsLoan & (UnpaidLoan.Owed[i] > 0));
     }
 
-    /// <summary>Takes what the venue has filled and what the lender has granted.</summary>
+    /// <summary>Collects the venue's fills and the lender's loans.</summary>
     private void Settle(int i)
     {
-        (Paid[i], Bought[i], var back) = Purchases.Settle(i);
+        (Paid[i], Bought[i], var refund) = Purchases.Settle(i);
         Received[i] = UnpaidLoan.Receive(i);
         Inventory[i] += Bought[i];
         Cost[i] += Paid[i];
-        Cash[i] += back + Received[i];
+        Cash[i] += refund + Received[i];
     }
 
-    /// <summary>Posts the tokens at hand and asks for all that they support.</summary>
-    /// <returns>Tokens that the lender still takes.</returns>
-    private Vec Borrow(int i, bool lasts)
+    /// <summary>Posts the available tokens as collateral and requests the maximum loan.</summary>
+    /// <returns>The number of further tokens that the lender would accept.</returns>
+    private Vec Borrow(int i, bool isActive)
     {
-        var pays = UnpaidLoan.Worth(i) > Fair(i) * (1 + p.Margin);
+        var pays = UnpaidLoan.Worth(i) > FairPrice(i) * (1 + p.Margin);
 
         var taken = UnpaidLoan.Room(i);
         var posted = UnpaidLoan.Post(i, Vec.Where(pays, Vec.Min(Inventory[i], taken)), lasts);
@@ -153,30 +166,30 @@ public sealed class StalePriceBorrow(StalePriceBorrow.Parameters p) : Attack
         return taken - posted;
     }
 
-    /// <summary>Buys what can be lent on, as fast as venue and speed allow.</summary>
-    private void Purchase(int i, bool lasts, double seconds, Vec room)
+    /// <summary>Buys tokens that can be borrowed against, as fast as the venue and the speed limit allow.</summary>
+    private void Purchase(int i, bool isActive, double seconds, Vec room)
     {
-        Vec worth = UnpaidLoan.Worth(i), kept = 1 - Purchases.Fee[i], spot = Purchases.Spot[i];
-        var edge = worth * kept / spot;
-        Edge[i] = Vec.Min(edge, EdgeMax);
-        var acts = (edge > 1 + p.Margin) & (Purchases.IsUp[i] >= 0.5) & (worth > 0);
-        if (!lasts || acts.None)
+        Vec loanPerToken = UnpaidLoan.Worth(i), afterFee = 1 - Purchases.Fee[i], spot = Purchases.Spot[i];
+        var edge = loanPerToken * afterFee / spot;
+        Edge[i] = Vec.Min(edge, MaxEdge);
+        var acts = (edge > 1 + p.Margin) & (Purchases.IsUp[i] >= 0.5) & (loanPerToken > 0);
+        if (!isActive || acts.None)
         {
             Purchases.Order[i] = 0;
             return;
         }
 
-        var top = Vec.Min(spot * (1 + p.BuyImpact), worth * kept / (1 + p.Margin));
+        var limitPrice = Vec.Min(spot * (1 + p.BuyImpact), loanPerToken * afterFee / (1 + p.Margin));
 
         // A constant product sells at the geometric mean of the price before and after.
-        var price = Vec.Sqrt(spot * Vec.Max(top, 0)) / kept;
-        var lendable = Vec.Max(UnpaidLoan.Lendable(i), 0) / worth;
+        var price = Vec.Sqrt(spot * Vec.Max(limitPrice, 0)) / afterFee;
+        var lendable = Vec.Max(UnpaidLoan.Lendable(i), 0) / loanPerToken;
         var tokens = Vec.Max(Vec.Min(lendable, room) - Inventory[i], 0);
-        var reach = Purchases.Reach(i, top, Vec.Sqrt(Vec.Max(top / spot, 1)));
+        var reach = Purchases.Reach(i, limitPrice, Vec.Sqrt(Vec.Max(limitPrice / spot, 1)));
         var gas = GasBill.Of(i, p.StepGas);
         var wanted = Vec.Min(Vec.Min(reach, tokens * price - Purchases.Open[i]),
             Vec.Min(p.Speed * seconds, Cash[i] - gas));
-        acts &= wanted * (worth / price - 1) > gas;
+        acts &= wanted * (loanPerToken / price - 1) > gas;
         var spent = Purchases.Send(i, Vec.Where(acts, wanted));
         gas = Vec.Where(spent > 0, gas);
         Cash[i] -= spent + gas;
@@ -184,17 +197,17 @@ public sealed class StalePriceBorrow(StalePriceBorrow.Parameters p) : Attack
         Cost[i] += gas;
     }
 
-    private void Book(int i)
+    private void UpdateMeasures(int i)
     {
-        var equity = Vec.Max(UnpaidLoan.Lender.Posted[i] * Fair(i) - UnpaidLoan.Owed[i], 0);
+        var equity = Vec.Max(UnpaidLoan.Lender.Posted[i] * FairPrice(i) - UnpaidLoan.Owed[i], 0);
         Funds[i] = Cash[i] + Purchases.Open[i];
-        Profit[i] = Funds[i] + Inventory[i] * Fair(i) + equity - p.Budget;
+        Profit[i] = Funds[i] + Inventory[i] * FairPrice(i) + equity - p.Budget;
         Capital[i] = Vec.Max(p.Budget - Cash[i], 0);
         Borrowed[i] = UnpaidLoan.Owed[i];
         Success[i] = ((Engaged[i] > 0) & (Profit[i] > 0)).AsOne();
         Obstacle[i] = Vec.Where(!(Engaged[i] > 0), (int)Kernel.Obstacle.Occasion);
     }
 
-    /// <summary>The market's price; without a market the spot.</summary>
-    private Vec Fair(int i) => Vec.Select(MarketPrice[i] > 0, MarketPrice[i], Purchases.Spot[i]);
+    /// <summary>Returns the market price, or the venue's spot price if there is no market.</summary>
+    private Vec FairPrice(int i) => Vec.Select(MarketPrice[i] > 0, MarketPrice[i], Purchases.Spot[i]);
 }

@@ -6,80 +6,103 @@ using ScenarioGrid.Models.Parts.Trading;
 
 namespace ScenarioGrid.Models.Attacks;
 
-/// <summary>Lifts (or lowers) the spot of an oracle's venue for some blocks, then cashes in on the oracle price and
-/// unwinds.</summary>
+/// <summary>
+/// TWAP oracle manipulation. The attacker raises or lowers the spot price at the oracle's venue for some blocks,
+/// profits from the distorted oracle price, and then unwinds the trade.
+/// </summary>
 /// <remarks>
-/// <para>With fair price P and a spot multiple q that brings the oracle to the multiple T within the hold of m blocks
-/// (what q is depends on how the oracle averages, on its window and on its truncation; see the plan of the
-/// spot):</para>
+/// <para>
+/// P is the fair price, and q is the spot multiple that moves the oracle to the multiple T within a hold of m blocks.
+/// The value of q depends on the oracle's averaging method, window and truncation (see <see cref="SpotPlan"/>).
+/// </para>
 /// <code>
-/// loan            asks for min(borrowLimit * collateral * oracle, what it can lend) and leaves the collateral that
-///                 this needs, where the loan is more than it is worth: with the last purchase (bundled), or in the
-///                 tick after the hold; has what the lender grants, which can be read two ticks later
-/// after the hold  collects exposure * (oracle - P); sells what it bought. Where positions open at the oracle's price
-///                 (slot perpetuals) he takes all the room there is, at twice its fee
-/// engages where   gain at T  >  m C + fees + gas + unwinding + financing,   and the capital is within the budget
+/// loan            Requests min(borrowLimit * collateral * oracle, lendable cash) and abandons the collateral, if
+///                 the loan exceeds its value. The request is sent with the last purchase (bundled) or in the tick
+///                 after the hold. The amount granted is known two ticks later.
+/// after the hold  Collects exposure * (oracle - P) and sells the tokens bought. If positions open at the oracle
+///                 price (slot perpetuals), the attacker uses all available capacity and pays the fee twice.
+/// starts if       gain at T  >  m C + fees + gas + unwinding + financing,   and the capital is within the budget
 /// T                targetMultiple, or with sizing most-profitable the affordable T that maximises gain - cost
-/// securityMargin   = that cost / gain at T      above 1 the attack does not pay
-/// minimumLiquidity = gain / (m (sqrt(q) + 1/sqrt(q) - 2))   full-range reserve a side at which it just does not
+/// securityMargin   = that cost / gain at T      above 1 the attack is unprofitable
+/// minimumLiquidity = gain / (m (sqrt(q) + 1/sqrt(q) - 2))   break-even full-range reserve per side
 /// </code>
-/// <para>C is what the push of a block costs. A target below 1 pushes down, and he collects exposure * (P - oracle) of
-/// a short position; what keepers earn on positions that the low price liquidates is not his. A proposer waits for a
-/// run of m + 1 blocks of his own (probability s^(m+1) at a slot, s his share of the blocks; the blocks of a run that
-/// is too short are passed over).</para>
-/// <para>From the onset on he looks for his chance in every tick, for the time of his patience. A venue with a
-/// liquidity ladder (<c>curve</c> 1) is bought up bin by bin; beyond its last bin with liquidity the price rises for
-/// free. The lender's own oracle decides what is lent; passThrough is what the attacker expects it to follow.</para>
-/// <para>The venue has to let orders stand until the next tick (arbitrageTiming next-tick): where arbitrage answers
-/// within the tick the oracle never sees the lifted spot, and the attack loses what it pays.</para>
+/// <para>
+/// C is the cost of holding the price for one block. A target below 1 pushes the price down, and the attacker collects
+/// exposure * (P - oracle) on a short position. The attacker does not receive the keepers' profit on positions that the
+/// low price liquidates. A block proposer waits for m + 1 consecutive proposals, which start at a given slot with
+/// probability s^(m+1) for a block share s. The blocks of a shorter sequence are skipped.
+/// </para>
+/// <para>
+/// From the onset, the attacker looks for an opportunity in every tick until the maximum wait ends. A venue with a
+/// liquidity ladder (<c>curve</c> 1) is traded bin by bin, and the price moves at no cost beyond the last bin with
+/// liquidity. The lender's own oracle determines the loan. The parameter passThrough is the share of the move that the
+/// attacker expects that oracle to follow.
+/// </para>
+/// <para>
+/// The venue must leave the price in place until the next tick (arbitrageTiming next-tick). If arbitrage acts within
+/// the tick, the oracle never sees the manipulated price and the attacker loses the cost of the attack.
+/// </para>
 /// <para>Sources: Bentley (Euler, 2021); Mackinga, Nadahalli and Wattenhofer, "TWAP oracle attacks: easier done than
 /// said?" (2022).</para>
 /// </remarks>
 [Component("twap-manipulation")]
 public sealed class TwapManipulation(TwapManipulation.Parameters p) : Attack
 {
-    /// <summary>Security margin where nothing can be won, and the most that is told.</summary>
-    private const double MarginMax = 1e6;
+    /// <summary>Upper limit on the security margin, also reported when there is nothing to gain.</summary>
+    private const double MaxSecurityMargin = 1e6;
 
     private const int RunDraw = 1;
 
-    private int _first, _held;
-    private bool _waits;
+    private int _onsetTick, _holdTicks;
+    private bool _isWaiting;
 
     public sealed record Parameters : IChecked
     {
-        /// <summary>How he moves the spot, and what that costs.</summary>
+        /// <summary>Method and cost of moving the spot price.</summary>
         public SpotPushParameters Push { get; init; } = new();
 
-        /// <summary>Multiple of the fair price that the oracle shall show, 1.35 (Bentley); below 1 it is pushed
-        /// down.</summary>
+        /// <summary>
+        /// Target oracle price as a multiple of the fair price (Bentley: 1.35). Below 1, the price is pushed down.
+        /// </summary>
         [Bounds(0.001, 1000)] public Quantity<Number> TargetMultiple { get; init; } = new(1.35);
 
-        /// <summary>Whether the attacker keeps to the target multiple or chooses the most profitable one. A pass
-        /// against a fixed multiple says nothing about other multiples.</summary>
+        /// <summary>
+        /// Whether the attacker uses the target multiple or chooses the most profitable one. Passing against a fixed
+        /// multiple does not imply passing against other multiples.
+        /// </summary>
         public PushSizing Sizing { get; init; } = PushSizing.Fixed;
 
-        /// <summary>How long after the onset he waits for a run of blocks or for an attack that pays; 0 is the onset
-        /// only.</summary>
+        /// <summary>
+        /// Maximum time after the onset for which the attacker waits for consecutive proposals or a profitable
+        /// opportunity. With 0, the attack is considered only at the onset.
+        /// </summary>
         [Bounds(0, 31_536_000)] public Quantity<Second> Patience { get; init; } = new(0);
 
         /// <summary>Value of the tokens that the attacker can post as collateral, at the start.</summary>
         [Bounds(0, 1e11), Means] public Quantity<Usd> Collateral { get; init; } = new(1e6);
 
-        /// <summary>Tokens of a position elsewhere that settles on the oracle price after the hold: long for a push up,
-        /// short for one down.</summary>
+        /// <summary>
+        /// Size in tokens of an external position that settles at the oracle price after the hold. It is long for an
+        /// upward push and short for a downward one.
+        /// </summary>
         [Bounds(0, 1e9), Means] public Quantity<Token> Exposure { get; init; } = new(0);
 
-        /// <summary>Share of the rise of the target that he expects the lender's oracle to show: below 1 where a median
-        /// or another feed stands between (own choice).</summary>
+        /// <summary>
+        /// Share of the manipulated move that the attacker expects the lender's oracle to follow. It is below 1 if a
+        /// median or another feed sits in between (assumed, not calibrated).
+        /// </summary>
         [Bounds(0, 1)] public Quantity<Fraction> PassThrough { get; init; } = new(1);
 
-        /// <summary>Asks for the loan in the block of the last purchase, so that the lender lends at the first price
-        /// that shows it; else looks at that price first and asks in the next block, when an oracle with a window of a
-        /// few blocks already shows less.</summary>
+        /// <summary>
+        /// True if the loan is requested in the block of the last purchase, so that it is granted at the first
+        /// manipulated price. Otherwise the attacker observes that price and borrows in the next block, when an oracle
+        /// with a short window has already started to fall back.
+        /// </summary>
         public bool Bundled { get; init; } = true;
 
-        /// <summary>Attacks only where it expects a profit within its budget.</summary>
+        /// <summary>
+        /// True if the attack starts only when it is expected to be profitable and is within the budget.
+        /// </summary>
         public bool Rational { get; init; } = true;
 
         /// <inheritdoc/>
@@ -93,85 +116,95 @@ public sealed class TwapManipulation(TwapManipulation.Parameters p) : Attack
         }
     }
 
-    /// <summary>He who moves the spot.</summary>
+    /// <summary>The trades that manipulate the spot price.</summary>
     public SpotPush SpotPush { get; } = new(p.Push, p.TargetMultiple > 1, "target/venue");
 
-    /// <summary>Whom he borrows from.</summary>
+    /// <summary>The lender from which the attacker borrows.</summary>
     public Lender Lender { get; } = new();
 
-    /// <summary>Price of the oracle attacked.</summary>
+    /// <summary>Price reported by the target oracle.</summary>
     public Lane<UsdPerToken> OraclePrice { get; } = Lane.Input<UsdPerToken>("target.price");
 
-    /// <summary>Price of the lender's oracle; 0 without a lender.</summary>
+    /// <summary>Price of the lender's oracle, or 0 without a lender.</summary>
     public Lane<UsdPerToken> LenderPrice { get; } = Lane.Input<UsdPerToken>("lending/oracle.price", absent: 0);
 
-    /// <summary>Window or time constant of the oracle attacked.</summary>
+    /// <summary>Window or time constant of the target oracle.</summary>
     public Lane<Second> OracleWindow { get; } = Lane.Input<Second>("target.window");
 
-    /// <summary>How it averages: the number of an <see cref="Averaging"/>.</summary>
+    /// <summary>Averaging method of the target oracle, as the numeric value of an <see cref="Averaging"/>.</summary>
     public Lane<Count> OracleAveraging { get; } = Lane.Input<Count>("target.averaging");
 
-    /// <summary>Most that ln of what it records moves in a tick; 0 is no limit.</summary>
+    /// <summary>Maximum change per tick in the log price that the oracle records. 0 means no limit.</summary>
     public Lane<Number> OracleMoveLimit { get; } = Lane.Input<Number>("target.moveLimit");
 
-    /// <summary>Fair price; 0 where the venue names no market.</summary>
+    /// <summary>Fair price, or 0 if the venue has no market.</summary>
     public Lane<UsdPerToken> MarketPrice { get; } = Lane.Input<UsdPerToken>("target/venue/market.price", absent: 0);
 
-    /// <summary>Value of a position that may be opened at the oracle's price; 0 without such an exchange.</summary>
+    /// <summary>
+    /// Value of the position that can be opened at the oracle price, or 0 without a perpetuals exchange.
+    /// </summary>
     public Lane<Usd> PositionRoom { get; } = Lane.Input<Usd>("perpetuals.room", absent: 0);
 
-    /// <summary>Fee on opening it and on closing it.</summary>
+    /// <summary>Fee for opening the perpetual position, and again for closing it.</summary>
     public Lane<Fraction> PositionFee { get; } = Lane.Input<Fraction>("perpetuals.fee", absent: 0);
 
-    /// <summary>What that exchange pays for it.</summary>
+    /// <summary>Profit that the perpetuals exchange pays on the position.</summary>
     public Lane<Usd> PositionGain { get; } = Lane.Push<Usd>("perpetuals.attackGain");
 
-    /// <summary>Tokens of the position.</summary>
+    /// <summary>Size of the perpetual position in tokens.</summary>
     public Lane<Token> Position { get; } = Lane.State<Token>();
 
     /// <summary>Tokens kept to be posted as collateral.</summary>
     [Holds("base")] public Lane<Token> Pledge { get; } = Lane.State<Token>();
 
-    /// <summary>Number of the tick in which the attack began; -1 before it.</summary>
+    /// <summary>Index of the tick in which the attack started, or -1 before it.</summary>
     public Lane<Count> Begun { get; } = Lane.State<Count>(-1);
 
-    /// <summary>Slots of a run that was too short, and that are passed over.</summary>
+    /// <summary>Slots to skip because they belong to a sequence of proposals that is too short.</summary>
     public Lane<Count> PassedOver { get; } = Lane.State<Count>();
 
-    /// <summary>Fair price where no market is named: the spot before the attack.</summary>
+    /// <summary>Fair price. Without a market, it is the spot price before the attack.</summary>
     public Lane<UsdPerToken> Fair { get; } = Lane.State<UsdPerToken>(1);
 
-    /// <summary>Loan that he asked for.</summary>
+    /// <summary>Loan amount requested.</summary>
     public Lane<Usd> Asked { get; } = Lane.State<Usd>();
 
-    /// <summary>What was gained, before costs.</summary>
+    /// <summary>Gross gain before costs.</summary>
     public Lane<Usd> Gain { get; } = Lane.State<Usd>();
 
     /// <summary>Cost of the manipulation at fair prices: trades, gas, bribes and capital.</summary>
     public Lane<Usd> Cost { get; } = Lane.Output<Usd>(0, Over.Final);
 
-    /// <summary>Gain less cost.</summary>
+    /// <summary>Gain minus cost.</summary>
     public Lane<Usd> Profit { get; } = Lane.Output<Usd>(0, Over.Final);
 
-    /// <summary>Largest ln of the oracle over the fair price while the attack lasts; of its inverse for a push
-    /// down.</summary>
+    /// <summary>
+    /// Largest log ratio of the oracle price to the fair price during the attack. The ratio is inverted for a downward
+    /// push.
+    /// </summary>
     public Lane<Number> OracleShift { get; } = Lane.Output<Number>(0, Over.Max);
 
     /// <summary>Multiple of the fair price that the attacker aimed for when the attack was last considered.</summary>
     public Lane<Number> ChosenMultiple { get; } = Lane.Output<Number>(1, Over.Final);
 
-    /// <summary>Cost of the attack as expected when it was last weighed, for a target within reach.</summary>
+    /// <summary>Expected cost when the attack was last evaluated, if the target multiple is reachable.</summary>
     public Lane<Usd> ExpectedCost { get; } = Lane.Output<Usd>(0, Over.Final);
 
-    /// <summary>Most that the oracle at its target would let him win: the value at risk of the oracle.</summary>
+    /// <summary>
+    /// Maximum gain if the oracle reaches the target multiple. This is the value that the oracle puts at risk.
+    /// </summary>
     public Lane<Usd> Winnable { get; } = Lane.Output<Usd>(0, Over.Final);
 
-    /// <summary>Expected cost over what can be won, where the target is within reach and something can be: above 1 the
-    /// attack does not pay. At most 10^6.</summary>
-    [Bounds(0, MarginMax)] [OnlyWith(nameof(MinimumLiquidity))]
+    /// <summary>
+    /// Expected cost divided by the potential gain, capped at 10^6. The attack is unprofitable above 1. It is defined
+    /// if the target multiple is reachable and the gain is positive.
+    /// </summary>
+    [Bounds(0, MaxSecurityMargin)] [OnlyWith(nameof(MinimumLiquidity))]
     public Lane<Number> SecurityMargin { get; } = Lane.Output<Number>(0, Over.Final);
 
-    /// <summary>Full-range reserve a side at which the blocks on the open market cost what can be won.</summary>
+    /// <summary>
+    /// Full-range reserve per side at which manipulation against open arbitrage costs as much as it can gain.
+    /// </summary>
     public Lane<Usd> MinimumLiquidity { get; } = Lane.Output<Usd>(0, Over.Final);
 
     protected override void Start(in Tick tick, int i)
@@ -183,10 +216,10 @@ public sealed class TwapManipulation(TwapManipulation.Parameters p) : Attack
 
     protected override void Begin(in Tick tick)
     {
-        _first = (int)Math.Ceiling(Onset / tick.Seconds);
-        _waits = tick.Index <= _first + (int)Math.Ceiling(p.Patience / tick.Seconds);
+        _onsetTick = (int)Math.Ceiling(Onset / tick.Seconds);
+        _isWaiting = tick.Index <= _onsetTick + (int)Math.Ceiling(p.Patience / tick.Seconds);
         var hold = p.Push.HoldTime > 0 ? p.Push.HoldTime : OracleWindow.Span[0];
-        _held = p.Push.Regime == Regime.SingleBlock ? 1 : Math.Max((int)Math.Ceiling(hold / tick.Seconds), 1);
+        _holdTicks = p.Push.Regime == Regime.SingleBlock ? 1 : Math.Max((int)Math.Ceiling(hold / tick.Seconds), 1);
     }
 
     protected override void Step(in Tick tick, int i)
@@ -200,7 +233,7 @@ public sealed class TwapManipulation(TwapManipulation.Parameters p) : Attack
 
     private void Act(in Tick tick, int i)
     {
-        if (tick.Index < _first)
+        if (tick.Index < _onsetTick)
         {
             return;
         }
@@ -208,7 +241,7 @@ public sealed class TwapManipulation(TwapManipulation.Parameters p) : Attack
         var price = FairPrice(i);
         var hasLadder = (SpotPush.Trader.Sales.Curve[i] >= 0.5).Any;
         var venue = SpotPush.Venue(i, hasLadder ? stackalloc Vec[VenueDepth.MemorySize] : []);
-        if (_waits)
+        if (_isWaiting)
         {
             Decide(i, price, venue, tick);
         }
@@ -220,12 +253,12 @@ public sealed class TwapManipulation(TwapManipulation.Parameters p) : Attack
         }
 
         var elapsed = tick.Index - Begun[i];
-        SpotPush.Settle(tick, i, price, acts & (elapsed > 0) & (elapsed <= _held), venue);
-        SpotPush.Trade(i, price, acts, elapsed < _held, venue, tick);
-        var asks = p.Bundled ? _held - 1 : _held;
+        SpotPush.Settle(tick, i, price, acts & (elapsed > 0) & (elapsed <= _holdTicks), venue);
+        SpotPush.Trade(i, price, acts, elapsed < _holdTicks, venue, tick);
+        var asks = p.Bundled ? _holdTicks - 1 : _holdTicks;
         Borrow(i, price, acts & Vec.Equal(elapsed, asks), acts & Vec.Equal(elapsed, asks + 2));
-        SettleElsewhere(i, price, acts & Vec.Equal(elapsed, _held));
-        Book(i, price, acts & (elapsed <= _held), tick);
+        SettleExternalPosition(i, price, acts & Vec.Equal(elapsed, _holdTicks));
+        UpdateMeasures(i, price, acts & (elapsed <= _holdTicks), tick);
     }
 
     /// <summary>Returns the paths on which the push began too late for the loan to arrive.</summary>
@@ -233,9 +266,9 @@ public sealed class TwapManipulation(TwapManipulation.Parameters p) : Attack
 
     /// <summary>Returns the last tick in which a push can begin and still finish. The loan is requested in the last
     /// tick of the hold or in the next one, and is read two ticks later.</summary>
-    private int GetLastStart(in Tick tick) => tick.Count - 1 - _held - (p.Bundled ? 1 : 2);
+    private int GetLastStart(in Tick tick) => tick.Count - 1 - _holdTicks - (p.Bundled ? 1 : 2);
 
-    /// <summary>The market's price; without a market the spot before the attack.</summary>
+    /// <summary>Returns the market price, or the spot price before the attack if there is no market.</summary>
     private Vec FairPrice(int i)
     {
         var market = MarketPrice[i];
@@ -244,7 +277,9 @@ public sealed class TwapManipulation(TwapManipulation.Parameters p) : Attack
         return Fair[i];
     }
 
-    /// <summary>Weighs the attack on the paths that wait, and begins it where it is worth it.</summary>
+    /// <summary>
+    /// Evaluates the attack on the paths that are still waiting, and starts it where it is worthwhile.
+    /// </summary>
     private void Decide(int i, Vec price, in VenueDepth venue, in Tick tick)
     {
         var waits = Begun[i] < 0;
@@ -254,41 +289,41 @@ public sealed class TwapManipulation(TwapManipulation.Parameters p) : Attack
         }
 
         var isHidden = Vec.Equal(SpotPush.ArbitrageLag[i], 0);
-        var blocks = _held * SpotPush.BlocksPerTick(i, tick);
+        var blocks = _holdTicks * SpotPush.BlocksPerTick(i, tick);
         var push = Estimate(i, price, p.TargetMultiple, venue, tick);
         foreach (var candidate in p.Sizing == PushSizing.Fixed ? [] : PushSizes.Get(p.TargetMultiple > 1))
         {
             push = push.OrMoreProfitable(Estimate(i, price, candidate, venue, tick));
         }
 
-        var (multiple, q, cost, gain, reachable, isRich) = push;
-        var why = Vec.Where(!isRich, (int)Kernel.Obstacle.Means);
-        why = Vec.Select(gain > cost, why, (int)Kernel.Obstacle.Cost);
-        why = Vec.Select(reachable, why, (int)Kernel.Obstacle.Reach);
-        why = Vec.Select(isHidden, (int)Kernel.Obstacle.Arbitrage, why);
+        var (multiple, q, cost, gain, reachable, isAffordable) = push;
+        var blocker = Vec.Where(!isAffordable, (int)Kernel.Obstacle.Means);
+        blocker = Vec.Select(gain > cost, blocker, (int)Kernel.Obstacle.Cost);
+        blocker = Vec.Select(reachable, blocker, (int)Kernel.Obstacle.Reach);
+        blocker = Vec.Select(isHidden, (int)Kernel.Obstacle.Arbitrage, blocker);
         reachable &= !isHidden;
-        var starts = p.Rational ? waits & Vec.Equal(why, 0) : waits;
+        var starts = p.Rational ? waits & Vec.Equal(blocker, 0) : waits;
         if (p.Push.Regime == Regime.ProposerControl)
         {
             var passedOver = PassedOver[i];
             var hasRun = SpotPush.IsIdle(i) | OwnRuns.Begin(p.Push.ProposerShare, blocks + 1,
                 SpotPush.BlocksPerTick(i, tick), tick.Uniform(RunDraw, i), ref passedOver);
             PassedOver[i] = Vec.Select(waits, passedOver, PassedOver[i]);
-            why = Vec.Select(hasRun, why, Vec.Max(why, (int)Kernel.Obstacle.Occasion));
+            blocker = Vec.Select(hasRun, blocker, Vec.Max(blocker, (int)Kernel.Obstacle.Occasion));
             starts &= hasRun;
         }
 
-        // An attacker who had time at the onset and is still deterred has been tested, however long the patience.
+        // The attack counts as tested if there was time for it at the onset and the attacker is still deterred.
         var lastStart = GetLastStart(tick);
         if (tick.Index > lastStart)
         {
-            var isDeterred = why > (int)Kernel.Obstacle.Occasion;
-            var lateObstacle = Vec.Select(isDeterred, why, (int)Kernel.Obstacle.Horizon);
-            why = _first > lastStart ? (int)Kernel.Obstacle.Horizon : lateObstacle;
+            var isDeterred = blocker > (int)Kernel.Obstacle.Occasion;
+            var lateObstacle = Vec.Select(isDeterred, blocker, (int)Kernel.Obstacle.Horizon);
+            blocker = _onsetTick > lastStart ? (int)Kernel.Obstacle.Horizon : lateObstacle;
         }
 
-        Obstacle[i] = Vec.Select(waits, why, Obstacle[i]);
-        Weigh(i, waits, reachable, q, blocks, cost, gain);
+        Obstacle[i] = Vec.Select(waits, blocker, Obstacle[i]);
+        PublishEstimate(i, waits, reachable, q, blocks, cost, gain);
         ChosenMultiple[i] = Vec.Select(waits, multiple, ChosenMultiple[i]);
         SpotPush.SpotMultiple[i] = Vec.Select(waits, q, SpotPush.SpotMultiple[i]);
         Begun[i] = Vec.Select(starts, tick.Index, Begun[i]);
@@ -300,9 +335,9 @@ public sealed class TwapManipulation(TwapManipulation.Parameters p) : Attack
     private PushEstimate Estimate(int i, Vec price, double multiple, in VenueDepth venue, in Tick tick)
     {
         var window = Vec.Max(OracleWindow[i], 1e-3) / tick.Seconds;
-        var q = SpotPlan.Spot(OracleAveraging[i], multiple, window, _held, OracleMoveLimit[i], out var isReachable);
-        var blocks = _held * SpotPush.BlocksPerTick(i, tick);
-        var (cost, capital) = SpotPush.CostOf(i, price, q, blocks, venue, _held * tick.Years);
+        var q = SpotPlan.Spot(OracleAveraging[i], multiple, window, _holdTicks, OracleMoveLimit[i], out var isReachable);
+        var blocks = _holdTicks * SpotPush.BlocksPerTick(i, tick);
+        var (cost, capital) = SpotPush.CostOf(i, price, q, blocks, venue, _holdTicks * tick.Years);
         var (loan, posted) = LoanAt(i, price, multiple);
         var move = Math.Abs(multiple - 1);
         var gain = Vec.Max(loan - posted * price, 0) + p.Exposure * price * move
@@ -310,7 +345,7 @@ public sealed class TwapManipulation(TwapManipulation.Parameters p) : Attack
         return new PushEstimate(multiple, q, cost, gain, isReachable, capital <= SpotPush.MeansOf(i, price));
     }
 
-    /// <summary>What the lender would lend then, and on how many tokens.</summary>
+    /// <summary>Returns the loan available at the given multiple, and the tokens to post for it.</summary>
     private (Vec Loan, Vec Posted) LoanAt(int i, Vec price, Vec multiple)
     {
         var rise = 1 + p.PassThrough * (multiple - 1);
@@ -320,27 +355,28 @@ public sealed class TwapManipulation(TwapManipulation.Parameters p) : Attack
 
     private Vec Postable(int i, Vec value) => Vec.Min(Pledge[i], Lender.Postable(i, value));
 
-    private void Weigh(int i, Mask waits, Mask reachable, Vec q, Vec blocks, Vec cost, Vec gain)
+    private void PublishEstimate(int i, Mask waits, Mask reachable, Vec q, Vec blocks, Vec cost, Vec gain)
     {
         var wins = gain > 0;
-        var ratio = Vec.Min(cost / Vec.Select(wins, gain, 1), MarginMax);
+        var ratio = Vec.Min(cost / Vec.Select(wins, gain, 1), MaxSecurityMargin);
         var perSide = blocks * Formulas.Pricing.TwapManipulation.Loss(1, q);
         ExpectedCost[i] = Vec.Select(waits, cost, ExpectedCost[i]);
         Winnable[i] = Vec.Select(waits, gain, Winnable[i]);
-        SecurityMargin[i] = Vec.Select(waits, Vec.Select(wins & reachable, ratio, MarginMax), SecurityMargin[i]);
+        SecurityMargin[i] = Vec.Select(waits, Vec.Select(wins & reachable, ratio, MaxSecurityMargin), SecurityMargin[i]);
         MinimumLiquidity[i] = Vec.Select(waits, Vec.Where(reachable, gain / perSide), MinimumLiquidity[i]);
     }
 
-    /// <summary>Asks for the loan on the inflated collateral, and takes what the lender has granted two ticks later,
-    /// when it can be read.</summary>
+    /// <summary>
+    /// Requests the loan against the inflated collateral, and collects the amount granted two ticks later.
+    /// </summary>
     private void Borrow(int i, Vec price, Mask asks, Mask isGranted)
     {
         var (loan, posted) = LoanNow(i, price);
-        var leaves = asks & (loan > posted * price);
-        Lender.AttackCollateral[i] = Vec.Where(leaves, posted);
+        var abandons = asks & (loan > posted * price);
+        Lender.AttackCollateral[i] = Vec.Where(abandons, posted);
 
-        // The price that a bundled loan will meet is an estimate, so it asks for all there is.
-        Lender.AttackDebt[i] = Vec.Where(leaves, p.Bundled ? Lender.Lendable[i] : loan);
+        // The oracle price for a bundled loan is only an estimate, so the request is for all lendable cash.
+        Lender.AttackDebt[i] = Vec.Where(abandons, p.Bundled ? Lender.Lendable[i] : loan);
         Asked[i] += Lender.AttackDebt[i];
         Lender.Posted[i] += Lender.AttackCollateral[i];
         Pledge[i] -= Lender.AttackCollateral[i];
@@ -349,8 +385,10 @@ public sealed class TwapManipulation(TwapManipulation.Parameters p) : Attack
         Gain[i] += Vec.Where(isGranted, granted - Lender.Posted[i] * price);
     }
 
-    /// <summary>What the lender lends at the price it shows, and on how many tokens; of a loan that is bundled, at the
-    /// price to come.</summary>
+    /// <summary>
+    /// Returns the loan available at the lender's current price, and the tokens to post for it. A bundled loan uses the
+    /// expected next price.
+    /// </summary>
     private (Vec Loan, Vec Posted) LoanNow(int i, Vec price)
     {
         if (p.Bundled)
@@ -364,8 +402,8 @@ public sealed class TwapManipulation(TwapManipulation.Parameters p) : Attack
         return (Vec.Min(Lender.BorrowLimit[i] * posted * valued, Lender.Lendable[i]), posted);
     }
 
-    /// <summary>Settles the position elsewhere, in the first tick after the hold.</summary>
-    private void SettleElsewhere(int i, Vec price, Mask isDue)
+    /// <summary>Settles the external position in the first tick after the hold.</summary>
+    private void SettleExternalPosition(int i, Vec price, Mask isDue)
     {
         PositionGain[i] = 0;
         if (isDue.None)
@@ -380,7 +418,7 @@ public sealed class TwapManipulation(TwapManipulation.Parameters p) : Attack
         Gain[i] += settled;
     }
 
-    private void Book(int i, Vec price, Mask isOn, in Tick tick)
+    private void UpdateMeasures(int i, Vec price, Mask isOn, in Tick tick)
     {
         var engaged = Engaged[i] > 0;
         var interest = SpotPush.Close(tick, i, price, engaged);

@@ -1,52 +1,62 @@
 namespace ScenarioGrid.Models.Attacks;
 
-/// <summary>Pays a third of the validators of a chain to make two histories final, and takes what hangs on
-/// it.</summary>
+/// <summary>
+/// Attack that bribes a third of a chain's validators to finalise two conflicting histories, and steals the value that
+/// the chain secures.
+/// </summary>
 /// <remarks>
 /// <code>
-/// cost      = (1 + margin) what a third of the stake loses by it        pledged before, paid if it is done
-/// gain      = kept value that hangs on the chain
-/// begins    where gain is above cost and the budget covers it
+/// cost      = (1 + margin) slashing loss of a third of the stake        pledged in advance, paid on success
+/// gain      = kept x value secured by the chain
+/// starts    if gain exceeds cost and the budget covers the cost
 /// </code>
-/// <para>Shapes: every lane is [paths]. Assumes that validators sell their votes for what they lose and a margin, and
-/// that the pledge binds him.</para>
-/// <para>Source: Buterin, "The p + epsilon attack" (2015), for pledged bribes; own derivation.</para>
+/// <para>
+/// Shapes: every lane is [paths]. Validators are assumed to sell their votes for their loss plus a margin, and the
+/// pledge is assumed to be binding.
+/// </para>
+/// <para>
+/// Source: Buterin, "The p + epsilon attack" (2015), for pledged bribes. The equations are derived for this model.
+/// </para>
 /// </remarks>
 [Component("validator-bribery")]
 public sealed class ValidatorBribery(ValidatorBribery.Parameters p) : Attack
 {
     public sealed record Parameters
     {
-        /// <summary>Money that he can pledge.</summary>
+        /// <summary>Maximum amount that the attacker can pledge.</summary>
         [Bounds(0, 1e13), Means] public Quantity<Usd> Budget { get; init; } = new(10e9);
 
-        /// <summary>What validators ask above what they lose, over that (own assumption).</summary>
+        /// <summary>
+        /// Premium that validators demand, as a share of their slashing loss (assumed, not calibrated).
+        /// </summary>
         [Bounds(0, 100)] public Quantity<Fraction> Margin { get; init; } = new(0.1);
 
-        /// <summary>Share of the value that he can take and keep, before it is frozen or sold for less (own
-        /// assumption).</summary>
+        /// <summary>
+        /// Share of the stolen value that the attacker retains after freezes and sale discounts (assumed, not
+        /// calibrated).
+        /// </summary>
         [Bounds(0, 1)] public Quantity<Fraction> Kept { get; init; } = new(0.5);
     }
 
-    /// <summary>What a third of the stake loses.</summary>
+    /// <summary>Slashing loss of a third of the stake.</summary>
     public Lane<Usd> TargetCost { get; } = Lane.Input<Usd>("target.cost");
 
-    /// <summary>What hangs on the chain.</summary>
+    /// <summary>Value secured by the chain.</summary>
     public Lane<Usd> Prize { get; } = Lane.Input<Usd>("target.atStake");
 
-    /// <summary>What corrupt validators have taken.</summary>
+    /// <summary>Value stolen through corrupt validators.</summary>
     [Sole] public Lane<Usd> Stolen { get; } = Lane.Input<Usd>("target.stolen");
 
-    /// <summary>Share of the stake that does what he says.</summary>
+    /// <summary>Share of the stake that has accepted the bribe.</summary>
     public Lane<Fraction> Bribed { get; } = Lane.Push<Fraction>("target.bribed");
 
-    /// <summary>What he expected to pay when he last weighed it.</summary>
+    /// <summary>Expected cost when the attack was last evaluated.</summary>
     [Bounds(0)] public Lane<Usd> ExpectedCost { get; } = Lane.Output<Usd>(0, Over.Final);
 
-    /// <summary>What he expected to win then.</summary>
+    /// <summary>Expected gain when the attack was last evaluated.</summary>
     [Bounds(0)] public Lane<Usd> Winnable { get; } = Lane.Output<Usd>(0, Over.Final);
 
-    /// <summary>What he has gained.</summary>
+    /// <summary>Attacker's net profit.</summary>
     public Lane<Usd> Profit { get; } = Lane.Output<Usd>(0, Over.Final);
 
     protected override void Step(in Tick tick, int i)
@@ -70,16 +80,16 @@ public sealed class ValidatorBribery(ValidatorBribery.Parameters p) : Attack
         }
 
         Vec cost = TargetCost[i] * (1 + p.Margin), gain = Prize[i] * p.Kept;
-        var why = Vec.Where(cost > p.Budget, (int)Kernel.Obstacle.Means);
-        why = Vec.Select(gain > cost, why, (int)Kernel.Obstacle.Cost);
-        Obstacle[i] = Vec.Select(waits, why, Obstacle[i]);
+        var blocker = Vec.Where(cost > p.Budget, (int)Kernel.Obstacle.Means);
+        blocker = Vec.Select(gain > cost, blocker, (int)Kernel.Obstacle.Cost);
+        Obstacle[i] = Vec.Select(waits, blocker, Obstacle[i]);
         ExpectedCost[i] = Vec.Select(waits, cost, ExpectedCost[i]);
         Winnable[i] = Vec.Select(waits, gain, Winnable[i]);
-        var starts = waits & (why <= 0);
+        var starts = waits & (blocker <= 0);
         Engaged[i] = Vec.Select(starts, 1, Engaged[i]);
         Bribed[i] = starts.AsOne();
     }
 
-    /// <summary>Returns the paths with a bribe in the last tick; validators act on it one tick later.</summary>
+    /// <summary>Returns the paths with a bribe in the last tick. Validators act on a bribe one tick later.</summary>
     private Mask IsUnfinished(int i) => Bribed[i] > 0;
 }

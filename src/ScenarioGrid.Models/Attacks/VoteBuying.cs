@@ -3,40 +3,47 @@ using ScenarioGrid.Models.Parts.Trading;
 
 namespace ScenarioGrid.Models.Attacks;
 
-/// <summary>Where the votes come from.</summary>
+/// <summary>Method by which the attacker obtains votes.</summary>
 public enum VoteSource
 {
-    /// <summary>Bought at the venue, and sold again when all is over.</summary>
+    /// <summary>Tokens are bought at the venue and sold after the vote.</summary>
     Bought,
 
-    /// <summary>Borrowed and given back in one transaction.</summary>
+    /// <summary>Tokens are borrowed and repaid in one transaction (a flash loan).</summary>
     Borrowed,
 
-    /// <summary>Given by owners who are paid for it and keep their tokens.</summary>
+    /// <summary>Token holders are paid for their votes and keep their tokens.</summary>
     Bribed,
 }
 
-/// <summary>Gets the votes that pass a proposal to take the treasury, and makes it.</summary>
+/// <summary>Governance attack that acquires enough votes to pass a proposal that drains the treasury.</summary>
 /// <remarks>
-/// <para>With needed = (1 + margin) votes that pass a proposal in the median, P the price of the token, phi the fee of
-/// the venue and c = passChance of the governance:</para>
+/// <para>
+/// Here needed is (1 + margin) times the votes that pass a proposal at median turnout. P is the token price, phi the
+/// venue's fee and c the governance component's passChance.
+/// </para>
 /// <code>
-/// gain      = c kept treasury                          borrowed: 0 unless votes count at once
-/// capital   = needed in one order to the pool, or slowly in the market, whichever is cheaper and ready in time
+/// gain      = c kept treasury                          borrowed: 0 unless votes count immediately
+/// capital   = cost of the needed tokens in one pool order or bought gradually, whichever is cheaper and in time
 ///                                                      borrowed: none                 bribed: needed P bribe
-/// in one order = Y q / ((X - q) (1 - phi))             q tokens from a pool of X tokens and Y dollars
-/// slowly    = P q (1 + sigma sqrt(q / V)) / (1 - phi)  sigma of a day, V the volume of one
-/// cost      = capital - needed P (1 - fall) (1 - phi) / (1 + buyImpact)          what the votes bring when sold again
+/// one order = Y q / ((X - q) (1 - phi))                q tokens from a pool of X tokens and Y dollars
+/// gradually = P q (1 + sigma sqrt(q / V)) / (1 - phi)  sigma = daily volatility, V = daily volume
+/// cost      = capital - needed P (1 - fall) (1 - phi) / (1 + buyImpact)          net of the resale proceeds
 ///                                                      borrowed: needed P loanFee     bribed: needed P bribe
-/// engages   where gain above cost, and capital within the budget
-/// bought    all at once, or a tick what lifts the spot by buyImpact and is volumeShare of the volume at most; the
-///           market follows by the square root of what he has;      proposes once he has what is needed
-/// sells     once the vote has failed, was vetoed or is carried out, as fast as buyImpact allows
+/// starts    if gain exceeds cost and the capital is within the budget
+/// buys      in one order, or per tick up to a price impact of buyImpact and volumeShare of the volume.
+///           The market price rises with the square root of the holding.
+/// proposes  once the needed votes are held
+/// sells     after the proposal has failed, been vetoed or been executed, as fast as buyImpact allows
 /// </code>
-/// <para>Capital is not cost: votes are sold again, for less once all see what happens. He pushes that fall on the
-/// market of the token.</para>
-/// <para>Shapes: every lane is [paths]. Assumes that he knows the median turnout and not that of the vote to
-/// come.</para>
+/// <para>
+/// The capital is not a cost, because the tokens are resold. They sell for less once the attack is public, and the
+/// component applies that price fall to the token's market.
+/// </para>
+/// <para>
+/// Shapes: every lane is [paths]. The attacker is assumed to know the median turnout, but not the turnout of the actual
+/// vote.
+/// </para>
 /// <para>Sources: Compound, July 2024 (682,191 bought votes for, 633,636 against, the token 6 % lower); Beanstalk,
 /// April 2022 (1bn USD borrowed for a transaction); Tóth and others, "Anomalous price impact and the critical nature
 /// of liquidity in financial markets" (2011), for the square root.</para>
@@ -46,112 +53,121 @@ public sealed class VoteBuying(VoteBuying.Parameters p) : Attack
 {
     public sealed record Parameters
     {
-        /// <summary>Money at the start.</summary>
+        /// <summary>Initial cash.</summary>
         [Bounds(0, 1e11), Means] public Quantity<Usd> Budget { get; init; } = new(50e6);
 
-        /// <summary>Where the votes come from.</summary>
+        /// <summary>Method by which the attacker obtains votes.</summary>
         public VoteSource Source { get; init; }
 
-        /// <summary>Votes above those that pass a proposal in the median (Compound 7.7 %).</summary>
+        /// <summary>Safety margin above the votes that pass a proposal at median turnout (Compound: 7.7 %).</summary>
         [Bounds(0, 10)] public Quantity<Fraction> Margin { get; init; } = new(0.1);
 
-        /// <summary>Fall of the token when all see what happens (Compound 6 %).</summary>
+        /// <summary>Fall in the token price once the attack is public (Compound: 6 %).</summary>
         [Bounds(0, 0.99)] public Quantity<Fraction> Fall { get; init; } = new(0.06);
 
-        /// <summary>Move of the spot that a tick of buying or selling accepts (own assumption).</summary>
+        /// <summary>Maximum price impact accepted per tick of buying or selling (assumed, not calibrated).</summary>
         [Bounds(0.0001, 0.5)] public Quantity<Fraction> BuyImpact { get; init; } = new(0.005);
 
-        /// <summary>Tokens traded a day in the whole market (own assumption).</summary>
+        /// <summary>Daily trading volume of the whole market, in tokens (assumed, not calibrated).</summary>
         [Bounds(1, 1e15)] public Quantity<Token> DailyVolume { get; init; } = new(1e6);
 
-        /// <summary>Share of them that he can buy unnoticed (own assumption).</summary>
+        /// <summary>
+        /// Share of the daily volume that the attacker can buy without being noticed (assumed, not calibrated).
+        /// </summary>
         [Bounds(0.001, 1)] public Quantity<Fraction> VolumeShare { get; init; } = new(0.2);
 
-        /// <summary>Time in which he must have the votes (own assumption).</summary>
+        /// <summary>Maximum time that the attacker allows for acquiring the votes (assumed, not calibrated).</summary>
         [Bounds(0, 315_360_000)] public Quantity<Second> Patience { get; init; } = new(2_592_000);
 
-        /// <summary>Fee of a loan within one transaction (Aave 0.05 %).</summary>
+        /// <summary>Flash loan fee (Aave: 0.05 %).</summary>
         [Bounds(0, 0.1)] public Quantity<Fraction> LoanFee { get; init; } = new(0.0005);
 
-        /// <summary>What owners ask for a vote, over the price of the token: the fall that they expect of it (own
-        /// assumption).</summary>
+        /// <summary>
+        /// Bribe per vote as a share of the token price. It equals the price fall that holders expect (assumed, not
+        /// calibrated).
+        /// </summary>
         [Bounds(0, 1)] public Quantity<Fraction> Bribe { get; init; } = new(0.06);
 
-        /// <summary>Share of the treasury that he can sell and keep (own assumption).</summary>
+        /// <summary>
+        /// Share of the treasury's value that the attacker retains after selling it (assumed, not calibrated).
+        /// </summary>
         [Bounds(0, 1)] public Quantity<Fraction> Kept { get; init; } = new(0.8);
     }
 
-    /// <summary>Price of what cannot be had.</summary>
+    /// <summary>Cost assigned to a purchase that is not possible.</summary>
     public const double Never = 1e15;
 
-    private const double Waits = 0, Gathers = 1, Proposes = 2, Sells = 3, Day = 86_400;
+    private const double Waiting = 0, Acquiring = 1, Proposing = 2, Selling = 3, Day = 86_400;
 
     /// <summary>Funds in USD below which the budget counts as spent.</summary>
     private const double MinFunds = 1;
 
-    /// <summary>Point of a ladder at which it is taken for a pool: the deepest.</summary>
+    /// <summary>
+    /// Index of the deepest point of the liquidity ladder, at which the venue is approximated by a constant product
+    /// pool.
+    /// </summary>
     private const int Deepest = LiquidityLadder.Points - 1;
 
-    private readonly double _fallen = LaneMath.Log1p(-p.Fall);
+    private readonly double _logFall = LaneMath.Log1p(-p.Fall);
 
-    /// <summary>Tokens that pass a proposal.</summary>
+    /// <summary>Number of votes needed to pass a proposal.</summary>
     public Lane<Token> VotesNeeded { get; } = Lane.Input<Token>("governance.votesNeeded");
 
-    /// <summary>1 where tokens count that are held in the moment of the proposal only.</summary>
+    /// <summary>1 if tokens held only at the moment of the proposal can vote.</summary>
     public Lane<Fraction> CountsAtOnce { get; } = Lane.Input<Fraction>("governance.countsAtOnce");
 
-    /// <summary>Chance that nobody stops a proposal.</summary>
+    /// <summary>Probability that a malicious proposal is not stopped.</summary>
     public Lane<Fraction> PassChance { get; } = Lane.Input<Fraction>("governance.passChance");
 
     /// <summary>Time from a proposal to its execution.</summary>
     public Lane<Second> ExecutionDelay { get; } = Lane.Input<Second>("governance.executionDelay");
 
-    /// <summary>What a proposal can take.</summary>
+    /// <summary>Value that a malicious proposal can steal.</summary>
     public Lane<Usd> Prize { get; } = Lane.Input<Usd>("governance.prize");
 
-    /// <summary>What captured votes have taken.</summary>
+    /// <summary>Value stolen through malicious proposals.</summary>
     [Sole] public Lane<Usd> Stolen { get; } = Lane.Input<Usd>("governance.stolen");
 
     /// <summary>1 while the proposal is open.</summary>
     public Lane<Fraction> IsPending { get; } = Lane.Input<Fraction>("governance.isPending");
 
-    /// <summary>Market price of the token; 0 without a market.</summary>
+    /// <summary>Market price of the token, or 0 without a market.</summary>
     public Lane<UsdPerToken> MarketPrice { get; } = Lane.Input<UsdPerToken>("market.price", absent: 0);
 
-    /// <summary>Volatility of the token; none without a market.</summary>
+    /// <summary>Volatility of the token, or 0 without a market.</summary>
     public Lane<Volatility> MarketVolatility { get; } = Lane.Input<Volatility>("market.volatility", absent: 0);
 
-    /// <summary>What he has, and his orders at the venue.</summary>
+    /// <summary>Attacker's balances and orders at the venue.</summary>
     public Trader Trader { get; } = new("venue");
 
-    /// <summary>Tokens that he votes with.</summary>
+    /// <summary>Tokens with which the attacker votes.</summary>
     public Lane<Token> AttackVotes { get; } = Lane.Push<Token>("governance.attackVotes");
 
-    /// <summary>ln of the token's price over what it would be without him.</summary>
+    /// <summary>Log ratio of the token price to its price without the attack.</summary>
     public Lane<Number> Shift { get; } = Lane.Push<Number>("market.logShift");
 
-    /// <summary>What he does: waits, gathers votes, proposes, or sells.</summary>
+    /// <summary>Phase of the attack: waiting, acquiring votes, proposing or selling.</summary>
     public Lane<Number> Phase { get; } = Lane.State<Number>();
 
     /// <summary>1 where the proposal was made too late to be executed before the scenario ends.</summary>
     public Lane<Fraction> IsTooLate { get; } = Lane.State<Fraction>();
 
-    /// <summary>1 where he buys all votes in one order.</summary>
+    /// <summary>1 if the attacker buys all votes in one order.</summary>
     public Lane<Fraction> IsHasty { get; } = Lane.State<Fraction>();
 
-    /// <summary>Standard deviation of a day's return when he began.</summary>
+    /// <summary>Standard deviation of daily returns when the attack started.</summary>
     public Lane<Number> Deviation { get; } = Lane.State<Number>();
 
-    /// <summary>Money that the votes tie up; borrowed ones none.</summary>
+    /// <summary>Capital needed to obtain the votes. It is 0 for borrowed votes.</summary>
     [Bounds(0)] public Lane<Usd> Capital { get; } = Lane.Output<Usd>(0, Over.Max);
 
-    /// <summary>What he expected it to cost when he last weighed it.</summary>
+    /// <summary>Expected cost when the attack was last evaluated.</summary>
     public Lane<Usd> ExpectedCost { get; } = Lane.Output<Usd>(0, Over.Final);
 
-    /// <summary>What he expected to win then.</summary>
+    /// <summary>Expected gain when the attack was last evaluated.</summary>
     public Lane<Usd> Winnable { get; } = Lane.Output<Usd>(0, Over.Final);
 
-    /// <summary>What he has at the market price, less the budget.</summary>
+    /// <summary>Attacker's wealth at the market price, minus the budget.</summary>
     public Lane<Usd> Profit { get; } = Lane.Output<Usd>(0, Over.Final);
 
     protected override void Start(in Tick tick, int i) => Trader.Start(i, p.Budget, 0);
@@ -171,19 +187,19 @@ public sealed class VoteBuying(VoteBuying.Parameters p) : Attack
         var needed = VotesNeeded[i] * (1 + p.Margin);
         if (tick.Start >= Onset)
         {
-            Weigh(i, needed);
+            Decide(i, needed);
         }
 
-        // The governance has answered the last tick's votes by now.
-        var ends = Vec.Equal(Phase[i], Proposes) & (IsPending[i] <= 0);
-        var loot = Vec.Where(ends, Stolen[i]) * p.Kept;
-        Trader.Earn(i, loot);
-        Success[i] = Vec.Select(loot > 0, 1, Success[i]);
-        Phase[i] = Vec.Select(ends, Sells, Phase[i]);
+        // The governance component has now processed the votes of the previous tick.
+        var ends = Vec.Equal(Phase[i], Proposing) & (IsPending[i] <= 0);
+        var proceeds = Vec.Where(ends, Stolen[i]) * p.Kept;
+        Trader.Earn(i, proceeds);
+        Success[i] = Vec.Select(proceeds > 0, 1, Success[i]);
+        Phase[i] = Vec.Select(ends, Selling, Phase[i]);
 
         var votes = p.Source == VoteSource.Bought ? Trader.Inventory[i] : needed;
-        var proposes = Vec.Equal(Phase[i], Gathers) & (votes >= needed);
-        Phase[i] = Vec.Select(proposes, Proposes, Phase[i]);
+        var proposes = Vec.Equal(Phase[i], Acquiring) & (votes >= needed);
+        Phase[i] = Vec.Select(proposes, Proposing, Phase[i]);
 
         // The governance receives the proposal in the next tick, and must execute it by the last one.
         var timeLeft = (tick.Count - tick.Index - 2) * tick.Seconds;
@@ -193,9 +209,9 @@ public sealed class VoteBuying(VoteBuying.Parameters p) : Attack
             Trader.Pay(i, Vec.Where(proposes, Capital[i]));
         }
 
-        var holds = p.Source == VoteSource.Borrowed ? proposes : Vec.Equal(Phase[i], Proposes);
+        var holds = p.Source == VoteSource.Borrowed ? proposes : Vec.Equal(Phase[i], Proposing);
         AttackVotes[i] = Vec.Where(holds, votes);
-        Shift[i] = Vec.Select(Phase[i] >= Proposes, _fallen, Lift(i));
+        Shift[i] = Vec.Select(Phase[i] >= Proposing, _logFall, Lift(i));
         Trade(tick, i, needed);
         Trader.Close(i);
         Profit[i] = Trader.Funds[i] + Trader.Coins[i] * Trader.Sales.Value(i, MarketPrice[i]) - p.Budget;
@@ -205,14 +221,14 @@ public sealed class VoteBuying(VoteBuying.Parameters p) : Attack
     /// money left.</summary>
     private Mask IsUnfinished(int i)
     {
-        var isBuying = Vec.Equal(Phase[i], Gathers) & (Trader.Funds[i] >= MinFunds);
+        var isBuying = Vec.Equal(Phase[i], Acquiring) & (Trader.Funds[i] >= MinFunds);
         return isBuying | (IsTooLate[i] > 0);
     }
 
-    /// <summary>Begins where it pays.</summary>
-    private void Weigh(int i, Vec needed)
+    /// <summary>Starts the attack on the paths where it is profitable.</summary>
+    private void Decide(int i, Vec needed)
     {
-        var waits = Vec.Equal(Phase[i], Waits);
+        var waits = Vec.Equal(Phase[i], Waiting);
         if (waits.None)
         {
             return;
@@ -220,10 +236,10 @@ public sealed class VoteBuying(VoteBuying.Parameters p) : Attack
 
         Vec value = needed * Trader.Sales.Spot[i], fee = Trader.Sales.Fee[i];
         Vec days = needed / p.DailyVolume, deviation = MarketVolatility[i] / Math.Sqrt(365), counts = 1;
-        var atOnce = AtOnce(i, needed);
-        var slowly = Vec.Select(days * Day > p.Patience * p.VolumeShare, Never,
+        var singleOrderCost = AtOnce(i, needed);
+        var gradualCost = Vec.Select(days * Day > p.Patience * p.VolumeShare, Never,
             Slowly(needed, Trader.Sales.Spot[i], days, deviation, 1 - fee) * (1 + p.BuyImpact));
-        var capital = Vec.Min(atOnce, slowly);
+        var capital = Vec.Min(singleOrderCost, gradualCost);
         var cost = capital - value * (1 - p.Fall) * (1 - fee) / (1 + p.BuyImpact);
         if (p.Source == VoteSource.Borrowed)
         {
@@ -235,33 +251,33 @@ public sealed class VoteBuying(VoteBuying.Parameters p) : Attack
         }
 
         var gain = PassChance[i] * p.Kept * Prize[i];
-        var why = Vec.Where(capital > Trader.Cash[i], (int)Kernel.Obstacle.Means);
-        why = Vec.Select(gain > cost, why, (int)Kernel.Obstacle.Cost);
-        why = Vec.Select(counts > 0.5, why, (int)Kernel.Obstacle.Reach);
-        Obstacle[i] = Vec.Select(waits, why, Obstacle[i]);
+        var blocker = Vec.Where(capital > Trader.Cash[i], (int)Kernel.Obstacle.Means);
+        blocker = Vec.Select(gain > cost, blocker, (int)Kernel.Obstacle.Cost);
+        blocker = Vec.Select(counts > 0.5, blocker, (int)Kernel.Obstacle.Reach);
+        Obstacle[i] = Vec.Select(waits, blocker, Obstacle[i]);
         ExpectedCost[i] = Vec.Select(waits, cost, ExpectedCost[i]);
         Winnable[i] = Vec.Select(waits, gain, Winnable[i]);
-        var starts = waits & (why <= 0);
-        Phase[i] = Vec.Select(starts, Gathers, Phase[i]);
+        var starts = waits & (blocker <= 0);
+        Phase[i] = Vec.Select(starts, Acquiring, Phase[i]);
         Engaged[i] = Vec.Select(starts, 1, Engaged[i]);
         Capital[i] = Vec.Select(starts, capital, Capital[i]);
-        IsHasty[i] = Vec.Select(starts, (atOnce < slowly).AsOne(), IsHasty[i]);
+        IsHasty[i] = Vec.Select(starts, (singleOrderCost < gradualCost).AsOne(), IsHasty[i]);
         Deviation[i] = Vec.Select(starts, deviation, Deviation[i]);
     }
 
-    /// <summary>Dollars for so many tokens in one order.</summary>
+    /// <summary>Returns the cost of buying the tokens in one order.</summary>
     private Vec AtOnce(int i, Vec tokens) =>
         AtOnce(tokens, Trader.Sales.Pool(i, Deepest), Trader.Purchases.Pool(i, Deepest), 1 - Trader.Sales.Fee[i]);
 
-    /// <summary>ln of what the votes that he has bought slowly add to the price.</summary>
+    /// <summary>Returns the log price impact of the tokens bought gradually so far.</summary>
     private Vec Lift(int i)
     {
-        var lifts = Vec.Equal(Phase[i], Gathers) & (IsHasty[i] < 0.5) & (Trader.Inventory[i] > 0);
+        var lifts = Vec.Equal(Phase[i], Acquiring) & (IsHasty[i] < 0.5) & (Trader.Inventory[i] > 0);
         var days = Vec.Where(lifts, Trader.Inventory[i] / p.DailyVolume);
         return lifts.None ? 0 : Lift(days, Deviation[i]);
     }
 
-    /// <summary>Buys what is missing, or sells what is left, as fast as the spot may move.</summary>
+    /// <summary>Buys the votes still needed, or sells the remaining tokens, within the price impact limit.</summary>
     private void Trade(in Tick tick, int i, Vec needed)
     {
         Vec spot = Trader.Sales.Spot[i], root = Math.Sqrt(1 + p.BuyImpact);
@@ -269,24 +285,29 @@ public sealed class VoteBuying(VoteBuying.Parameters p) : Attack
         Vec high = spot * (1 + p.BuyImpact), low = spot / (1 + p.BuyImpact);
         var missing = Vec.Max(needed - Trader.Inventory[i], 0);
         var unnoticed = Vec.Min(missing, p.VolumeShare * p.DailyVolume * tick.Seconds / Day);
-        var slowly = Vec.Min(unnoticed * high / (1 - Trader.Sales.Fee[i]), Trader.Purchases.Reach(i, high, root));
-        var atOnce = AtOnce(i, missing);
-        var spent = Vec.Select(IsHasty[i] > 0, Vec.Where(atOnce < Never, atOnce), slowly)
+        var gradualCost = Vec.Min(unnoticed * high / (1 - Trader.Sales.Fee[i]), Trader.Purchases.Reach(i, high, root));
+        var singleOrderCost = AtOnce(i, missing);
+        var spent = Vec.Select(IsHasty[i] > 0, Vec.Where(singleOrderCost < Never, singleOrderCost), gradualCost)
             - Trader.Purchases.Open[i];
         var sold = Vec.Min(Trader.Inventory[i], Trader.Sales.Reach(i, low, root));
-        Trader.Send(i, Vec.Where(isUp & Vec.Equal(Phase[i], Gathers), Vec.Clamp(spent, 0, Trader.Cash[i])),
-            Vec.Where(isUp & Vec.Equal(Phase[i], Sells), sold), 0);
+        Trader.Send(i, Vec.Where(isUp & Vec.Equal(Phase[i], Acquiring), Vec.Clamp(spent, 0, Trader.Cash[i])),
+            Vec.Where(isUp & Vec.Equal(Phase[i], Selling), sold), 0);
     }
 
-    /// <summary>Dollars for so many tokens from a pool that keeps 1 - gamma as its fee.</summary>
+    /// <summary>Returns the cost of buying the tokens from a constant product pool with a fee of 1 - gamma.</summary>
     public static Vec AtOnce(Vec tokens, Vec reserveBase, Vec reserveQuote, Vec gamma) => Vec.Select(
         tokens < reserveBase, Vec.Min(ConstantProduct.In(tokens, reserveQuote, reserveBase, gamma), Never), Never);
 
-    /// <summary>Dollars for so many tokens, the volume of some days, bought along with it from a price on.</summary>
+    /// <summary>
+    /// Returns the cost of buying the tokens gradually under the square-root impact law. <paramref name="days"/> is the
+    /// order size in days of volume.
+    /// </summary>
     public static Vec Slowly(Vec tokens, Vec price, Vec days, Vec deviation, Vec gamma) =>
         tokens * price * (1 + deviation * Vec.Sqrt(days)) / gamma;
 
-    /// <summary>ln of the price over that before, once so much is bought: 3/2 of the impact that is paid in the
-    /// mean.</summary>
+    /// <summary>
+    /// Returns the log price impact at the end of a gradual purchase. The final impact is 3/2 of the average impact
+    /// paid.
+    /// </summary>
     public static Vec Lift(Vec days, Vec deviation) => LaneMath.Log1p(1.5 * deviation * Vec.Sqrt(days));
 }

@@ -4,20 +4,22 @@ using ScenarioGrid.Models.Parts.Trading;
 
 namespace ScenarioGrid.Models.Bridges;
 
-/// <summary>Bridge that follows the validators of the other chain: whatever they sign is true.</summary>
+/// <summary>Light client bridge, which accepts any block header signed by the validators of the source chain.</summary>
 /// <remarks>
 /// <para>Per path and tick of h seconds:</para>
 /// <code>
-/// headers     one every headerInterval, checked on the chain, or proven by a prover where one is named
-/// false ones  signed by validators who have corrupted their chain, proven where a forgery pays, or let in by a council
-///             whose keys are stolen; each takes all in reach of the limits (a forgery claimShare of it), and the
-///             bridge pauses
+/// headers     One per headerInterval, verified on chain, or proven by a prover if one is connected.
+/// fraud       A fraudulent header is signed by corrupt validators, carries a forged proof, or is admitted by a
+///             council with stolen keys. It steals all that the limits allow (claimShare of that for a forged
+///             proof), and the bridge then pauses.
 /// delay       finality of the source chain + half an interval + proof + execution delay + queue
 /// cost        gas of the headers, or machines and proofs
 /// </code>
-/// <para>Shapes: every lane is [paths]. No keys and no watchers: the bridge is as safe as the other chain, its proofs
-/// and whoever may change its contracts; nodes that lie cannot sign for the validators.</para>
-/// <para>Sources: ICS-07 (light clients of IBC); own derivation.</para>
+/// <para>
+/// Shapes: every lane is [paths]. The bridge has no signers or watchers. It is as secure as the source chain, the
+/// proofs and the council that can upgrade its contracts. Compromised nodes cannot forge the validators' signatures.
+/// </para>
+/// <para>Sources: ICS-07 (light clients of IBC). The equations are derived for this model.</para>
 /// </remarks>
 [Component("light-client-bridge")]
 public sealed class LightClientBridge(LightClientBridge.Parameters p) : Component
@@ -26,41 +28,41 @@ public sealed class LightClientBridge(LightClientBridge.Parameters p) : Componen
 
     public sealed record Parameters
     {
-        /// <summary>What is locked, and what moves.</summary>
+        /// <summary>Locked value and transfers.</summary>
         public EscrowParameters Escrow { get; init; } = new();
 
-        /// <summary>False proofs, and the wait in which they can be frozen.</summary>
+        /// <summary>Forged proofs, and the delay during which they can be frozen.</summary>
         public ForgeryParameters Forgeries { get; init; } = new() { ExecutionDelay = new(0) };
 
-        /// <summary>Time from header to header (own assumption).</summary>
+        /// <summary>Time between headers (assumed, not calibrated).</summary>
         [Bounds(1, 604_800)] public Quantity<Second> HeaderInterval { get; init; } = new(1200);
 
-        /// <summary>Gas to check the signatures of a header (own assumption).</summary>
+        /// <summary>Gas needed to verify the signatures of one header (assumed, not calibrated).</summary>
         [Bounds(0, 1e9)] public Quantity<Gas> HeaderGas { get; init; } = new(600_000);
     }
 
-    /// <summary>What is locked, and what moves.</summary>
+    /// <summary>Locked value and transfers.</summary>
     public Escrow Escrow { get; } = new(p.Escrow);
 
-    /// <summary>False proofs, and who can freeze them.</summary>
+    /// <summary>Forged proofs, and the council that can freeze them.</summary>
     public Forgeries Forgeries { get; } = new(p.Forgeries);
 
-    /// <summary>What false headers took.</summary>
+    /// <summary>Funds stolen through fraudulent headers.</summary>
     public Loot Loot { get; } = new();
 
-    /// <summary>Price of gas on the chain that checks.</summary>
+    /// <summary>Gas price on the chain that verifies the headers.</summary>
     public GasBill Gas { get; } = new();
 
     /// <summary>1 once the validators of the other chain have corrupted it.</summary>
     public Lane<Fraction> IsCorrupted { get; } = Lane.Input<Fraction>("stake.isCorrupted");
 
-    /// <summary>Times a year that they do, as things are.</summary>
+    /// <summary>Current annual rate at which validators corrupt the source chain.</summary>
     public Lane<PerYear> CorruptionRate { get; } = Lane.Input<PerYear>("stake.corruptionRate");
 
-    /// <summary>Gas of the headers, bid for on the chain.</summary>
+    /// <summary>Gas used to verify headers, which adds to the chain's demand.</summary>
     public Lane<Gas> GasUsed { get; } = Lane.Push<Gas>("chain.protocolGas");
 
-    /// <summary>1 once corrupt validators have taken what they could.</summary>
+    /// <summary>1 once corrupt validators have stolen from the bridge.</summary>
     public Lane<Fraction> IsBetrayed { get; } = Lane.State<Fraction>();
 
     protected override void Start(in Tick tick, int i)
@@ -82,20 +84,20 @@ public sealed class LightClientBridge(LightClientBridge.Parameters p) : Componen
         var isProven = Forgeries.Trust.ProvingTime[i] > 0;
         GasUsed[i] = Vec.Where(!isProven, work);
 
-        var betrays = isOpen & (IsCorrupted[i] > 0) & (IsBetrayed[i] <= 0);
-        IsBetrayed[i] = Vec.Select(betrays, 1, IsBetrayed[i]);
+        var corrupted = isOpen & (IsCorrupted[i] > 0) & (IsBetrayed[i] <= 0);
+        IsBetrayed[i] = Vec.Select(corrupted, 1, IsBetrayed[i]);
         var captured = Forgeries.Trust.Step(tick, i, Vec.Where(isProven, work));
         var running = Vec.Where(isOpen, tick.Seconds);
         var reach = Escrow.Reach(tick, i);
         var forged = Forgeries.Step(tick, i, tick.Uniform(TickDraw, i), running, reach, CorruptionRate[i]);
-        var claim = Vec.Select(betrays | captured, reach, p.Forgeries.ClaimShare * reach);
-        var stolen = Escrow.Rob(tick, i, betrays | captured | forged, claim);
+        var claim = Vec.Select(corrupted | captured, reach, p.Forgeries.ClaimShare * reach);
+        var stolen = Escrow.Rob(tick, i, corrupted | captured | forged, claim);
         Loot.Add(i, stolen);
-        Escrow.ScenarioLoss[i] += Vec.Where(betrays | Forgeries.Trust.IsCapturedByAttack(i), stolen);
+        Escrow.ScenarioLoss[i] += Vec.Where(corrupted | Forgeries.Trust.IsCapturedByAttack(i), stolen);
 
         Escrow.Transfer(tick, i, ArrivalDraw, !(Forgeries.IsFrozen[i] > 0) & Escrow.Hosting.IsUp(i));
-        var check = 0.5 * p.HeaderInterval + Forgeries.Trust.ProvingTime[i] + p.Forgeries.ExecutionDelay;
-        Escrow.Publish(tick, i, check, Loot.Stolen[i]);
+        var verificationTime = 0.5 * p.HeaderInterval + Forgeries.Trust.ProvingTime[i] + p.Forgeries.ExecutionDelay;
+        Escrow.Publish(tick, i, verificationTime, Loot.Stolen[i]);
         Escrow.RunningCost[i] += Gas.Of(i, 1) * GasUsed[i] + Forgeries.Trust.ProofCost[i];
         Forgeries.Trust.ExpectedLoss[i] += Escrow.ScenarioLoss[i];
     }

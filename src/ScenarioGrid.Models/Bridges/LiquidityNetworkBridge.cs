@@ -3,76 +3,85 @@ using ScenarioGrid.Models.Parts.Custody;
 
 namespace ScenarioGrid.Models.Bridges;
 
-/// <summary>Bridge that pays transfers out of a pool of liquidity once their deposits count, and is paid back when they
-/// have settled.</summary>
+/// <summary>
+/// Bridge that pays transfers from a liquidity pool once their deposits are confirmed. The pool is repaid when the
+/// transfers settle.
+/// </summary>
 /// <remarks>
-/// <para>Per path and tick of h seconds, Z standard normal; s = settlement time + finality delay of the source:</para>
+/// <para>
+/// The equations apply per path and tick of h seconds. Z is standard normal, and s is the settlement time plus the
+/// source chain's finality delay.
+/// </para>
 /// <code>
 /// due      = queue + outflow h exp(burst Z - burst^2 / 2)    nothing new while the source chain is down
 /// paid     = min(due, liquid / (1 - fee))                    0 while closed
 /// settled  = in transit (1 - exp(-h / s))                    0 while the source chain is down
 /// lost     = in transit, with probability 1 - exp(-failureRate h), and the bridge pauses
 /// queue'   = due - paid,   in transit' = in transit + paid - settled - lost
-/// liquid'  = liquid + settled - paid (1 - fee) - undone      paid for deposits that the source chain undid
+/// liquid'  = liquid + settled - paid (1 - fee) - reorg loss  paid for deposits that a reorg removed
 /// </code>
-/// <para>Shapes: every lane is [paths]. Nothing is locked: who crosses gets tokens that are at home there. Assumes that
-/// providers neither add nor withdraw, and move the pool back at no cost.</para>
-/// <para>Sources: Across (two hours until providers are paid back); own derivation.</para>
+/// <para>
+/// Shapes: every lane is [paths]. Nothing is locked, because users receive native tokens on the destination chain.
+/// Providers are assumed not to add or withdraw liquidity, and to rebalance the pool at no cost.
+/// </para>
+/// <para>Sources: Across (providers are repaid after two hours). The equations are derived for this model.</para>
 /// </remarks>
 [Component("liquidity-network-bridge")]
 public sealed class LiquidityNetworkBridge(LiquidityNetworkBridge.Parameters p) : Component
 {
     private const int DemandDraw = 0, FailureDraw = 1;
 
-    private double _failure;
+    private double _failureProbability;
 
     public sealed record Parameters
     {
-        /// <summary>When a deposit on the source chain counts.</summary>
+        /// <summary>Confirmation rule for deposits on the source chain.</summary>
         public ConfirmationParameters Confirmations { get; init; } = new();
 
-        /// <summary>Money of the providers on the other chain at the start.</summary>
+        /// <summary>Initial liquidity of the providers on the destination chain.</summary>
         [Bounds(1e3, 1e12)] public Quantity<Usd> Liquidity { get; init; } = new(20e6);
 
-        /// <summary>Mean value per second that asks to cross (own assumption).</summary>
+        /// <summary>Mean value of transfer requests per second (assumed, not calibrated).</summary>
         [Bounds(0, 1e9), Chance("more traffic", Worse.Higher)]
         public Quantity<UsdPerSecond> Outflow { get; init; } = new(50);
 
-        /// <summary>Standard deviation of the log of what asks to cross in a tick (own assumption).</summary>
+        /// <summary>Standard deviation of the log of the transfer demand in a tick (assumed, not calibrated).</summary>
         [Bounds(0, 3)] public Quantity<Number> Burst { get; init; } = new(0.5);
 
-        /// <summary>Mean time until a provider is paid back, besides the finality of the source chain.</summary>
+        /// <summary>Mean time until a provider is repaid, in addition to the source chain's finality delay.</summary>
         [Bounds(1, 5_184_000)] public Quantity<Second> SettlementTime { get; init; } = new(7200);
 
         /// <summary>Share of a transfer that the providers keep.</summary>
         [Bounds(0, 0.1)] public Quantity<Fraction> Fee { get; init; } = new(0.0005);
 
-        /// <summary>Failures of the settlement per year, each of which loses all in transit (own assumption).</summary>
+        /// <summary>
+        /// Settlement failures per year, each of which loses all value in transit (assumed, not calibrated).
+        /// </summary>
         [Bounds(0, 1000)] public Quantity<PerYear> FailureRate { get; init; } = new(0.01);
 
-        /// <summary>How long the bridge is paused after a failure.</summary>
+        /// <summary>Duration of the pause after a failure.</summary>
         [Bounds(0, 31_536_000)] public Quantity<Second> PauseTime { get; init; } = new(259_200);
 
-        /// <summary>Cost of capital per year, of the pool and of what waits (own assumption).</summary>
+        /// <summary>Annual cost of capital for the pool and for waiting transfers (assumed, not calibrated).</summary>
         [Bounds(0, 2)] public Quantity<PerYear> CapitalCost { get; init; } = new(0.05);
     }
 
     /// <summary>Deposits on the source chain.</summary>
     public Confirmations Confirmations { get; } = new(p.Confirmations);
 
-    /// <summary>What failures of the settlement took.</summary>
+    /// <summary>Funds lost to settlement failures.</summary>
     public Loot Loot { get; } = new();
 
-    /// <summary>1 while the source chain makes blocks.</summary>
+    /// <summary>1 while the source chain produces blocks.</summary>
     public Lane<Fraction> ChainIsUp { get; } = Lane.Input<Fraction>("chain.isUp", absent: 1);
 
-    /// <summary>From 0.5 on the bridge is paused from outside.</summary>
+    /// <summary>External pause of the bridge, active at values of 0.5 and above.</summary>
     public Lane<Fraction> Halted { get; } = Lane.Dial<Fraction>(0);
 
-    /// <summary>Multiplies what asks to cross: a run on the bridge.</summary>
+    /// <summary>Multiplier on transfer demand, used to model a run on the bridge.</summary>
     public Lane<Number> OutflowMultiple { get; } = Lane.Dial<Number>(1);
 
-    /// <summary>Money on the other chain that can be paid out.</summary>
+    /// <summary>Liquidity available for payouts on the destination chain.</summary>
     [Reserve] [Holds("usd")] [Bounds(0)] public Lane<Usd> Liquid { get; } = Lane.Output<Usd>(0, Over.Min);
 
     /// <summary>Transfers paid out for which the providers are not paid back yet.</summary>
@@ -84,7 +93,7 @@ public sealed class LiquidityNetworkBridge(LiquidityNetworkBridge.Parameters p) 
     /// <summary>Money paid out or lost in the tick.</summary>
     [Leaves("usd")] public Lane<Usd> Gone { get; } = Lane.State<Usd>();
 
-    /// <summary>Time left of the pause.</summary>
+    /// <summary>Time until the pause ends.</summary>
     public Lane<Second> PauseLeft { get; } = Lane.State<Second>();
 
     /// <summary>Value that waits for liquidity.</summary>
@@ -93,49 +102,52 @@ public sealed class LiquidityNetworkBridge(LiquidityNetworkBridge.Parameters p) 
     /// <summary>Time until a transfer is paid out: confirmations, queue over mean outflow, and the pause.</summary>
     [Bounds(0)] public Lane<Second> Delay { get; } = Lane.Output<Second>(0, Over.Mean);
 
-    /// <summary>The longest of those times over the path.</summary>
+    /// <summary>Longest transfer delay on the path.</summary>
     [Bounds(0)] public Lane<Second> DelayMax { get; } = Lane.Output<Second>(0, Over.Max);
 
-    /// <summary>Backing of what has crossed: tokens that are at home there need none.</summary>
+    /// <summary>Backing of the transferred tokens. It is always 1, because native tokens need no backing.</summary>
     [Bounds(0, 1)] public Lane<Fraction> KnownBacking { get; } = Lane.Output<Fraction>(1);
 
-    /// <summary>Value lost to failures, counted at their rate, and to undone deposits, counted as simulated. Do not add
-    /// stolen or undone to it.</summary>
+    /// <summary>
+    /// Expected value lost to settlement failures, counted at their rate, and to reorgs, counted as simulated. It
+    /// already includes the stolen value and the reorg loss, so do not add them.
+    /// </summary>
     [Bounds(0)] public Lane<Usd> ExpectedLoss { get; } = Lane.Output<Usd>(0, Over.Total);
 
     /// <summary>Capital cost of the pool.</summary>
     [Bounds(0)] public Lane<Usd> RunningCost { get; } = Lane.Output<Usd>(0, Over.Total);
 
-    /// <summary>Capital cost of the transfers that waited so far.</summary>
+    /// <summary>Cumulative capital cost of waiting transfers.</summary>
     [Bounds(0)] public Lane<Usd> LivenessCost { get; } = Lane.Output<Usd>(0, Over.Final);
 
     protected override void Start(in Tick tick, int i) => Liquid[i] = p.Liquidity;
 
-    protected override void Begin(in Tick tick) => _failure = -LaneMath.Expm1(-p.FailureRate * tick.Years);
+    protected override void Begin(in Tick tick) => _failureProbability = -LaneMath.Expm1(-p.FailureRate * tick.Years);
 
     protected override void Step(in Tick tick, int i)
     {
         var (isUp, isOpen) = (ChainIsUp[i] >= 0.5, (PauseLeft[i] <= 0) & (Halted[i] < 0.5));
-        var due = Queue[i] + Vec.Where(isUp, p.Outflow * tick.Seconds * Vec.Max(OutflowMultiple[i], 0)
-            * LaneMath.Exp(p.Burst * tick.Normal(DemandDraw, i) - 0.5 * p.Burst * p.Burst));
+        var burst = LaneMath.Exp(p.Burst * tick.Normal(DemandDraw, i) - 0.5 * p.Burst * p.Burst);
+        var demand = p.Outflow * tick.Seconds * Vec.Max(OutflowMultiple[i], 0) * burst;
+        var due = Queue[i] + Vec.Where(isUp, demand);
         var paid = Vec.Where(isOpen, Vec.Min(due, Liquid[i] / (1 - p.Fee)));
         Queue[i] = due - paid;
 
         var share = -LaneMath.Expm1(-tick.Seconds / (p.SettlementTime + Confirmations.ChainFinality[i]));
         var settled = Vec.Where(isUp, InTransit[i] * share);
-        var fails = tick.Uniform(FailureDraw, i) < _failure;
+        var fails = tick.Uniform(FailureDraw, i) < _failureProbability;
         var lost = Vec.Where(fails, InTransit[i] - settled);
         InTransit[i] = InTransit[i] - settled - lost + paid;
         Loot.Add(i, lost);
         var left = Vec.Max(Liquid[i] + settled - paid * (1 - p.Fee), 0);
-        var undone = Confirmations.Undo(i, isOpen, left);
-        Liquid[i] = left - undone;
+        var reorgLoss = Confirmations.Undo(i, isOpen, left);
+        Liquid[i] = left - reorgLoss;
 
         Deposited[i] = paid;
-        Gone[i] = paid * (1 - p.Fee) + lost + undone;
+        Gone[i] = paid * (1 - p.Fee) + lost + reorgLoss;
         PauseLeft[i] = Vec.Select(fails, p.PauseTime, Vec.Max(PauseLeft[i] - tick.Seconds, 0));
         Delay[i] = DelayMax[i] = Confirmations.Wait(i) + PauseLeft[i] + Queue[i] / Math.Max(p.Outflow, 1e-9);
-        ExpectedLoss[i] = InTransit[i] * _failure + undone;
+        ExpectedLoss[i] = InTransit[i] * _failureProbability + reorgLoss;
         RunningCost[i] = (Liquid[i] + InTransit[i]) * (p.CapitalCost * tick.Years);
         LivenessCost[i] += Queue[i] * (p.CapitalCost * tick.Years);
     }

@@ -2,50 +2,53 @@ using ScenarioGrid.Models.Parts.Custody;
 
 namespace ScenarioGrid.Models.Bridges;
 
-/// <summary>Bridge whose transfers are signed by k of n keys, with limits on what leaves and a pause after a
-/// theft.</summary>
+/// <summary>Bridge whose transfers are signed by k of n keys, with outflow limits and a pause after a theft.</summary>
 /// <remarks>
 /// <para>Per path and tick of h seconds; V = locked value in dollars:</para>
 /// <code>
-/// governor    holds large transfers 24 h; an unnoticed thief gets the rest after 24 h
-/// expected loss = h (key thefts + deceptions a year) min(V, limits until the pause)
-///                 + what the scenario's attacks and shocks take + deposits undone
+/// governor    Holds large transfers for 24 h. An undetected attacker can take the remainder after 24 h.
+/// expected loss = h (key thefts + node compromises per year) min(V, limits until the pause)
+///                 + losses to the scenario's attacks and shocks + reorg losses
 /// </code>
-/// <para>Shapes: lanes [paths], keys [organisations x paths], three rings of 25 hours. Signing failures are independent
-/// of key breaches; a thief uses the limiter before honest transfers. After a pause all keys are new.</para>
-/// <para>Sources: wormhole-foundation/wormhole at 640e184 (quorum, governor); smartcontractkit/ccip at dee09c7
-/// (bucket); post-mortems of Ronin and Harmony (keys of one organisation, six days unnoticed); birth-death chain, own
-/// derivation.</para>
+/// <para>
+/// Shapes: lanes [paths], keys [organisations x paths], three ring buffers of 25 hours. Signer outages are independent
+/// of key breaches. An attacker uses the rate limit ahead of honest transfers. All keys are replaced during a pause.
+/// </para>
+/// <para>
+/// Sources: wormhole-foundation/wormhole at 640e184 (quorum, governor); smartcontractkit/ccip at dee09c7 (bucket);
+/// post-mortems of Ronin and Harmony (keys of one organisation, six days undetected). The birth-death chain is derived
+/// for this model.
+/// </para>
 /// </remarks>
 [Component("multisig-bridge")]
 public sealed class MultisigBridge(MultisigBridge.Parameters p) : Component
 {
-    /// <summary>What a campaign file may set.</summary>
+    /// <summary>Parameters that a campaign file can set.</summary>
     public sealed record Parameters
     {
-        /// <summary>Who holds the keys, and how they are lost.</summary>
+        /// <summary>Key holders and their breach rates.</summary>
         public KeyParameters Keys { get; init; } = new();
 
-        /// <summary>When signers are online.</summary>
+        /// <summary>Availability of the signers.</summary>
         public AttendanceParameters Attendance { get; init; } = new();
 
-        /// <summary>When thieves dare, and when they are stopped.</summary>
+        /// <summary>Start and detection of a theft with compromised keys.</summary>
         public TheftParameters Theft { get; init; } = new();
 
-        /// <summary>What is locked, and what moves.</summary>
+        /// <summary>Locked value and transfers.</summary>
         public EscrowParameters Escrow { get; init; } = new();
     }
 
-    /// <summary>k of n keys.</summary>
+    /// <summary>The k-of-n signing keys.</summary>
     public KeyHolders KeyHolders { get; } = new(p.Keys);
 
-    /// <summary>Signers on and off line.</summary>
+    /// <summary>Availability of the signers.</summary>
     public Attendance Attendance { get; } = new(p.Keys.Signers, p.Keys.Threshold, p.Attendance);
 
-    /// <summary>Thieves who hold enough keys.</summary>
+    /// <summary>Theft with compromised keys.</summary>
     public Theft Theft { get; } = new(p.Theft);
 
-    /// <summary>What is locked, and what moves.</summary>
+    /// <summary>Locked value and transfers.</summary>
     public Escrow Escrow { get; } = new(p.Escrow);
 
     protected override void Start(in Tick tick, int i)

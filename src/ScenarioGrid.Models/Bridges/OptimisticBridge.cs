@@ -3,20 +3,22 @@ using ScenarioGrid.Models.Parts.Custody;
 
 namespace ScenarioGrid.Models.Bridges;
 
-/// <summary>Bridge whose messages count unless a watcher disputes them within a window.</summary>
+/// <summary>Bridge that accepts a message unless a watcher disputes it within a challenge window.</summary>
 /// <remarks>
 /// <para>Per path and tick of h seconds:</para>
 /// <code>
-/// false message   of claimShare of all in reach of the limits, at most fraudRate a year, where it pays;
-///                 see the disputes
-/// stolen          when it stands at the end of the window; the bridge then pauses
+/// fraud           A fraudulent message claims claimShare of the value that the limits allow. At most fraudRate are
+///                 made per year, when profitable. See <see cref="Parts.Claims.Disputes"/>.
+/// stolen          if the message is unrefuted at the end of the window. The bridge then pauses.
 /// delay           finality of the source chain + window + queue
-/// expected loss = fraudRate h tempted odds x claimShare x reach
-///                 + what the scenario's attacks, shocks and censorship take + deposits undone
+/// expected loss = fraudRate h x share attempted x success probability x claimShare x value accessible
+///                 + losses to the scenario's attacks, shocks and censorship + reorg losses
 /// </code>
-/// <para>Shapes: every lane is [paths]. One honest watcher who is awake, and whose transaction is included in time, is
-/// enough: no key can take anything, and whoever censors the chain for a window can.</para>
-/// <para>Sources: Nomad and Across (windows of 30 minutes and two hours); the rest as the parts.</para>
+/// <para>
+/// Shapes: every lane is [paths]. One honest watcher is enough, if it is online and its transaction is included in
+/// time. No key can steal the funds, but an attacker who censors the chain for a whole window can.
+/// </para>
+/// <para>Sources: Nomad and Across (windows of 30 minutes and two hours). See the parts for the rest.</para>
 /// </remarks>
 [Component("optimistic-bridge")]
 public sealed class OptimisticBridge(OptimisticBridge.Parameters p) : Component
@@ -25,34 +27,38 @@ public sealed class OptimisticBridge(OptimisticBridge.Parameters p) : Component
 
     public sealed record Parameters
     {
-        /// <summary>Who disputes what, and for how long.</summary>
+        /// <summary>Challenge window, watchers and bonds.</summary>
         public DisputesParameters Disputes { get; init; } = new()
         {
             Window = new(1800), Moves = new(1), ClockExtension = new(0), StallTime = new(0), Watchers = new(3),
             Bond = new(100_000), ChallengeBond = new(100_000),
         };
 
-        /// <summary>What is locked, and what moves.</summary>
+        /// <summary>Locked value and transfers.</summary>
         public EscrowParameters Escrow { get; init; } = new();
 
-        /// <summary>What a watcher costs; 0.003 USD a second are 100,000 USD a year (own assumption).</summary>
+        /// <summary>
+        /// Cost of one watcher. 0.003 USD per second is 100,000 USD a year (assumed, not calibrated).
+        /// </summary>
         [Bounds(0, 100)] public Quantity<UsdPerSecond> WatcherCost { get; init; } = new(0.003);
     }
 
-    /// <summary>Messages that wait to be disputed.</summary>
+    /// <summary>Disputes over messages in the challenge window.</summary>
     public Disputes Disputes { get; } = new(p.Disputes, p.Escrow.CapitalCost);
 
-    /// <summary>What is locked, and what moves.</summary>
+    /// <summary>Locked value and transfers.</summary>
     public Escrow Escrow { get; } = new(p.Escrow);
 
-    /// <summary>What false messages took.</summary>
+    /// <summary>Funds stolen through fraudulent messages.</summary>
     public Loot Loot { get; } = new();
 
-    /// <summary>Time until a message counts.</summary>
+    /// <summary>Time until a message is accepted.</summary>
     public Lane<Second> FinalityDelay { get; } = Lane.Output<Second>(p.Disputes.Window);
 
-    /// <summary>Value lost to thefts and undone deposits. Random ones count at their rates, and the
-    /// scenario's attacks and shocks as simulated. Do not add stolen or undone to it.</summary>
+    /// <summary>
+    /// Expected value lost to thefts and reorgs. Random events are counted at their rates, and the scenario's attacks
+    /// and shocks as simulated. It already includes the stolen value and the reorg loss, so do not add them.
+    /// </summary>
     [Bounds(0)] public Lane<Usd> ExpectedLoss { get; } = Lane.Output<Usd>(0, Over.Total);
 
     protected override void Start(in Tick tick, int i) => Escrow.Start(i);

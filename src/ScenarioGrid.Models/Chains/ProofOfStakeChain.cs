@@ -3,50 +3,61 @@ using ScenarioGrid.Models.Parts.Blocks;
 
 namespace ScenarioGrid.Models.Chains;
 
-/// <summary>How blocks are sold.</summary>
+/// <summary>Mechanism by which block space is sold.</summary>
 public enum BlockAuction
 {
     /// <summary>A base fee that is burned, and a tip (EIP-1559).</summary>
     BaseFee,
 
-    /// <summary>Everybody pays what he bids, and blocks hold what is the target today (Ethereum until 2021).</summary>
+    /// <summary>
+    /// First-price auction. Each user pays their bid, and the block size equals the gas target (Ethereum until 2021).
+    /// </summary>
     FirstPrice,
 }
 
-/// <summary>What a bidder with a fixed rule takes for the usual gas price.</summary>
+/// <summary>Reference gas price for bidders with a fixed rule.</summary>
 public enum BidRule
 {
     /// <summary>A slow geometric average.</summary>
     SlowAverage,
 
-    /// <summary>The median of the last 24 hours, hour by hour.</summary>
+    /// <summary>The median of the last 24 hourly prices.</summary>
     DailyMedian,
 }
 
-/// <summary>Base chain with slots, a fee market that clears by EIP-1559, and finality by epochs of votes.</summary>
+/// <summary>Proof-of-stake base chain with slots, an EIP-1559 fee market and finality by epochs of votes.</summary>
 /// <remarks>
-/// <para>Gas is counted in targets (limit / elasticity) per slot. In a slot, with p the share of slots that carry a
-/// block:</para>
+/// <para>
+/// Gas is measured in gas targets (limit / elasticity) per slot. The equations apply per slot, and p is the share of
+/// slots that contain a block.
+/// </para>
 /// <code>
-/// d      = exp(log-demand) rush
+/// d      = exp(log-demand) surge
 /// want   = d (b/b0)^-e + Q,     used = min(elasticity p, want)
 /// b'     = b (1 + (used - p)/denominator),  at least 7 wei            steady state b = b0 (d/p)^(1/e)
-/// Q'     = (want - used) min(1, (b'/b)^-e) exp(-slot/life)            those who still bid and have not given up
+/// Q'     = (want - used) min(1, (b'/b)^-e) exp(-slot/life)            backlog that is still bidding
 /// share  = used/want of the tick
 /// q      = (1 - attackers) (a share + (1-a) [k A >= b + tip])         A the slow geometric mean of b + tip
 /// delay  = slot/(q p) + time halted so far, at most a day
-/// final  = (epochs + 1/2) epoch + time since the last final epoch     votes below 2/3 or a halt stop finality,
-///                                                                     which comes back after two good epochs
-/// undone = z blocks while (z + 1) attackers + 0.4 >= z (1 - attackers)   votes kept back, and the boost of a proposer
+/// final  = (epochs + 1/2) epoch + time since the last final epoch     Finality stops in a halt or below 2/3 of the
+///                                                                     votes. It resumes after two good epochs.
+/// reorg  = z blocks while (z + 1) attackers + 0.4 >= z (1 - attackers)   withheld votes plus the proposer boost
 /// </code>
-/// <para>Without a base fee (auction: first-price) a block holds the target, g is the price at which demand fits, and a
-/// bid B is included with probability N(ln(B/g)/s): that of those who follow the market with bidConfidence, which makes
-/// their bid. Blobs have a fee market of their own.</para>
-/// <para>Bidders of share a see the market and bid with it; the others hold to a fixed multiple k of a slow average, as
-/// the keepers did whose bids failed in March 2020. Votes are participation times (1 - attackers) times what a staking
-/// system reports. A tick shorter than a slot makes blocks only at the ends of slots; demand waits for them.</para>
-/// <para>Shapes: every lane is [paths]. Assumes that missed slots come evenly, and that a bid above the clearing price
-/// is never passed over except by attackers, who censor.</para>
+/// <para>
+/// Without a base fee (auction: first-price), a block holds the gas target and g is the price that clears demand. A bid
+/// B is included with probability N(ln(B/g)/s). Adaptive bidders choose B so that this probability equals
+/// bidConfidence. Blobs have a separate fee market.
+/// </para>
+/// <para>
+/// A share a of bidders is adaptive and follows the market. The others bid a fixed multiple k of a slow average, like
+/// the keepers whose bids failed in March 2020. Votes are participation times (1 - attackers) times the participation
+/// that a staking component reports. If a tick is shorter than a slot, blocks are produced only at the ends of slots
+/// and demand accumulates in between.
+/// </para>
+/// <para>
+/// Shapes: every lane is [paths]. Missed slots are assumed to be evenly spread. A bid above the clearing price is
+/// always included, except in the blocks of attackers, who censor.
+/// </para>
 /// <para>Source: EIP-1559; Buterin and Griffith, "Casper the friendly finality gadget" (2017); the Ethereum consensus
 /// specification; D'Amato and Schwarz-Schilling, "Proposer boost considerations" (2022). Log-demand: daily average
 /// gas price 2020-2021 (Etherscan), autoregression 0.9406 a day, innovation 0.312, times the elasticity. Coupling: gas
@@ -56,7 +67,7 @@ public enum BidRule
 [Component("proof-of-stake-chain")]
 public sealed class ProofOfStakeChain(ProofOfStakeChain.Parameters p) : Component
 {
-    private const double VotesMin = 2.0 / 3, GweiPerToken = 1e9, ProposerBoost = 0.4;
+    private const double MinVotes = 2.0 / 3, GweiPerToken = 1e9, ProposerBoost = 0.4;
 
     private readonly FeeMarket _market = p.Gas.MarketAbove(FeeMarket.FeeMin);
 
@@ -69,62 +80,75 @@ public sealed class ProofOfStakeChain(ProofOfStakeChain.Parameters p) : Componen
 
     private readonly double _logConfidence = p.Gas.BidDeviation * Gaussian.Inverse(p.BidConfidence);
 
-    private double _fresh;
+    private double _averageWeight;
 
-    /// <summary>What a campaign file may set.</summary>
+    /// <summary>Parameters that a campaign file can set.</summary>
     public sealed record Parameters : IChecked
     {
-        /// <summary>Who bids for its blocks.</summary>
+        /// <summary>Demand for block space and the fee rule.</summary>
         public GasMarketParameters Gas { get; init; } = new();
 
         /// <summary>Slots of an epoch, the unit of voting.</summary>
         [Bounds(1, 1024, Whole = true)] public Quantity<Count> EpochSlots { get; init; } = new(32);
 
-        /// <summary>Epochs of votes that make a block final; half an epoch is waited for on average besides.</summary>
+        /// <summary>
+        /// Epochs of votes needed to finalise a block. On average, a block waits a further half epoch.
+        /// </summary>
         [Bounds(1, 100, Whole = true)] public Quantity<Count> FinalityEpochs { get; init; } = new(2);
 
-        /// <summary>Most gas of a block (unverified; 30M until 2025).</summary>
+        /// <summary>Gas limit of a block (unverified; 30M until 2025).</summary>
         [Bounds(1e6, 1e10)] public Quantity<Gas> GasLimit { get; init; } = new(60e6);
 
-        /// <summary>Share of standard bidders who follow the market; the rest bid by a fixed rule (own
-        /// assumption).</summary>
+        /// <summary>
+        /// Share of standard bidders who follow the market. The rest bid by a fixed rule (assumed, not calibrated).
+        /// </summary>
         [Bounds(0, 1)] public Quantity<Fraction> AdaptiveBidders { get; init; } = new(0.8);
 
-        /// <summary>Fixed rule: highest price offered over the slow average of the gas price (own
-        /// assumption).</summary>
+        /// <summary>
+        /// Maximum bid under the fixed rule, as a multiple of the reference gas price (assumed, not calibrated).
+        /// </summary>
         [Bounds(0.1, 100)] public Quantity<Number> BidMultiple { get; init; } = new(2);
 
-        /// <summary>Fixed rule: half-life of the slow geometric average; 12 hours stand for a median over 24
-        /// hours.</summary>
+        /// <summary>
+        /// Half-life of the slow geometric average in the fixed rule. 12 hours approximates a 24-hour median.
+        /// </summary>
         [Bounds(12, 31_536_000)] public Quantity<Second> BidHalfLife { get; init; } = new(43_200);
 
-        /// <summary>What the fixed rule takes for the usual gas price.</summary>
+        /// <summary>Reference gas price that the fixed rule uses.</summary>
         public BidRule BidRule { get; init; } = BidRule.SlowAverage;
 
-        /// <summary>How blocks are sold.</summary>
+        /// <summary>Mechanism by which block space is sold.</summary>
         public BlockAuction Auction { get; init; } = BlockAuction.BaseFee;
 
-        /// <summary>Where bidders pay what they bid: probability per block that those who follow the market aim at (own
-        /// assumption).</summary>
+        /// <summary>
+        /// Inclusion probability per block that adaptive bidders target in a first-price auction (assumed, not
+        /// calibrated).
+        /// </summary>
         [Bounds(0.01, 0.99)] public Quantity<Fraction> BidConfidence { get; init; } = new(0.5);
 
-        /// <summary>Demand for blobs at the reference blob fee over the target; 0 leaves their fee at one
-        /// wei.</summary>
+        /// <summary>
+        /// Demand for blobs at the reference blob fee, divided by the blob target. With 0, the blob fee stays at one
+        /// wei.
+        /// </summary>
         [Bounds(0, 100)] public Quantity<Number> BlobDemand { get; init; } = new(0);
 
-        /// <summary>Blob fee at which a blob demand of 1 fills the target (own assumption).</summary>
+        /// <summary>Blob fee at which a blob demand of 1 fills the target (assumed, not calibrated).</summary>
         [Bounds(1e-9, 1e6)] public Quantity<Gwei> ReferenceBlobFee { get; init; } = new(1);
 
-        /// <summary>Fall of blob demand in percent when their fee rises by one percent (own assumption).</summary>
+        /// <summary>
+        /// Percentage fall in blob demand when the blob fee rises by one percent (assumed, not calibrated).
+        /// </summary>
         [Bounds(0.1, 2)] public Quantity<Number> BlobElasticity { get; init; } = new(0.5);
 
-        /// <summary>Blobs of a block at which their fee stays (EIP-7691; 3 in EIP-4844).</summary>
+        /// <summary>
+        /// Target number of blobs per block, at which the blob fee is constant (EIP-7691; 3 in EIP-4844).
+        /// </summary>
         [Bounds(1, 128)] public Quantity<Count> BlobTarget { get; init; } = new(6);
 
-        /// <summary>Most blobs of a block (EIP-7691; 6 in EIP-4844).</summary>
+        /// <summary>Maximum number of blobs per block (EIP-7691; 6 in EIP-4844).</summary>
         [Bounds(2, 256)] public Quantity<Count> BlobMax { get; init; } = new(9);
 
-        /// <summary>Excess blob gas that multiplies their fee by e (EIP-7691; 3 338 477 in EIP-4844).</summary>
+        /// <summary>Excess blob gas that multiplies the blob fee by e (EIP-7691; 3 338 477 in EIP-4844).</summary>
         [Bounds(100_000, 1e9)] public Quantity<Gas> BlobUpdateFraction { get; init; } = new(5_007_716);
 
         /// <summary>Share of stake that proposes and votes (unverified).</summary>
@@ -133,11 +157,12 @@ public sealed class ProofOfStakeChain(ProofOfStakeChain.Parameters p) : Componen
         /// <summary>Share of stake that withholds its votes and leaves standard bids out of its blocks.</summary>
         [Bounds(0, 1)] public Quantity<Fraction> AttackerShare { get; init; } = new(0);
 
-        /// <summary>What all who vote for a block and make it get (Ethereum with 34M ETH staked: 969,822 ETH a
-        /// year).</summary>
+        /// <summary>
+        /// Total reward per block for its proposer and attesters (Ethereum with 34M ETH staked: 969,822 ETH a year).
+        /// </summary>
         [Bounds(0, 1e6)] public Quantity<Token> BlockReward { get; init; } = new(0.369);
 
-        /// <summary>Accidents that undo blocks.</summary>
+        /// <summary>Accidental reorgs.</summary>
         public ReversalParameters Reversals { get; init; } = new();
 
         /// <inheritdoc/>
@@ -151,26 +176,30 @@ public sealed class ProofOfStakeChain(ProofOfStakeChain.Parameters p) : Componen
         }
     }
 
-    /// <summary>What it offers.</summary>
+    /// <summary>Ports that protocols on the chain read.</summary>
     public Host Host { get; } = new(Over.Max);
 
-    /// <summary>Who bids for its blocks.</summary>
+    /// <summary>Demand for block space.</summary>
     public GasMarket GasMarket { get; } = new(p.Gas);
 
-    /// <summary>What can undo its blocks: votes and not luck, so that attackers are sure of some and have no odds of
-    /// more.</summary>
+    /// <summary>
+    /// Reorgs of the chain. Forks are decided by votes, so an attacker can reorganise up to a certain depth with
+    /// certainty and no deeper.
+    /// </summary>
     public Reversals Reversals { get; } = new(p.Reversals);
 
-    /// <summary>Share of stake online as a staking system reports it, on top of the parameter.</summary>
+    /// <summary>
+    /// Share of stake online as reported by a staking component. It multiplies the participation parameter.
+    /// </summary>
     public Lane<Fraction> StakeParticipation { get; } = Lane.Input<Fraction>("stake.participation", absent: 1);
 
-    /// <summary>1 while the chain does not finalise; the staking system then runs its inactivity leak.</summary>
+    /// <summary>1 while the chain does not finalise. The staking component then runs its inactivity leak.</summary>
     public Lane<Fraction> IsStalled { get; } = Lane.Push<Fraction>("stake.stalledChains");
 
     /// <summary>Share of demand that still bids at the base fee: (b/b0)^-e.</summary>
     public Lane<Number> Willingness { get; } = Lane.State<Number>(1);
 
-    /// <summary>Gas that waits, in targets of one block.</summary>
+    /// <summary>Pending gas, in gas targets.</summary>
     public Lane<Number> Backlog { get; } = Lane.State<Number>();
 
     /// <summary>Log of the gas price in gwei.</summary>
@@ -179,16 +208,16 @@ public sealed class ProofOfStakeChain(ProofOfStakeChain.Parameters p) : Componen
     /// <summary>Log of the slow average of the gas price in gwei.</summary>
     public Lane<Number> LogSlowPrice { get; } = Lane.State<Number>();
 
-    /// <summary>Log of the gas price over the last day, where bids go by its median.</summary>
+    /// <summary>Log gas price over the last day, used if fixed bids follow the daily median.</summary>
     public DailyMedian<Number> LogDay { get; } = new(p.BidRule == BidRule.DailyMedian);
 
-    /// <summary>Price that is just included where everybody pays what he bids.</summary>
+    /// <summary>Lowest included bid in a first-price auction.</summary>
     public Lane<Gwei> ClearingPrice { get; } = Lane.State<Gwei>();
 
     /// <summary>Log of the blob fee in wei.</summary>
     public Lane<Number> LogBlobFee { get; } = Lane.State<Number>();
 
-    /// <summary>Seconds since enough votes came in without a break.</summary>
+    /// <summary>Time for which participation has been sufficient without interruption.</summary>
     public Lane<Second> GoodTime { get; } = Lane.State<Second>();
 
     /// <summary>Seconds by which the last final epoch is older than usual.</summary>
@@ -197,10 +226,10 @@ public sealed class ProofOfStakeChain(ProofOfStakeChain.Parameters p) : Componen
     /// <summary>Fee of blob gas.</summary>
     [Bounds(0)] public Lane<Gwei> BlobFee { get; } = Lane.Output<Gwei>(1e-9);
 
-    /// <summary>Seconds of this tick without blocks; their sum as a measure.</summary>
+    /// <summary>Seconds of this tick without blocks. The measure is the total over the ticks.</summary>
     [Bounds(0)] public Lane<Second> Downtime { get; } = Lane.Output<Second>(0, Over.Total);
 
-    /// <summary>Base fees burned in this tick, in dollars; their sum as a measure.</summary>
+    /// <summary>Base fees burned in this tick, in USD. The measure is the total over the ticks.</summary>
     [Bounds(0)] public Lane<Usd> FeesBurned { get; } = Lane.Output<Usd>(0, Over.Total);
 
     private double EpochSeconds => p.EpochSlots * p.Gas.Slot;
@@ -231,7 +260,7 @@ public sealed class ProofOfStakeChain(ProofOfStakeChain.Parameters p) : Componen
 
     protected override void Begin(in Tick tick)
     {
-        _fresh = -LaneMath.Expm1(-LaneMath.Log(2) * tick.Seconds / p.BidHalfLife);
+        _averageWeight = -LaneMath.Expm1(-LaneMath.Log(2) * tick.Seconds / p.BidHalfLife);
         LogDay.Begin(tick);
         GasMarket.Begin(tick);
     }
@@ -255,22 +284,23 @@ public sealed class ProofOfStakeChain(ProofOfStakeChain.Parameters p) : Componen
         {
             var demand = GasMarket.DemandSwings.Multiple(i) * GasMarket.Rush(i);
             Host.FeeResponse[i] = GasMarket.FeeResponse(protocols, demand);
-            var (used, want) = MakeBlocks(i, up, demand + protocols, proposing);
-            SetInclusion(i, up, proposing, used, want);
+            var (used, demanded) = MakeBlocks(i, up, demand + protocols, proposing);
+            SetInclusion(i, up, proposing, used, demanded);
             SetBlobFee(i, demand, proposing);
         }
 
         Host.GasPrice[i] = Host.GasPriceMax[i] = GasMarket.BaseFee[i] + GasMarket.Tip[i];
-        LogSlowPrice[i] += _fresh * (LogPrice[i] - LogSlowPrice[i]);
+        LogSlowPrice[i] += _averageWeight * (LogPrice[i] - LogSlowPrice[i]);
         LogDay.Record(i, LogPrice[i]);
         Host.StaticInclusion[i] = Vec.Where(up, Host.StaticInclusion[i]);
         Host.Wait(i, up, p.Gas.Slot);
-        Finalise(i, up & (online * (1 - p.AttackerShare) >= VotesMin), tick.Seconds);
+        Finalise(i, up & (online * (1 - p.AttackerShare) >= MinVotes), tick.Seconds);
     }
 
-    /// <summary>Clears the slots of a tick, and sets fee and tip; used and want are sums over them, in
-    /// targets.</summary>
-    private (Vec Used, Vec Want) MakeBlocks(int i, Mask up, Vec demand, Vec proposing)
+    /// <summary>
+    /// Clears the slots of the tick and sets the fee and tip. Returns the total gas used and demanded, in gas targets.
+    /// </summary>
+    private (Vec Used, Vec Demanded) MakeBlocks(int i, Mask up, Vec demand, Vec proposing)
     {
         var fee = IsFirstPrice ? ClearingPrice : GasMarket.BaseFee;
         var market = new FeeMarket.State { Fee = fee[i], Willing = Willingness[i], Waiting = Backlog[i] };
@@ -305,12 +335,12 @@ public sealed class ProofOfStakeChain(ProofOfStakeChain.Parameters p) : Componen
         Reversals.Undoable[i] = Host.FinalityDelay[i] * (1 / p.Gas.Slot);
     }
 
-    private void SetInclusion(int i, Mask up, Vec proposing, Vec used, Vec want)
+    private void SetInclusion(int i, Mask up, Vec proposing, Vec used, Vec demanded)
     {
         LogPrice[i] = LaneMath.Log(GasMarket.BaseFee[i] + GasMarket.Tip[i]);
         var usual = p.BidRule == BidRule.DailyMedian ? LogDay.MedianOfDay[i] : LogSlowPrice[i];
         var logOffered = usual + _logMultiple;
-        var share = IsFirstPrice ? p.BidConfidence : Vec.Select(want > used, used / want, 1);
+        var share = IsFirstPrice ? p.BidConfidence : Vec.Select(demanded > used, used / demanded, 1);
         var byRule = IsFirstPrice
             ? Bids.Included(logOffered - LaneMath.Log(ClearingPrice[i]), p.Gas.BidDeviation)
             : (logOffered >= LogPrice[i]).AsOne();

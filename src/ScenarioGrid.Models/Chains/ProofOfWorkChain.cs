@@ -4,35 +4,41 @@ using ScenarioGrid.Models.Parts.Blocks;
 
 namespace ScenarioGrid.Models.Chains;
 
-/// <summary>Base chain whose blocks are made by hash power, which comes and goes with what a block pays.</summary>
+/// <summary>Proof-of-work base chain whose hash power follows the block reward.</summary>
 /// <remarks>
 /// <para>Per path and tick of h seconds; H is the honest hash power and D the difficulty, both 1 at the start:</para>
 /// <code>
-/// fee       = b0 (exp(X) multiple / (H/D))^(1/e)        X an Ornstein-Uhlenbeck process with median 0; who bids less
-///                                                       leaves
+/// fee       = b0 (exp(X) multiple / (H/D))^(1/e)        X is an Ornstein-Uhlenbeck process with median 0.
+///                                                       Users who bid less than the fee leave.
 /// reward    = price (subsidy + fee of a full block)
 /// H'        = H + ((reward / reward at the start)^g - H) (1 - exp(-h/hashResponse))
 /// interval  = blockTime D/H,    blocks = h / interval
 /// D'        = D target time / time taken                after every 2016 blocks, by a factor of 4 at most
-/// q         = R / (R + H / (1 + networkDelay/interval)) R the hash power that somebody could turn against the rest
-/// final     = interval (least z with odds(q, z) below finalityOdds)      a million blocks where 1,000 do not suffice
+/// q         = R / (R + H / (1 + networkDelay/interval)) R = hash power available to an attacker
+/// final     = interval (least z with P(reorg | q, z) below finalityOdds)      10^6 blocks if 1,000 are not enough
 /// </code>
 /// <para>A byte of a block counts as a unit of gas, and one satoshi a byte is 10 gwei.</para>
-/// <para>Shapes: every lane is [paths]. Blocks are counted in expectation. Assumes that R stays while honest miners
-/// switch off: a falling price makes the chain slower and its attacker stronger.</para>
-/// <para>Sources: Bitcoin Core (2016 blocks, factor 4); odds and delay: <see cref="BlockRace"/>. Hash power: own
-/// derivation.</para>
+/// <para>
+/// Shapes: every lane is [paths]. Blocks are counted in expectation. R is assumed to stay constant when honest miners
+/// switch off, so a falling price slows the chain and strengthens the attacker.
+/// </para>
+/// <para>
+/// Sources: Bitcoin Core (2016 blocks, factor 4). For the reorg probability and the network delay, see
+/// <see cref="BlockRace"/>. The response of hash power is derived for this model.
+/// </para>
 /// </remarks>
 [Component("proof-of-work-chain")]
 public sealed class ProofOfWorkChain(ProofOfWorkChain.Parameters p) : Component
 {
-    private const int DemandDraw = 0, Period = 2016, FinalMost = 1000, Never = 1_000_000;
+    private const int DemandDraw = 0, Period = 2016, MaxConfirmations = 1000, NeverFinalBlocks = 1_000_000;
 
-    private const double GweiPerToken = 1e9, StepMost = 4;
+    private const double GweiPerToken = 1e9, MaxAdjustment = 4;
 
-    /// <summary>Largest share against which 0, 1, 2, ... blocks hold the odds, each worked out when it is
-    /// needed.</summary>
-    private readonly double[] _held = new double[FinalMost + 1];
+    /// <summary>
+    /// Cache of the largest attacker share at which 0, 1, 2, ... confirmations meet the finality probability. Entries
+    /// are computed on first use.
+    /// </summary>
+    private readonly double[] _safeShares = new double[MaxConfirmations + 1];
 
     private readonly double _bid = LaneMath.Exp(p.BidDeviation * Gaussian.Inverse(p.BidConfidence));
 
@@ -40,16 +46,19 @@ public sealed class ProofOfWorkChain(ProofOfWorkChain.Parameters p) : Component
 
     public sealed record Parameters
     {
-        /// <summary>Time from block to block that the difficulty aims at.</summary>
+        /// <summary>Target time between blocks.</summary>
         [Bounds(1, 3600)] public Quantity<Second> BlockTime { get; init; } = new(600);
 
-        /// <summary>New tokens of a block (Bitcoin since April 2024).</summary>
+        /// <summary>Newly issued tokens per block (Bitcoin since April 2024).</summary>
         [Bounds(0, 1e6)] public Quantity<Token> Subsidy { get; init; } = new(3.125);
 
-        /// <summary>Most bytes of a block, by their weight.</summary>
+        /// <summary>Maximum block size in virtual bytes.</summary>
         [Bounds(1e4, 1e9)] public Quantity<Gas> BlockSize { get; init; } = new(1e6);
 
-        /// <summary>Fee at which ordinary demand just fills the blocks; 5 satoshi a byte (own assumption).</summary>
+        /// <summary>
+        /// Fee at which normal demand exactly fills the blocks. The default is 5 satoshi a byte (assumed, not
+        /// calibrated).
+        /// </summary>
         [Bounds(1e-6, 1e6)] public Quantity<Gwei> ReferenceFee { get; init; } = new(50);
 
         /// <summary>Fall of demand in percent when the fee rises by one percent (as on Ethereum).</summary>
@@ -58,74 +67,81 @@ public sealed class ProofOfWorkChain(ProofOfWorkChain.Parameters p) : Component
         /// <summary>Long-run standard deviation of log-demand (as on Ethereum).</summary>
         [Bounds(0, 3)] public Quantity<Number> DemandDeviation { get; init; } = new(0.46);
 
-        /// <summary>Time in which log-demand loses half of its distance from the usual (as on Ethereum).</summary>
+        /// <summary>Half-life of a deviation of log demand from its normal level (as on Ethereum).</summary>
         [Bounds(60, 31_536_000)] public Quantity<Second> DemandHalfLife { get; init; } = new(978_000);
 
-        /// <summary>Standard deviation of the log of the bid that is just included, from block to block (own
-        /// assumption).</summary>
+        /// <summary>
+        /// Block-to-block standard deviation of the log of the lowest included bid (assumed, not calibrated).
+        /// </summary>
         [Bounds(0.01, 5)] public Quantity<Number> BidDeviation { get; init; } = new(0.3);
 
-        /// <summary>Probability per block that bidders aim at (own assumption).</summary>
+        /// <summary>Inclusion probability per block that bidders target (assumed, not calibrated).</summary>
         [Bounds(0.01, 0.99)] public Quantity<Fraction> BidConfidence { get; init; } = new(0.9);
 
-        /// <summary>Hash power that somebody could rent or turn against the rest, over the honest one at the start; a
-        /// large pool of Bitcoin has 0.4, small chains have more for rent than 1 (own assumption).</summary>
+        /// <summary>
+        /// Hash power that an attacker could rent or redirect, relative to the initial honest hash power. A large
+        /// Bitcoin pool has 0.4, and on small chains more than 1 can be rented (assumed, not calibrated).
+        /// </summary>
         [Bounds(0, 100), Chance("a stronger attacker", Worse.Higher)]
         public Quantity<Number> RentableHash { get; init; } = new(0.1);
 
         /// <summary>Time in which a block reaches the other miners (unverified).</summary>
         [Bounds(0, 600)] public Quantity<Second> NetworkDelay { get; init; } = new(10);
 
-        /// <summary>Fall of the hash power in percent when a block pays one percent less (own assumption; Bitcoin lost
-        /// about 40 % of both in November 2018).</summary>
+        /// <summary>
+        /// Percentage fall in hash power when the block reward falls by one percent (assumed; both fell by about 40 %
+        /// for Bitcoin in November 2018).
+        /// </summary>
         [Bounds(0, 3)] public Quantity<Number> HashElasticity { get; init; } = new(0.8);
 
-        /// <summary>Mean time until miners have answered (own assumption).</summary>
+        /// <summary>
+        /// Mean time for miners to respond to a change in the block reward (assumed, not calibrated).
+        /// </summary>
         [Bounds(60, 31_536_000)] public Quantity<Second> HashResponse { get; init; } = new(1_209_600);
 
-        /// <summary>A block counts as final when the odds to undo it are below this (Nakamoto's example).</summary>
+        /// <summary>Reorg probability below which a block counts as final (Nakamoto's example).</summary>
         [Bounds(1e-9, 0.5)] public Quantity<Fraction> FinalityOdds { get; init; } = new(0.001);
 
-        /// <summary>Accidents that undo blocks.</summary>
+        /// <summary>Accidental reorgs.</summary>
         public ReversalParameters Reversals { get; init; } = new() { AccidentDepth = new(24) };
     }
 
-    /// <summary>What it offers.</summary>
+    /// <summary>Ports that protocols on the chain read.</summary>
     public Host Host { get; } = new(Over.Max);
 
-    /// <summary>What can undo its blocks.</summary>
+    /// <summary>Reorgs of the chain.</summary>
     public Reversals Reversals { get; } = new(p.Reversals);
 
-    /// <summary>Price of its token.</summary>
+    /// <summary>Price of the chain's native token.</summary>
     public Lane<UsdPerToken> MarketPrice { get; } = Lane.Input<UsdPerToken>("market.price", absent: 60_000);
 
-    /// <summary>Multiple of the demand for its blocks.</summary>
+    /// <summary>Multiplier on the demand for block space.</summary>
     public Lane<Number> DemandMultiple { get; } = Lane.Dial<Number>(1);
 
-    /// <summary>Demand without shocks.</summary>
+    /// <summary>Random fluctuations of demand, excluding shocks.</summary>
     public DemandSwings DemandSwings { get; } = new(p.DemandHalfLife, p.DemandDeviation, DemandDraw);
 
-    /// <summary>What a block paid at the start.</summary>
+    /// <summary>Initial block reward.</summary>
     public Lane<Usd> RewardAtStart { get; } = Lane.State<Usd>();
 
-    /// <summary>Difficulty over that of the start.</summary>
+    /// <summary>Difficulty relative to its initial value.</summary>
     public Lane<Number> Difficulty { get; } = Lane.State<Number>(1);
 
-    /// <summary>Blocks since the difficulty was set.</summary>
+    /// <summary>Blocks since the last difficulty adjustment.</summary>
     public Lane<Block> PeriodBlocks { get; } = Lane.State<Block>();
 
-    /// <summary>Time since then.</summary>
+    /// <summary>Time since the last difficulty adjustment.</summary>
     public Lane<Second> PeriodTime { get; } = Lane.State<Second>();
 
-    /// <summary>Honest hash power over that of the start.</summary>
+    /// <summary>Honest hash power relative to its initial value.</summary>
     [Bounds(0)] public Lane<Number> HashPower { get; } = Lane.Output<Number>(1, Over.Min);
 
     protected override void Start(in Tick tick, int i)
     {
         Host.NativePrice[i] = MarketPrice[i];
-        Charge(i, 1, 0);
+        ClearFeeMarket(i, 1, 0);
         RewardAtStart[i] = Vec.Max(Reversals.BlockReward[i], 1e-9);
-        Secure(i, 1);
+        PublishDelays(i, 1);
         Host.Wait(i, (Vec)0 <= 0, p.BlockTime);
     }
 
@@ -143,60 +159,60 @@ public sealed class ProofOfWorkChain(ProofOfWorkChain.Parameters p) : Component
         Host.NativePrice[i] = MarketPrice[i];
         DemandSwings.Step(tick, i);
 
-        var sought = LaneMath.Pow(Reversals.BlockReward[i] / RewardAtStart[i], p.HashElasticity);
-        HashPower[i] += (sought - HashPower[i]) * _response;
+        var targetHashPower = LaneMath.Pow(Reversals.BlockReward[i] / RewardAtStart[i], p.HashElasticity);
+        HashPower[i] += (targetHashPower - HashPower[i]) * _response;
         var pace = HashPower[i] / Difficulty[i];
         Host.Blocks[i] = Vec.Where(up, pace * (tick.Seconds / p.BlockTime));
-        Charge(i, pace, Host.ProtocolGas[i] * (p.BlockTime / (p.BlockSize * tick.Seconds)));
-        Secure(i, pace);
+        ClearFeeMarket(i, pace, Host.ProtocolGas[i] * (p.BlockTime / (p.BlockSize * tick.Seconds)));
+        PublishDelays(i, pace);
         Host.Wait(i, up, Host.BlockInterval[i]);
-        Adjust(i, tick.Seconds);
+        AdjustDifficulty(i, tick.Seconds);
     }
 
-    /// <summary>Sells blocks, which come at a pace of 1 when the difficulty fits.</summary>
-    private void Charge(int i, Vec pace, Vec protocols)
+    /// <summary>Clears the fee market. <paramref name="pace"/> is the block rate relative to its target.</summary>
+    private void ClearFeeMarket(int i, Vec pace, Vec protocols)
     {
-        // Gas of protocols is asked for at the fee of the last tick.
+        // Protocol gas was demanded at the previous tick's fee.
         var fee = Vec.Max(Host.GasPrice[i] * (1 / (_bid * p.ReferenceFee)), 1e-6);
-        var asked = protocols * LaneMath.Pow(fee, p.DemandElasticity);
+        var protocolDemand = protocols * LaneMath.Pow(fee, p.DemandElasticity);
         var others = DemandSwings.Multiple(i) * Vec.Max(DemandMultiple[i], 1e-6);
-        var clearing = LaneMath.Pow((others + asked) / pace, 1 / p.DemandElasticity);
+        var clearing = LaneMath.Pow((others + protocolDemand) / pace, 1 / p.DemandElasticity);
         Host.GasPrice[i] = Host.GasPriceMax[i] = clearing * (_bid * p.ReferenceFee);
-        Host.FeeResponse[i] = asked / (others + asked) * (1 / p.DemandElasticity);
+        Host.FeeResponse[i] = protocolDemand / (others + protocolDemand) * (1 / p.DemandElasticity);
         Host.Inclusion[i] = p.BidConfidence;
         Host.StaticInclusion[i] = Bids.Included(LaneMath.Log(_bid) - LaneMath.Log(clearing), p.BidDeviation);
         Reversals.BlockReward[i] = Host.NativePrice[i]
             * (p.Subsidy + clearing * (p.ReferenceFee * p.BlockSize / GweiPerToken));
     }
 
-    /// <summary>Tells how long a block takes, to be made and to be safe.</summary>
-    private void Secure(int i, Vec pace)
+    /// <summary>Publishes the block interval, the inclusion delay and the finality delay.</summary>
+    private void PublishDelays(int i, Vec pace)
     {
         var interval = Host.BlockInterval[i] = p.BlockTime / pace;
         Host.Delay[i] = Vec.Min(interval * (1 / p.BidConfidence), Host.DelayLimit);
         var share = p.RentableHash / (p.RentableHash + HashPower[i]);
-        var rivals = Reversals.RivalShare[i] = BlockRace.AfterDelay(share, p.NetworkDelay / interval);
-        var isFinal = rivals <= Held(FinalMost);
+        var attackerShare = Reversals.RivalShare[i] = BlockRace.AfterDelay(share, p.NetworkDelay / interval);
+        var isFinal = attackerShare <= SafeShare(MaxConfirmations);
         Vec blocks = 1;
-        for (var z = 1; (isFinal & (rivals > Held(z))).Any; z++)
+        for (var z = 1; (isFinal & (attackerShare > SafeShare(z))).Any; z++)
         {
-            blocks += (rivals > Held(z)).AsOne();
+            blocks += (attackerShare > SafeShare(z)).AsOne();
         }
 
-        Host.FinalityDelay[i] = Vec.Select(isFinal, blocks, Never) * interval;
+        Host.FinalityDelay[i] = Vec.Select(isFinal, blocks, NeverFinalBlocks) * interval;
     }
 
-    private double Held(int blocks) =>
-        _held[blocks] > 0 ? _held[blocks] : _held[blocks] = BlockRace.ShareHeld(blocks, p.FinalityOdds);
+    private double SafeShare(int blocks) =>
+        _safeShares[blocks] > 0 ? _safeShares[blocks] : _safeShares[blocks] = BlockRace.ShareHeld(blocks, p.FinalityOdds);
 
-    private void Adjust(int i, double seconds)
+    private void AdjustDifficulty(int i, double seconds)
     {
         PeriodBlocks[i] += Host.Blocks[i];
         PeriodTime[i] += seconds;
         var isOver = PeriodBlocks[i] >= Period;
         if (isOver.Any)
         {
-            var change = Vec.Clamp(PeriodBlocks[i] * p.BlockTime / PeriodTime[i], 1 / StepMost, StepMost);
+            var change = Vec.Clamp(PeriodBlocks[i] * p.BlockTime / PeriodTime[i], 1 / MaxAdjustment, MaxAdjustment);
             Difficulty[i] = Vec.Select(isOver, Difficulty[i] * change, Difficulty[i]);
             PeriodBlocks[i] = Vec.Where(!isOver, PeriodBlocks[i]);
             PeriodTime[i] = Vec.Where(!isOver, PeriodTime[i]);

@@ -3,31 +3,41 @@ using ScenarioGrid.Models.Parts.Blocks;
 
 namespace ScenarioGrid.Models.Chains;
 
-/// <summary>Chain whose traffic is divided over shards, each with its own blocks and fee market; apps are bound to
-/// shards by a hash, by a balancer that moves them, or by splitting them.</summary>
+/// <summary>
+/// Sharded chain in which each shard has its own blocks and fee market. Apps are assigned to shards by a hash, and a
+/// balancer can move or split them.
+/// </summary>
 /// <remarks>
-/// <para>Apps a = 0 ... A-1 have Zipf shares w of the usual traffic; app 0 is the hot one. In targets of a slot, with S
-/// shards, dials m and the demand d of a chain of one shard (see proof-of-stake-chain):</para>
+/// <para>
+/// Apps a = 0 ... A-1 have Zipf shares w of the normal traffic, and app 0 is the busiest (hot) app. Gas is measured in
+/// gas targets per slot. S is the number of shards, m the stress inputs and d the demand of an unsharded chain (see
+/// proof-of-stake-chain).
+/// </para>
 /// <code>
 /// v       = w, but w0 exp(Y) mHot for the hot app                       Y an Ornstein-Uhlenbeck process with median 0
-/// load(s) = load S d (sum of v of the apps on s, what is split counting 1/S on every shard)
+/// load(s) = load S d (sum of v of the apps on s, with split traffic counting 1/S on every shard)
 /// b, Q    = on each shard by EIP-1559 with elastic demand load(s) and a backlog
-/// waits   = want/used of a shard, in slots;  waitsAll its mean by load
+/// waits   = want/used of a shard, in slots               waitsAll is its load-weighted mean
 /// x       = slot (rounds + waitsAll)                                    a message to another shard
 /// cross   = (calls + (1 - calls) spread) (1 - 1/S)                      spread: share of traffic that is split
 /// f       = 1 - (1 - failure) (1 - mean by load of (1 - 1/waits)^timeout)
-/// delay   = (slot waits(home) + cross x) / (1 - cross f)                broken ones are repeated from the start
+/// delay   = (slot waits(home) + cross x) / (1 - cross f)                failed transactions are retried
 /// inclusion = slot / delay,   broken = transactions cross f
 /// static inclusion = inclusion while multiple x median of 24 hours >= b + tip, else 0
 /// </code>
-/// <para>The home app's users see their shard, and what is published is what they see. Gas that protocols push is used
-/// on the shard of the home app.</para>
-/// <para>Shapes: every lane is [paths], those of shards [S x paths], of apps [A x paths]. Where the hash puts an app is
-/// drawn once per path; shards are numbered from the one of the hot app. A moving app works until it has moved. All
-/// bids follow the market. A tick costs some 60 operations per path, shard and slot until the shard's fee is at its
-/// level, and 5 per app only where an app is chosen or arrives.</para>
-/// <para>Source: EIP-1559; own derivation. Cross-shard messages as two-phase receipts: Buterin, "Cross-shard contract
-/// yanking" (2018).</para>
+/// <para>
+/// The published fees and delays are those of the home app's shard. Protocol gas is also used on that shard.
+/// </para>
+/// <para>
+/// Shapes: every lane is [paths], except shard lanes [S x paths] and app lanes [A x paths]. The hash assignment is
+/// drawn once per path, and the hot app starts on shard 0. An app keeps running while it is moved. All bids follow the
+/// market. A tick costs about 60 operations per path, shard and slot until the shard's fee reaches equilibrium. It
+/// costs 5 more per app when a migration starts or ends.
+/// </para>
+/// <para>
+/// Source: EIP-1559. Cross-shard messages as two-phase receipts: Buterin, "Cross-shard contract yanking" (2018). The
+/// rest is derived for this model.
+/// </para>
 /// </remarks>
 [Component("sharded-chain")]
 public sealed class ShardedChain(ShardedChain.Parameters p) : Component
@@ -38,65 +48,83 @@ public sealed class ShardedChain(ShardedChain.Parameters p) : Component
     private readonly int _shards = (int)p.Balancer.Shards;
     private readonly double _transactionsPerTarget = p.GasLimit / p.Gas.Elasticity / p.TransactionGas;
 
-    /// <summary>Sums over the shards after their blocks of a tick.</summary>
+    /// <summary>Totals over the shards after the blocks of a tick.</summary>
     private struct Sums
     {
-        /// <summary>Gas used and dropped, in targets; highest fee.</summary>
+        /// <summary>Gas used and gas dropped, in gas targets, and the highest fee.</summary>
         public Vec Used, Dropped, Fee;
 
-        /// <summary>Load, and slots until inclusion and chance of missing the timeout times load.</summary>
+        /// <summary>
+        /// Total load, and the load-weighted sums of slots until inclusion and of the timeout probability.
+        /// </summary>
         public Vec Load, Waits, Late;
 
-        /// <summary>Gas used and asked for on the shard of the home app, and the fee there.</summary>
+        /// <summary>Gas used, gas demanded and the fee on the home app's shard.</summary>
         public Vec HomeUsed, HomeWant, HomeFee;
     }
 
-    /// <summary>What a campaign file may set.</summary>
+    /// <summary>Parameters that a campaign file can set.</summary>
     public sealed record Parameters : IChecked
     {
-        /// <summary>Who bids for its blocks.</summary>
+        /// <summary>Demand for block space and the fee rule.</summary>
         public GasMarketParameters Gas { get; init; } = new();
 
-        /// <summary>How apps come to their shards.</summary>
+        /// <summary>Assignment of apps to shards.</summary>
         public ShardBalancerParameters Balancer { get; init; } = new();
 
-        /// <summary>Usual demand at the reference fee over the targets of all shards (own assumption).</summary>
+        /// <summary>
+        /// Normal demand at the reference fee, divided by the total gas target of all shards (assumed, not calibrated).
+        /// </summary>
         [Bounds(0.01, 10), Chance("more traffic", Worse.Higher)]
         public Quantity<Fraction> Load { get; init; } = new(0.5);
 
-        /// <summary>Share of transactions that need another app, wherever it is (own assumption).</summary>
+        /// <summary>Share of transactions that call another app, on any shard (assumed, not calibrated).</summary>
         [Bounds(0, 1)] public Quantity<Fraction> Calls { get; init; } = new(0.3);
 
-        /// <summary>Slots that a message between shards takes besides its inclusion there (own assumption: proof and
-        /// receipt).</summary>
+        /// <summary>
+        /// Slots that a cross-shard message takes, in addition to its inclusion on the destination shard (assumed: one
+        /// for the proof and one for the receipt).
+        /// </summary>
         [Bounds(0, 1000, Whole = true)] public Quantity<Count> Rounds { get; init; } = new(2);
 
-        /// <summary>Probability that a message fails mid-way by itself (own assumption).</summary>
+        /// <summary>
+        /// Probability that a cross-shard message fails for reasons other than congestion (assumed, not calibrated).
+        /// </summary>
         [Bounds(0, 0.5)] public Quantity<Fraction> Failure { get; init; } = new(0.001);
 
-        /// <summary>Blocks after which a message that is not included at the other shard has failed (own
-        /// assumption).</summary>
+        /// <summary>
+        /// Number of blocks after which a message fails if the destination shard has not included it (assumed, not
+        /// calibrated).
+        /// </summary>
         [Bounds(1, 1000, Whole = true)] public Quantity<Count> TimeoutBlocks { get; init; } = new(20);
 
         /// <summary>Time until a block is final (two and a half epochs of Ethereum).</summary>
         [Bounds(0, 604_800)] public Quantity<Second> FinalityTime { get; init; } = new(960);
 
-        /// <summary>Most gas of a block of one shard.</summary>
+        /// <summary>Gas limit of one shard's block.</summary>
         [Bounds(1e6, 1e10)] public Quantity<Gas> GasLimit { get; init; } = new(30e6);
 
-        /// <summary>Gas of a transaction, by which transactions are counted (own assumption).</summary>
+        /// <summary>
+        /// Gas per transaction, used to convert gas into transaction counts (assumed, not calibrated).
+        /// </summary>
         [Bounds(21_000, 1e7)] public Quantity<Gas> TransactionGas { get; init; } = new(150_000);
 
-        /// <summary>Least base fee of a shard that is hardly used; demand at a fee of nearly nothing would be without
-        /// bound (own assumption).</summary>
+        /// <summary>
+        /// Minimum base fee of a shard. Without it, demand would be unbounded as the fee approaches zero (assumed, not
+        /// calibrated).
+        /// </summary>
         [Bounds(1e-6, 10_000)] public Quantity<Gwei> MinimumBaseFee { get; init; } = new(1);
 
-        /// <summary>Long-run standard deviation of the log of the demand for the hot app, besides (own
-        /// assumption).</summary>
+        /// <summary>
+        /// Long-run standard deviation of the hot app's own log demand, in addition to that of the chain (assumed, not
+        /// calibrated).
+        /// </summary>
         [Bounds(0, 3)] public Quantity<Number> HotDeviation { get; init; } = new(0.3);
 
-        /// <summary>Bidders with a fixed rule: what they offer over the median gas price of the last 24 hours (own
-        /// assumption).</summary>
+        /// <summary>
+        /// Bid under the fixed rule, as a multiple of the median gas price of the last 24 hours (assumed, not
+        /// calibrated).
+        /// </summary>
         [Bounds(0.1, 100)] public Quantity<Number> BidMultiple { get; init; } = new(2);
 
         /// <inheritdoc/>
@@ -110,19 +138,19 @@ public sealed class ShardedChain(ShardedChain.Parameters p) : Component
         }
     }
 
-    /// <summary>What it offers.</summary>
+    /// <summary>Ports that protocols on the chain read.</summary>
     public Host Host { get; } = new(Over.Max);
 
-    /// <summary>Who bids for its blocks.</summary>
+    /// <summary>Demand for block space.</summary>
     public GasMarket GasMarket { get; } = new(p.Gas);
 
-    /// <summary>Which app is where.</summary>
+    /// <summary>Assignment of apps to shards.</summary>
     public ShardBalancer ShardBalancer { get; } = new(p.Balancer);
 
-    /// <summary>Multiple of the demand for the hot app alone.</summary>
+    /// <summary>Multiplier on the demand for the hot app only.</summary>
     public Lane<Number> HotAppMultiple { get; } = Lane.Dial<Number>(1);
 
-    /// <summary>The hot app's demand over its usual, besides.</summary>
+    /// <summary>Additional random fluctuations of the hot app's demand.</summary>
     public DemandSwings Hot { get; } = new(p.Gas.DemandHalfLife, p.HotDeviation, HotDraw);
 
     /// <summary>Base fee of each shard.</summary>
@@ -131,28 +159,28 @@ public sealed class ShardedChain(ShardedChain.Parameters p) : Component
     /// <summary>Share of demand that still bids at the base fee of each shard: (b/b0)^-e.</summary>
     public Lane<Number> ShardWillingness { get; } = Lane.State<Number>(1, (int)p.Balancer.Shards);
 
-    /// <summary>Gas that waits at each shard, in targets of one block.</summary>
+    /// <summary>Pending gas on each shard, in gas targets.</summary>
     public Lane<Number> ShardBacklog { get; } = Lane.State<Number>(0, (int)p.Balancer.Shards);
 
-    /// <summary>Gas price of the home app's users over the last day: bidders with a fixed rule go by it.</summary>
+    /// <summary>Median gas price on the home app's shard over the last day, which fixed bids follow.</summary>
     public DailyMedian<Gwei> DailyMedian { get; } = new();
 
     /// <summary>Highest base fee of all shards.</summary>
     [Bounds(0)] public Lane<Gwei> HottestBaseFee { get; } = Lane.Output<Gwei>(0, Over.Max);
 
-    /// <summary>Gas used by all shards over the most that they could use.</summary>
+    /// <summary>Gas used by all shards, divided by their total gas limit.</summary>
     [Bounds(0, 1)] public Lane<Fraction> Throughput { get; } = Lane.Output<Fraction>(0, Over.Mean);
 
-    /// <summary>Transactions of this tick, on all shards, that were outbid until they gave up.</summary>
+    /// <summary>Transactions abandoned in this tick after being outbid, on all shards.</summary>
     [Bounds(0)] public Lane<Count> DroppedTransactions { get; } = Lane.Output<Count>(0, Over.Total);
 
-    /// <summary>Transactions done in the tick, on all shards.</summary>
+    /// <summary>Transactions executed in the tick, on all shards.</summary>
     public Lane<Count> Done { get; } = Lane.State<Count>();
 
-    /// <summary>Messages from shard to shard in the tick.</summary>
+    /// <summary>Cross-shard messages in the tick.</summary>
     public Lane<Count> Messages { get; } = Lane.State<Count>();
 
-    /// <summary>Expected time that a message to another shard takes beyond its own shard, at most a day.</summary>
+    /// <summary>Expected additional delay of a cross-shard message, capped at a day.</summary>
     [Bounds(0, Host.DelayLimit)] [MeanOver(nameof(Messages))]
     public Lane<Second> CrossShardDelay { get; } = Lane.Output<Second>(0, Over.Mean);
 
@@ -160,8 +188,7 @@ public sealed class ShardedChain(ShardedChain.Parameters p) : Component
     [Bounds(0, 1)] [MeanOver(nameof(Done))]
     public Lane<Fraction> CrossShardShare { get; } = Lane.Output<Fraction>(0, Over.Mean);
 
-    /// <summary>Transactions of this tick, on all shards, that were done on one shard and failed on the
-    /// other.</summary>
+    /// <summary>Transactions in this tick that succeeded on one shard and failed on the other, on all shards.</summary>
     [Bounds(0)] public Lane<Count> BrokenMessages { get; } = Lane.Output<Count>(0, Over.Total);
 
     protected override void Start(in Tick tick, int i)
@@ -177,7 +204,7 @@ public sealed class ShardedChain(ShardedChain.Parameters p) : Component
         {
             var load = traffic.Demand * ShardBalancer.ShareOf(traffic, shard, i);
             var state = _market.AtLevel(load);
-            Keep(shard, i, state);
+            StoreShardState(shard, i, state);
             level.Load += load;
             level.Used += Vec.Min(load * state.Willing, p.Gas.Elasticity);
             level.Fee = Vec.Max(level.Fee, state.Fee);
@@ -223,10 +250,10 @@ public sealed class ShardedChain(ShardedChain.Parameters p) : Component
         ShardBalancer.Balance(tick, i, up, traffic, extremes);
     }
 
-    /// <summary>Demand of all shards while the hot app is as usual, in targets a slot.</summary>
+    /// <summary>Returns the total demand when the hot app is at its normal level, in gas targets per slot.</summary>
     private Vec Demand(int i) => p.Load * _shards * GasMarket.DemandSwings.Multiple(i) * GasMarket.Rush(i);
 
-    private void Keep(int shard, int i, in FeeMarket.State state)
+    private void StoreShardState(int shard, int i, in FeeMarket.State state)
     {
         (ShardFee[shard, i], ShardWillingness[shard, i], ShardBacklog[shard, i]) =
             (state.Fee, state.Willing, state.Waiting);
@@ -250,7 +277,7 @@ public sealed class ShardedChain(ShardedChain.Parameters p) : Component
                 Waiting = ShardBacklog[shard, i],
             };
             _market.ClearToLevel(ref state, GasMarket.Slots, load, proposing);
-            Keep(shard, i, state);
+            StoreShardState(shard, i, state);
             var isFull = state.Want > state.Used;
             sums.Used += state.Used;
             sums.Dropped += state.Dropped;
@@ -272,7 +299,7 @@ public sealed class ShardedChain(ShardedChain.Parameters p) : Component
         return sums;
     }
 
-    /// <summary>Slots until a bid that follows the market is included.</summary>
+    /// <summary>Returns the number of slots until an adaptive bid is included.</summary>
     private Vec Waits(Vec used, Vec want) =>
         Vec.Select(want > used, Vec.Min(want / used, Host.DelayLimit / p.Gas.Slot), 1);
 
@@ -302,17 +329,17 @@ public sealed class ShardedChain(ShardedChain.Parameters p) : Component
 
     private void PublishMessages(int i, Mask up, in ShardBalancer.Traffic traffic, in Sums sums)
     {
-        var isAsked = sums.Load > 0;
-        var waits = Vec.Select(isAsked, sums.Waits / sums.Load, 1);
-        var late = Vec.Where(isAsked, sums.Late / sums.Load);
+        var hasLoad = sums.Load > 0;
+        var waits = Vec.Select(hasLoad, sums.Waits / sums.Load, 1);
+        var late = Vec.Where(hasLoad, sums.Late / sums.Load);
         var fails = 1 - (1 - p.Failure) * (1 - late);
-        var spread = Vec.Where(isAsked, traffic.Even * _shards / traffic.Sum);
+        var spread = Vec.Where(hasLoad, traffic.Even * _shards / traffic.Sum);
         var cross = (p.Calls + (1 - p.Calls) * Vec.Min(spread, 1)) * (1 - 1.0 / _shards);
-        var away = p.Gas.Slot * (p.Rounds + waits);
-        var once = p.Gas.Slot * Waits(sums.HomeUsed, sums.HomeWant) + cross * away;
-        Host.Delay[i] = Vec.Min(once / (1 - cross * fails), Host.DelayLimit);
+        var crossShardDelay = p.Gas.Slot * (p.Rounds + waits);
+        var attemptDelay = p.Gas.Slot * Waits(sums.HomeUsed, sums.HomeWant) + cross * crossShardDelay;
+        Host.Delay[i] = Vec.Min(attemptDelay / (1 - cross * fails), Host.DelayLimit);
         Host.Inclusion[i] = Vec.Where(up, Vec.Min(p.Gas.Slot / Host.Delay[i], 1));
-        CrossShardDelay[i] = Vec.Min(away, Host.DelayLimit);
+        CrossShardDelay[i] = Vec.Min(crossShardDelay, Host.DelayLimit);
         CrossShardShare[i] = cross;
         Done[i] = sums.Used * _transactionsPerTarget;
         Messages[i] = Done[i] * cross;

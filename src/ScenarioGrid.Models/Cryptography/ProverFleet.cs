@@ -8,18 +8,22 @@ namespace ScenarioGrid.Models.Cryptography;
 /// <para>Per path and tick of h seconds; N provers online, f = parallel share, I = batch interval, W = gas that rollups
 /// executed:</para>
 /// <code>
-/// speed      = one prover's / ((1 - f) + f / N)                        a second proof doubles the work
+/// speed      = proverSpeed / ((1 - f) + f / N)                         a second proof doubles the work
 /// queue'     = queue + batch closed - speed h                          a batch is closed every I
-/// latency    = time to the next close + what is left of the queue then / speed + its own batch / speed + wrapping
+/// latency    = time until the batch closes + queue remaining then / speed + batch / speed + wrapping
 /// cost       = provers price h + proofs (gas of a verification) gasPrice
-/// break      at rate breakRate: false proofs cost nothing until it is mended;  two systems break together with
+/// break      At rate breakRate. Forgery is free until the verifier is fixed. Two systems break together at rate
 ///              breakRate (correlation + 2 (1 - correlation) (1 - exp(-(1 - correlation) breakRate repair)))
 /// forgery    = 2^(bits - bits lost) x cost of an operation, summed over the systems
 /// </code>
-/// <para>Shapes: every lane is [paths]. The fleet works on one batch at a time, all machines together. A shock that
-/// takes bits strikes both systems where they rest on the same curve.</para>
-/// <para>Sources: Amdahl's law; a block of 25M gas in 10.3 s by 160 graphics cards (SP1 Hypercube, 2025; the number of
-/// cards unverified); proof systems as catalogued; breaks: own assumption.</para>
+/// <para>
+/// Shapes: every lane is [paths]. All machines work together on one batch at a time. A shock that removes bits of
+/// security affects both systems if they rely on the same curve.
+/// </para>
+/// <para>
+/// Sources: Amdahl's law; a block of 25M gas in 10.3 s by 160 graphics cards (SP1 Hypercube, 2025; the number of cards
+/// unverified); the catalogue of proof systems. The break rates are assumed, not calibrated.
+/// </para>
 /// </remarks>
 [Component("prover-fleet")]
 public sealed class ProverFleet(ProverFleet.Parameters p) : Component
@@ -27,40 +31,42 @@ public sealed class ProverFleet(ProverFleet.Parameters p) : Component
     private const int BreakDraw = 0;
 
     private readonly ProofScheme _first = ProofScheme.Of(p.Proofs), _second = ProofScheme.Of(p.SecondProof);
-    private readonly double _breaks = BreaksOf(p), _efforts = p.SecondProof == ProofSystem.None ? 1 : 2;
-    private double _breakChance;
+    private readonly double _breaks = JointBreakRate(p), _proofsPerBatch = p.SecondProof == ProofSystem.None ? 1 : 2;
+    private double _breakProbability;
 
     public sealed record Parameters
     {
-        /// <summary>Machines.</summary>
+        /// <summary>Number of proving machines.</summary>
         [Bounds(1, 1e6, Whole = true)] public Quantity<Count> Provers { get; init; } = new(300);
 
         /// <summary>Gas of a rollup that one machine proves in a second.</summary>
         [Bounds(1, 1e9)] public Quantity<Gas> ProverSpeed { get; init; } = new(15_000);
 
-        /// <summary>Share of the work that more machines make shorter (own assumption).</summary>
+        /// <summary>Share of the proving work that can be parallelised (assumed, not calibrated).</summary>
         [Bounds(0, 1)] public Quantity<Fraction> ParallelShare { get; init; } = new(0.9995);
 
-        /// <summary>Cost of a machine: 0.5 USD an hour (own assumption).</summary>
+        /// <summary>Cost of a machine: 0.5 USD an hour (assumed, not calibrated).</summary>
         [Bounds(0, 1)] public Quantity<UsdPerSecond> ProverCost { get; init; } = new(0.5 / 3600);
 
         /// <summary>Time between batches, each of which takes one proof.</summary>
         [Bounds(1, 604_800)] public Quantity<Second> BatchInterval { get; init; } = new(600);
 
-        /// <summary>How blocks are proven.</summary>
+        /// <summary>Proof system used for blocks.</summary>
         public ProofSystem Proofs { get; init; } = ProofSystem.Groth;
 
-        /// <summary>A second proof that every batch needs, by other software.</summary>
+        /// <summary>Second, independently implemented proof system that every batch also requires.</summary>
         public ProofSystem SecondProof { get; init; } = ProofSystem.None;
 
-        /// <summary>Times per year that somebody finds how to prove what is false (own assumption).</summary>
+        /// <summary>
+        /// Soundness breaks per year, each of which allows false statements to be proven (assumed, not calibrated).
+        /// </summary>
         [Bounds(0, 1000), Chance("more broken proofs", Worse.Higher)]
         public Quantity<PerYear> BreakRate { get; init; } = new(0.1);
 
-        /// <summary>Share of the breaks that strike a second system, too (own assumption).</summary>
+        /// <summary>Share of breaks that also affect the second system (assumed, not calibrated).</summary>
         [Bounds(0, 1)] public Quantity<Fraction> BreakCorrelation { get; init; } = new(0.05);
 
-        /// <summary>Time from a break until a mended verifier is ready (own assumption).</summary>
+        /// <summary>Time from a break until a fixed verifier is ready (assumed, not calibrated).</summary>
         [Bounds(0, 31_536_000)] public Quantity<Second> RepairTime { get; init; } = new(86_400);
     }
 
@@ -76,7 +82,7 @@ public sealed class ProverFleet(ProverFleet.Parameters p) : Component
     /// <summary>Bits of security that the first system has lost.</summary>
     public Lane<Number> BitsLost { get; } = Lane.Dial<Number>(0);
 
-    /// <summary>Gas of the verifications, bid for on the chain.</summary>
+    /// <summary>Gas used to verify proofs, which adds to the chain's demand.</summary>
     public Lane<Gas> GasUsed { get; } = Lane.Push<Gas>("chain.protocolGas");
 
     /// <summary>Time since a batch was closed.</summary>
@@ -85,43 +91,45 @@ public sealed class ProverFleet(ProverFleet.Parameters p) : Component
     /// <summary>Work of the batch that is open.</summary>
     public Lane<Gas> Batch { get; } = Lane.State<Gas>();
 
-    /// <summary>Time until a break is mended.</summary>
+    /// <summary>Time until the current break is fixed.</summary>
     public Lane<Second> Mending { get; } = Lane.State<Second>();
 
-    /// <summary>Time that mending takes.</summary>
+    /// <summary>Time needed to fix a break.</summary>
     public Lane<Second> MendingTime { get; } = Lane.Output<Second>(p.RepairTime);
 
-    /// <summary>Gas that all rollups had to be proven in the last tick, for the share that each pays.</summary>
+    /// <summary>
+    /// Total gas that rollups submitted for proving in the last tick, used to split the cost between them.
+    /// </summary>
     [Bounds(0)] public Lane<Gas> Load { get; } = Lane.Output<Gas>();
 
-    /// <summary>Closed batches that are not proven.</summary>
+    /// <summary>Gas of closed batches that are not yet proven.</summary>
     [Bounds(0)] public Lane<Gas> Queue { get; } = Lane.Output<Gas>(0, Over.Max);
 
-    /// <summary>Time until what is done now is proven, ten years at most.</summary>
+    /// <summary>Time until a transaction executed now is proven, capped at ten years.</summary>
     [Bounds(0, 10 * Tick.YearSeconds)] public Lane<Second> Latency { get; } = Lane.Output<Second>(0, Over.Mean);
 
     /// <summary>Cost of machines and proofs in the tick.</summary>
     [Bounds(0)] public Lane<Usd> ProvingCost { get; } = Lane.Output<Usd>(0, Over.Total);
 
-    /// <summary>Breaks of the proofs per year, all systems at once.</summary>
+    /// <summary>Annual rate at which all proof systems are broken at the same time.</summary>
     [Bounds(0)] public Lane<PerYear> Breaks { get; } = Lane.Output<PerYear>(0, Over.Mean);
 
-    /// <summary>What a false proof costs.</summary>
+    /// <summary>Cost of forging a proof.</summary>
     [Bounds(0)] public Lane<Usd> ForgeryCost { get; } = Lane.Output<Usd>(0, Over.Min);
 
     protected override void Start(in Tick tick, int i)
     {
-        ForgeryCost[i] = Forgery(i);
+        ForgeryCost[i] = ComputeForgeryCost(i);
         Breaks[i] = _breaks;
         Latency[i] = p.BatchInterval + Math.Max(_first.WrapSeconds, _second.WrapSeconds);
     }
 
-    protected override void Begin(in Tick tick) => _breakChance = -LaneMath.Expm1(-_breaks * tick.Years);
+    protected override void Begin(in Tick tick) => _breakProbability = -LaneMath.Expm1(-_breaks * tick.Years);
 
     protected override void Step(in Tick tick, int i)
     {
         Load[i] = Vec.Max(Work[i], 0);
-        Batch[i] += Work[i] * _efforts;
+        Batch[i] += Work[i] * _proofsPerBatch;
         BatchAge[i] += tick.Seconds;
         var closed = Vec.Floor(BatchAge[i] / p.BatchInterval + 1e-9);
         Queue[i] += Vec.Where(closed > 0, Batch[i]);
@@ -131,17 +139,17 @@ public sealed class ProverFleet(ProverFleet.Parameters p) : Component
         var online = p.Provers * (1 - Vec.Clamp(ServersDown[i], 0, 1));
         var speed = Vec.Where(online > 0, p.ProverSpeed / (1 - p.ParallelShare + p.ParallelShare / online));
         Queue[i] = Vec.Max(Queue[i] - speed * tick.Seconds, 0);
-        Latency[i] = TimeToProof(i, Vec.Max(speed, 1e-9), Work[i] * (_efforts / tick.Seconds));
+        Latency[i] = TimeToProof(i, Vec.Max(speed, 1e-9), Work[i] * (_proofsPerBatch / tick.Seconds));
 
         GasUsed[i] = closed * (_first.Gas + _second.Gas);
         ProvingCost[i] = Gas.Of(i, 1) * GasUsed[i] + p.ProverCost * p.Provers * tick.Seconds;
 
-        var isBroken = tick.Uniform(BreakDraw, i) < _breakChance;
+        var isBroken = tick.Uniform(BreakDraw, i) < _breakProbability;
         Mending[i] = Vec.Select(isBroken, p.RepairTime, Vec.Max(Mending[i] - tick.Seconds, 0));
-        ForgeryCost[i] = Vec.Where(!isBroken & (Mending[i] <= 0), Forgery(i));
+        ForgeryCost[i] = Vec.Where(!isBroken & (Mending[i] <= 0), ComputeForgeryCost(i));
     }
 
-    /// <summary>Time until a proof covers what rollups do now, at the present load.</summary>
+    /// <summary>Returns the time until a transaction executed now is proven, at the current load.</summary>
     private Vec TimeToProof(int i, Vec speed, Vec load)
     {
         Vec wait = Vec.Max(p.BatchInterval - BatchAge[i], 0), perGas = 1 / speed;
@@ -151,16 +159,19 @@ public sealed class ProverFleet(ProverFleet.Parameters p) : Component
             10 * Tick.YearSeconds);
     }
 
-    private Vec Forgery(int i)
+    private Vec ComputeForgeryCost(int i)
     {
         var cost = _first.ForgeryUsd(BitsLost[i]);
-        return p.SecondProof == ProofSystem.None
-            ? cost
-            : cost + _second.ForgeryUsd(_second.Rests == _first.Rests ? BitsLost[i] : 0);
+        if (p.SecondProof == ProofSystem.None)
+        {
+            return cost;
+        }
+
+        return cost + _second.ForgeryUsd(_second.Rests == _first.Rests ? BitsLost[i] : 0);
     }
 
-    /// <summary>Times per year that all proof systems are broken at once.</summary>
-    private static double BreaksOf(Parameters p)
+    /// <summary>Computes the annual rate at which all proof systems are broken at the same time.</summary>
+    private static double JointBreakRate(Parameters p)
     {
         var alone = (1 - p.BreakCorrelation) * p.BreakRate;
         return p.SecondProof == ProofSystem.None

@@ -2,89 +2,93 @@ using ScenarioGrid.Models.Parts.Custody;
 
 namespace ScenarioGrid.Models.Governance;
 
-/// <summary>Treasury of a protocol, kept in one asset, that a council of k of n keys pays bills from.</summary>
+/// <summary>
+/// Protocol treasury that holds one asset and pays expenses with the approval of a k-of-n multisig council.
+/// </summary>
 /// <remarks>
 /// <para>Per path and tick of h seconds; V = value at the asset's price:</para>
 /// <code>
 /// due     = unpaid bills + spending h
-/// paid    = min(due but for the bills of the last signing time, V, limits)
+/// paid    = min(due - bills still being signed, V, limits)
 ///                                      while k signers are online and the council is not halted
-/// stolen  = min(V, limits)             while thieves hold k keys and nobody has noticed
+/// stolen  = min(V, limits)             while an undetected attacker holds k keys
 /// runway  = V / spending
 /// </code>
-/// <para>Shapes: every lane is [paths]. Bills are fixed in dollars and wait while nobody can sign. After a theft the
-/// council halts and renews its keys.</para>
-/// <para>Source: own derivation; keys, limits and thefts as in bridges.</para>
+/// <para>
+/// Shapes: every lane is [paths]. Bills are fixed in dollars and accumulate while there is no quorum. After a theft,
+/// the council halts and replaces its keys.
+/// </para>
+/// <para>Source: derived for this model. Keys, limits and thefts are modelled as for bridges.</para>
 /// </remarks>
 [Component("council-treasury")]
 public sealed class CouncilTreasury(CouncilTreasury.Parameters p) : Component
 {
     public sealed record Parameters
     {
-        /// <summary>Who holds the keys, and how they are lost.</summary>
+        /// <summary>Key holders and their breach rates.</summary>
         public KeyParameters Keys { get; init; } = new() { Signers = new(7), Threshold = new(4) };
 
-        /// <summary>When signers are online.</summary>
+        /// <summary>Availability of the signers.</summary>
         public AttendanceParameters Attendance { get; init; } = new() { Availability = new(0.6) };
 
-        /// <summary>What limits the value that leaves.</summary>
+        /// <summary>Rate limits on outgoing value.</summary>
         public OutflowLimitParameters Limits { get; init; } = new();
 
-        /// <summary>When thieves dare, and when they are stopped.</summary>
+        /// <summary>Start and detection of a theft with compromised keys.</summary>
         public TheftParameters Theft { get; init; } = new();
 
-        /// <summary>Value at the start.</summary>
+        /// <summary>Initial value of the treasury.</summary>
         [Bounds(1, 1e12)] public Quantity<Usd> Value { get; init; } = new(100e6);
 
-        /// <summary>Bills of the protocol: 1 USD a second is 31.5M USD a year (own assumption).</summary>
+        /// <summary>Expenses of the protocol. 1 USD per second is 31.5M USD a year (assumed, not calibrated).</summary>
         [Bounds(0, 1e9)] public Quantity<UsdPerSecond> Spending { get; init; } = new(1);
 
-        /// <summary>How long the council is halted after a theft (own assumption).</summary>
+        /// <summary>Duration of the halt after a theft (assumed, not calibrated).</summary>
         [Bounds(0, 315_360_000)] public Quantity<Second> PauseTime { get; init; } = new(604_800);
     }
 
-    /// <summary>k of n keys.</summary>
+    /// <summary>The k-of-n signing keys.</summary>
     public KeyHolders KeyHolders { get; } = new(p.Keys);
 
-    /// <summary>Signers on and off line.</summary>
+    /// <summary>Availability of the signers.</summary>
     public Attendance Attendance { get; } = new(p.Keys.Signers, p.Keys.Threshold, p.Attendance);
 
-    /// <summary>Limits on what leaves.</summary>
+    /// <summary>Rate limits on outgoing value.</summary>
     public OutflowLimit OutflowLimit { get; } = new(p.Limits);
 
-    /// <summary>Thieves who hold enough keys.</summary>
+    /// <summary>Theft with compromised keys.</summary>
     public Theft Theft { get; } = new(p.Theft);
 
-    /// <summary>Price of the asset; only its changes matter. 1 where the treasury is in dollars.</summary>
+    /// <summary>Price of the asset, or 1 for a treasury held in dollars. Only its changes matter.</summary>
     public Lane<UsdPerToken> Price { get; } = Lane.Input<UsdPerToken>("market.price", absent: 1);
 
-    /// <summary>From 0.5 on the council is halted from outside.</summary>
+    /// <summary>External halt of the council, active at values of 0.5 and above.</summary>
     public Lane<Fraction> Halted { get; } = Lane.Dial<Fraction>(0);
 
-    /// <summary>Price of the last tick.</summary>
+    /// <summary>Price in the previous tick.</summary>
     public Lane<UsdPerToken> PriceLast { get; } = Lane.State<UsdPerToken>(1);
 
-    /// <summary>Time left of the halt after a theft.</summary>
+    /// <summary>Time until the halt after a theft ends.</summary>
     public Lane<Second> PauseLeft { get; } = Lane.State<Second>();
 
-    /// <summary>What the change of the price brought in the tick.</summary>
+    /// <summary>Gain or loss from the price change in the tick.</summary>
     [Enters("usd")] public Lane<Usd> Revalued { get; } = Lane.State<Usd>();
 
-    /// <summary>Value that went out in the tick.</summary>
+    /// <summary>Outflow during the tick.</summary>
     [Leaves("usd")] [Bounds(0)] public Lane<Usd> Outgoing { get; } = Lane.Output<Usd>();
 
-    /// <summary>1 while nothing is paid.</summary>
+    /// <summary>1 while payments are paused.</summary>
     [Called("share of time paused")] [Bounds(0, 1)]
     public Lane<Fraction> IsPaused { get; } = Lane.Output<Fraction>(0, Over.Mean);
 
-    /// <summary>Value left.</summary>
+    /// <summary>Remaining value of the treasury.</summary>
     [Holds("usd")] [Bounds(0)] public Lane<Usd> Funds { get; } = Lane.Output<Usd>(0, Over.Final);
 
     /// <summary>Bills that wait for signatures, limits or money.</summary>
     [Called("unpaid bills")] [Bounds(0)]
     public Lane<Usd> Unpaid { get; } = Lane.Output<Usd>(0, Over.Max);
 
-    /// <summary>How long the value left pays the bills; ten years where it is longer.</summary>
+    /// <summary>Time for which the remaining funds cover the expenses, capped at ten years.</summary>
     [Reserve] [Bounds(0, 315_360_000)] public Lane<Second> Runway { get; } = Lane.Output<Second>(0, Over.Min);
 
     protected override void Start(in Tick tick, int i)

@@ -3,75 +3,91 @@ using ScenarioGrid.Models.Parts.Custody;
 
 namespace ScenarioGrid.Models.Governance;
 
-/// <summary>Council whose keys change the contracts of rollups after a delay, and who freezes what looks
-/// wrong.</summary>
+/// <summary>
+/// Security council that can upgrade rollup contracts after a delay, and that freezes them when it detects an incident.
+/// </summary>
 /// <remarks>
-/// <para>Per path and tick of h seconds; U = upgrade delay, m = reaction time, o = blindness:</para>
+/// <para>
+/// The equations apply per path and tick of h seconds. U is the upgrade delay, m the reaction time and o the
+/// probability of missing an incident.
+/// </para>
 /// <code>
-/// hostile upgrade   made as soon as thieves hold k of n keys; takes effect after U, unless it is noticed and stopped
-/// captures          each takes all that hangs on the council; after it, or once it is stopped, all keys are new
+/// hostile upgrade   Starts once an attacker holds k of n keys. It takes effect after U unless it is stopped.
+/// captures          Each steals all value that the council secures. A capture or a stop replaces all keys.
 /// captureRate     = keyTheftRate (o + (1 - o) exp(-U / m))
 /// </code>
-/// <para>Whatever helps waits as long: a mended verifier, too. One council of several rollups and bridges loses them
-/// together; each that names it tells it what it holds.</para>
-/// <para>Shapes: every lane is [paths]. Assumes that whoever notices can freeze without the keys, as guardians
-/// do.</para>
-/// <para>Sources: 9 of 12 keys on Arbitrum One and ZKsync; five hours on a holiday at ZKsync (December 2023); own
-/// derivation.</para>
+/// <para>
+/// Legitimate upgrades, such as a fixed verifier, are subject to the same delay. Each rollup or bridge reports its
+/// value to its council, and all that share a council are lost together.
+/// </para>
+/// <para>
+/// Shapes: every lane is [paths]. Freezing is assumed not to require the upgrade keys, as is the case for guardians.
+/// </para>
+/// <para>
+/// Sources: 9 of 12 keys on Arbitrum One and ZKsync; a response time of five hours on a holiday at ZKsync (December
+/// 2023). The equations are derived for this model.
+/// </para>
 /// </remarks>
 [Component("security-council")]
 public sealed class SecurityCouncil(SecurityCouncil.Parameters p) : Component
 {
     private const int KeyDraw = 0, NoticeDraw = 1;
 
-    private readonly double _passes = Reprieve.Chance(p.UpgradeDelay, p.ReactionTime, p.Blindness)[0];
+    private readonly double _successProbability = Reprieve.Chance(p.UpgradeDelay, p.ReactionTime, p.Blindness)[0];
 
     public sealed record Parameters
     {
-        /// <summary>Who holds the keys, and how they are lost.</summary>
+        /// <summary>Key holders and their breach rates.</summary>
         public KeyParameters Keys { get; init; } = new() { Signers = new(12), Threshold = new(9) };
 
-        /// <summary>Time from an upgrade to its effect; with 0 the keys act at once.</summary>
+        /// <summary>Delay until an upgrade takes effect. With 0, upgrades are immediate.</summary>
         [Bounds(0, 31_536_000)] public Quantity<Second> UpgradeDelay { get; init; } = new(259_200);
 
-        /// <summary>Mean time until somebody notices what is wrong and has it frozen (ZKsync: 5 h on a
-        /// holiday).</summary>
+        /// <summary>Mean time to detect an incident and freeze the contracts (ZKsync: 5 h on a holiday).</summary>
         [Bounds(1, 31_536_000), Chance("slower guardians", Worse.Higher)]
         public Quantity<Second> ReactionTime { get; init; } = new(18_000);
 
-        /// <summary>Share of what is wrong that nobody notices in time, however long it takes (own
-        /// assumption).</summary>
+        /// <summary>
+        /// Probability that an incident is never detected in time, however long the delay (assumed, not calibrated).
+        /// </summary>
         [Bounds(0, 1)] public Quantity<Fraction> Blindness { get; init; } = new(0.01);
     }
 
-    /// <summary>k of n keys.</summary>
+    /// <summary>The k-of-n upgrade keys.</summary>
     public KeyHolders KeyHolders { get; } = new(p.Keys);
 
-    /// <summary>What all rollups and bridges hold that trust the council.</summary>
+    /// <summary>Total value of the rollups and bridges that rely on the council.</summary>
     public Lane<Usd> Secured { get; } = Lane.Inbox<Usd>();
 
-    /// <summary>An upgrade by thieves.</summary>
+    /// <summary>The pending hostile upgrade.</summary>
     public Reprieve Hostile { get; } = new();
 
     /// <summary>1 when the latest hostile upgrade was made with keys that an attack of the scenario stole.</summary>
     public Lane<Fraction> IsAttackUpgrade { get; } = Lane.State<Fraction>();
 
-    /// <summary>1 in the tick in which such an upgrade takes effect; it is not part of captureRate.</summary>
+    /// <summary>
+    /// 1 in the tick in which a hostile upgrade by an attack of the scenario takes effect. Such upgrades are not part
+    /// of captureRate.
+    /// </summary>
     [Bounds(0, 1)] public Lane<Fraction> IsAttackCapture { get; } = Lane.Output<Fraction>();
 
-    /// <summary>Time from an upgrade to its effect.</summary>
+    /// <summary>Delay until an upgrade takes effect.</summary>
     public Lane<Second> UpgradeWait { get; } = Lane.Output<Second>(p.UpgradeDelay);
 
-    /// <summary>Mean time until somebody notices and freezes.</summary>
+    /// <summary>Mean time to detect an incident and freeze the contracts.</summary>
     public Lane<Second> Reaction { get; } = Lane.Output<Second>(p.ReactionTime);
 
-    /// <summary>Time that it takes to pause something, for guards who leave that to it.</summary>
+    /// <summary>
+    /// Time that the council takes to decide on a pause, for guards that delegate the decision to it.
+    /// </summary>
     public Lane<Second> DecisionTime { get; } = Lane.Output<Second>(p.ReactionTime);
 
-    /// <summary>Share of what is wrong that nobody notices.</summary>
+    /// <summary>Probability that the council misses an incident.</summary>
     public Lane<Fraction> Overlooks { get; } = Lane.Output<Fraction>(p.Blindness);
 
-    /// <summary>Hostile upgrades per year that nobody stops, without an attack; captures includes attacks.</summary>
+    /// <summary>
+    /// Successful hostile upgrades per year, excluding the scenario's attacks. The measure captures includes them.
+    /// </summary>
     [Called("hostile upgrades a year without an attack")] [Bounds(0)]
     public Lane<PerYear> CaptureRate { get; } = Lane.Output<PerYear>(0, Over.Mean);
 
@@ -79,11 +95,13 @@ public sealed class SecurityCouncil(SecurityCouncil.Parameters p) : Component
     [Called("hostile upgrades")] [Bounds(0)]
     public Lane<Count> Captures { get; } = Lane.Output<Count>(0, Over.Total);
 
-    /// <summary>What keys that are stolen now are worth: all that hangs on them, as often as nobody
-    /// stops it.</summary>
+    /// <summary>
+    /// Expected gain from stealing the keys now: the secured value times the probability that the upgrade is not
+    /// stopped.
+    /// </summary>
     [Bounds(0)] public Lane<Usd> Prize { get; } = Lane.Output<Usd>();
 
-    /// <summary>What hung on the council when hostile upgrades took effect.</summary>
+    /// <summary>Value secured by the council at the time of each successful hostile upgrade.</summary>
     [Called("value taken by hostile upgrades")] [Bounds(0)]
     public Lane<Usd> Stolen { get; } = Lane.Output<Usd>(0, Over.Final);
 
@@ -93,7 +111,7 @@ public sealed class SecurityCouncil(SecurityCouncil.Parameters p) : Component
     protected override void Start(in Tick tick, int i)
     {
         KeyHolders.Start(tick, i, KeyDraw);
-        CaptureRate[i] = KeyHolders.KeyTheftRate[i] * _passes;
+        CaptureRate[i] = KeyHolders.KeyTheftRate[i] * _successProbability;
     }
 
     protected override void Step(in Tick tick, int i)
@@ -106,11 +124,11 @@ public sealed class SecurityCouncil(SecurityCouncil.Parameters p) : Component
             IsAttackUpgrade[i] = Vec.Select(starts, KeyHolders.IsAttacked[i], IsAttackUpgrade[i]);
         }
 
-        var lands = Hostile.Step(i, tick.Seconds, tick.Seconds, out var stopped);
-        (Captures[i], Stops[i]) = (lands.AsOne(), stopped.AsOne());
-        IsAttackCapture[i] = Vec.Where(lands, IsAttackUpgrade[i]);
-        KeyHolders.RenewAll(i, lands | stopped);
-        Prize[i] = _passes * Secured[i];
-        Stolen[i] += Vec.Where(lands, Secured[i]);
+        var succeeds = Hostile.Step(i, tick.Seconds, tick.Seconds, out var stopped);
+        (Captures[i], Stops[i]) = (succeeds.AsOne(), stopped.AsOne());
+        IsAttackCapture[i] = Vec.Where(succeeds, IsAttackUpgrade[i]);
+        KeyHolders.RenewAll(i, succeeds | stopped);
+        Prize[i] = _successProbability * Secured[i];
+        Stolen[i] += Vec.Where(succeeds, Secured[i]);
     }
 }

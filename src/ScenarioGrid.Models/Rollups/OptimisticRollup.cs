@@ -5,55 +5,65 @@ namespace ScenarioGrid.Models.Rollups;
 
 /// <summary>Rollup whose state roots become final when a challenge window passes undisputed.</summary>
 /// <remarks>
-/// <para>Per path and tick of h seconds; W = window, k = moves, T = value locked and not leaving:</para>
+/// <para>
+/// The equations apply per path and tick of h seconds. W is the window, k the number of moves and T the value locked,
+/// excluding pending withdrawals.
+/// </para>
 /// <code>
 /// roots       every postInterval while the chain is up and (sequencer up or inclusion forced)
-/// claim       V = claimShare (T + queue);  with a prover it needs a false proof, too
-/// accepted    min(claim, T + queue) is stolen, pro rata from all value, unless a council freezes it in W + airgap;
-///             refuted: the bond is slashed
-/// exits       requested -> window W + airgap, which stand still while the chain is down or something is disputed ->
-///             matured -> paid at exitCapacity
+/// claim       V = claimShare (T + queue). With a prover, the claim also needs a forged proof.
+/// accepted    min(claim, T + queue) is stolen pro rata, unless a council freezes it within W + airgap.
+/// refuted     The bond is slashed.
+/// exits       requested -> wait for W + airgap -> matured -> paid at exitCapacity.
+///             The wait is suspended while the chain is down or a dispute is open.
 /// </code>
-/// <para>Shapes: all lanes [paths], cohorts of exits [33 x paths]. A dispute is played in blocks. It pauses every exit,
-/// as all later roots rest on the disputed one; one that opens and closes inside a tick pauses none.</para>
-/// <para>The expected loss counts what watchers and rules miss at its rate. What the scenario's attacks take, and
-/// claims that win through censorship or congestion, count as simulated.</para>
-/// <para>Source: own derivation; disputes, exits and sequencer as their parts say.</para>
+/// <para>
+/// Shapes: all lanes [paths], withdrawal cohorts [33 x paths]. A dispute is simulated block by block. It pauses all
+/// withdrawals, because all later roots build on the disputed one. A dispute that opens and closes within one tick
+/// pauses none.
+/// </para>
+/// <para>
+/// The expected loss counts failures of the watchers and of the dispute game at their rates. Losses to the scenario's
+/// attacks, and to claims that win through censorship or congestion, are counted as simulated.
+/// </para>
+/// <para>Source: derived for this model. See the parts for disputes, withdrawals and the sequencer.</para>
 /// </remarks>
 [Component("optimistic-rollup")]
 public sealed class OptimisticRollup(OptimisticRollup.Parameters p) : Component
 {
     private const int FreezeDraw = 6;
 
-    /// <summary>What a campaign file may set.</summary>
+    /// <summary>Parameters that a campaign file can set.</summary>
     public sealed record Parameters
     {
-        /// <summary>False claims, and who refutes them.</summary>
+        /// <summary>Fraudulent claims and the dispute game.</summary>
         public DisputesParameters Disputes { get; init; } = new();
 
-        /// <summary>Who makes its blocks.</summary>
+        /// <summary>The sequencer that produces the rollup's blocks.</summary>
         public SequencerParameters Sequencer { get; init; } = new();
 
-        /// <summary>Value locked, and how it leaves.</summary>
+        /// <summary>Locked value and withdrawals.</summary>
         public ExitParameters Exits { get; init; } = new();
 
-        /// <summary>Wait after a claim is decided before value leaves (302,400 s in the OP Stack).</summary>
+        /// <summary>
+        /// Delay between the resolution of a claim and the release of funds (302,400 s in the OP Stack).
+        /// </summary>
         [Bounds(0, 5_184_000)] public Quantity<Second> Airgap { get; init; } = new(302_400);
 
         /// <summary>Time between state roots.</summary>
         [Bounds(1, 604_800)] public Quantity<Second> PostInterval { get; init; } = new(3600);
     }
 
-    /// <summary>Who makes its blocks.</summary>
+    /// <summary>The sequencer that produces the rollup's blocks.</summary>
     public Sequencer Sequencer { get; } = new(p.Sequencer);
 
-    /// <summary>False claims, and who refutes them.</summary>
+    /// <summary>Fraudulent claims and the dispute game.</summary>
     public Disputes Disputes { get; } = new(p.Disputes, p.Exits.CapitalCost);
 
-    /// <summary>Value locked, and how it leaves.</summary>
+    /// <summary>Locked value and withdrawals.</summary>
     public Exits Exits { get; } = new(p.Exits, p.Disputes.Window + p.Airgap);
 
-    /// <summary>Validity proofs that claims need besides, and who may change the contracts.</summary>
+    /// <summary>Optional validity proofs for claims, and the council that can upgrade the contracts.</summary>
     public Trust Trust { get; } = new();
 
     protected override void Start(in Tick tick, int i)
@@ -80,7 +90,7 @@ public sealed class OptimisticRollup(OptimisticRollup.Parameters p) : Component
         Disputes.Open(tick, i, draws.Uniform1, total, Trust.Forgery[i]);
         var upgradeLoss = Exits.Lose(i, captured, total);
         Disputes.Grief(i, tick.Words(1, i).Uniform1, tick.Seconds * Sequencer.ChainIsUp[i]);
-        var claimLoss = Exits.Lose(i, Passes(tick, i, Disputes.Play(tick, i, chainUp)), Disputes.Claim[i]);
+        var claimLoss = Exits.Lose(i, EscapesFreeze(tick, i, Disputes.Play(tick, i, chainUp)), Disputes.Claim[i]);
 
         var forced = Sequencer.ForcedWait(i);
         var interval = Vec.Max(p.PostInterval, Trust.ProvingTime[i]);
@@ -100,12 +110,14 @@ public sealed class OptimisticRollup(OptimisticRollup.Parameters p) : Component
         Exits.Publish(tick, i, Sequencer.Host.FinalityDelay[i] + p.Airgap);
         var value = Exits.Total(i);
         Trust.Publish(tick, i, value, p.Disputes.FraudRate, Disputes.Tempted(value, Trust.Forgery[i]),
-            Unfrozen(i) * (Disputes.Odds * p.Disputes.ClaimShare));
+            ProbabilityNotFrozen(i) * (Disputes.Odds * p.Disputes.ClaimShare));
     }
 
-    /// <summary>A claim that has won is still worth nothing where a council freezes it before value leaves.</summary>
-    private Mask Passes(in Tick tick, int i, Mask won) =>
-        won.None ? won : won & (tick.Uniform(FreezeDraw, i) <= Unfrozen(i));
+    /// <summary>
+    /// Returns the paths on which a winning claim is not frozen by the council before funds are released.
+    /// </summary>
+    private Mask EscapesFreeze(in Tick tick, int i, Mask won) =>
+        won.None ? won : won & (tick.Uniform(FreezeDraw, i) <= ProbabilityNotFrozen(i));
 
-    private Vec Unfrozen(int i) => Trust.Unfrozen(i, p.Disputes.Window + p.Airgap);
+    private Vec ProbabilityNotFrozen(int i) => Trust.ProbabilityNotFrozen(i, p.Disputes.Window + p.Airgap);
 }

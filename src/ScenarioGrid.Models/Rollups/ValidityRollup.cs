@@ -3,20 +3,31 @@ using ScenarioGrid.Models.Parts.Claims;
 
 namespace ScenarioGrid.Models.Rollups;
 
-/// <summary>Rollup whose state roots count once a validity proof is verified, and whose exits wait a little longer, so
-/// that people can step in.</summary>
+/// <summary>
+/// Rollup whose state roots are accepted once a validity proof is verified. Withdrawals wait for a further delay,
+/// during which a council can intervene.
+/// </summary>
 /// <remarks>
-/// <para>Per path and tick of h seconds; false blocks and what freezes them: <see
-/// cref="Parts.Claims.Forgeries"/>:</para>
+/// <para>
+/// The equations apply per path and tick of h seconds. For fraudulent blocks and freezes, see
+/// <see cref="Parts.Claims.Forgeries"/>.
+/// </para>
 /// <code>
 /// roots       as often as the prover has a proof, while the chain is up and (sequencer up or inclusion forced)
-/// stolen      claimShare of all value for a false block, unless frozen within the execution delay
+/// stolen      claimShare of all value per fraudulent block, unless it is frozen within the execution delay
 /// </code>
-/// <para>So a long upgrade delay keeps a break open and the rollup frozen, and none lets whoever steals the council's
-/// keys take everything at once.</para>
-/// <para>Shapes: every lane is [paths], cohorts of exits [33 x paths]. The rollup goes on while it is frozen; only what
-/// leaves it waits. Assumes that nobody freezes without a reason.</para>
-/// <para>Sources: ZKsync's delay of 21 h, and the proposal to cut it to 3 h (ZIP-2, 2024); own derivation.</para>
+/// <para>
+/// The upgrade delay is a trade-off. A long delay leaves a broken verifier in place and the rollup frozen. Without a
+/// delay, an attacker who steals the council's keys can take everything immediately.
+/// </para>
+/// <para>
+/// Shapes: every lane is [paths], withdrawal cohorts [33 x paths]. The rollup keeps running during a freeze, and only
+/// withdrawals wait. False alarms are not modelled.
+/// </para>
+/// <para>
+/// Sources: ZKsync's delay of 21 h, and the proposal to cut it to 3 h (ZIP-2, 2024). The equations are derived for this
+/// model.
+/// </para>
 /// </remarks>
 [Component("validity-rollup")]
 [Needs("prover")]
@@ -26,26 +37,26 @@ public sealed class ValidityRollup(ValidityRollup.Parameters p) : Component
 
     public sealed record Parameters
     {
-        /// <summary>Who makes its blocks.</summary>
+        /// <summary>The sequencer that produces the rollup's blocks.</summary>
         public SequencerParameters Sequencer { get; init; } = new();
 
-        /// <summary>Value locked, and how it leaves.</summary>
+        /// <summary>Locked value and withdrawals.</summary>
         public ExitParameters Exits { get; init; } = new();
 
-        /// <summary>False blocks, and the wait in which they can be frozen.</summary>
+        /// <summary>Forged proofs, and the delay during which they can be frozen.</summary>
         public ForgeryParameters Forgeries { get; init; } = new();
     }
 
-    /// <summary>Who makes its blocks.</summary>
+    /// <summary>The sequencer that produces the rollup's blocks.</summary>
     public Sequencer Sequencer { get; } = new(p.Sequencer);
 
-    /// <summary>Value locked, and how it leaves.</summary>
+    /// <summary>Locked value and withdrawals.</summary>
     public Exits Exits { get; } = new(p.Exits, p.Forgeries.ExecutionDelay);
 
-    /// <summary>False blocks, and who can freeze them.</summary>
+    /// <summary>Forged proofs, and the council that can freeze them.</summary>
     public Forgeries Forgeries { get; } = new(p.Forgeries);
 
-    /// <summary>Longest time until a transaction in a block was final.</summary>
+    /// <summary>Longest time from a transaction's inclusion to its finality.</summary>
     [Called("longest time to settle")]
     [Bounds(0)] public Lane<Second> SettlementMax { get; } = Lane.Output<Second>(0, Over.Max);
 

@@ -7,29 +7,32 @@ namespace ScenarioGrid.Models.Staking;
 /// <remarks>
 /// <para>Per path and tick of h seconds; R = restaked stake in dollars, V = value of the services:</para>
 /// <code>
-/// buffer   = cheapest R/V - 1             cheapest: least share of the stake for each share of the value it attacks
+/// buffer   = cheapest R/V - 1             cheapest = lowest ratio of stake share to the value share it can attack
 /// reward   = payment V / (all stake)
-/// attacks  = attackRate / (1 + (1 + buffer)^4)          a year; the first takes all
-/// expected = what these attacks take at their rate + what cascades take on the path
+/// attacks  = attackRate / (1 + (1 + buffer)^4)          per year. The first attack takes all value.
+/// expected = losses to these attacks at their rate + losses to cascades on the path
 /// net      = expected + h operatorFaults R - h payment V
-/// fault      an operator loses his stake; then groups attack as long as one gains, and lose theirs
-/// bound    = (1 + 1/buffer) / operators   of the stake, whatever the first fault sets off
+/// fault      An operator is slashed. Coalitions then attack, and are slashed, for as long as any can profit.
+/// bound    = (1 + 1/buffer) / operators   maximum share of the stake lost in the cascade after one fault
 /// </code>
-/// <para>Service j is run by a number of operators in a row, beginning with operator j operators/services, in a ring:
-/// neighbours share operators, so that one group can attack several. What a fault burns is missing from the chain
-/// too.</para>
-/// <para>Shapes: every lane is [paths]. Assumes that all restaked stake of an operator can be slashed by each
-/// service.</para>
-/// <para>Source: <see cref="RestakingGraph"/>; EigenLayer for the idea. Layout: own assumption.</para>
+/// <para>
+/// The operators form a ring. Service j is run by consecutive operators, starting at index j x operators / services.
+/// Neighbouring services therefore share operators, and one coalition can attack several of them. Stake slashed in a
+/// fault is also lost to the base chain.
+/// </para>
+/// <para>
+/// Shapes: every lane is [paths]. Each service is assumed to be able to slash all of an operator's restaked stake.
+/// </para>
+/// <para>Source: <see cref="RestakingGraph"/>; EigenLayer for the concept. The ring layout is an assumption.</para>
 /// </remarks>
 [Component("restaking-network")]
 public sealed class RestakingNetwork(RestakingNetwork.Parameters p) : Component
 {
     private const int FaultDraw = 0;
 
-    private readonly RestakingGraph _graph = Layout(p);
+    private readonly RestakingGraph _graph = CreateGraph(p);
 
-    private double _fault;
+    private double _faultProbability;
 
     public sealed record Parameters : IChecked
     {
@@ -37,31 +40,36 @@ public sealed class RestakingNetwork(RestakingNetwork.Parameters p) : Component
         /// ether).</summary>
         [Bounds(0, 1)] public Quantity<Fraction> RestakedShare { get; init; } = new(0.1);
 
-        /// <summary>Operators, with as much stake each.</summary>
+        /// <summary>Number of operators, each with the same stake.</summary>
         [Bounds(1, RestakingGraph.OperatorsMost, Whole = true)]
         public Quantity<Count> Operators { get; init; } = new(10);
 
-        /// <summary>Services, with as much value each.</summary>
+        /// <summary>Number of services, each with the same value.</summary>
         [Bounds(1, 12, Whole = true)] public Quantity<Count> Services { get; init; } = new(5);
 
-        /// <summary>Operators of a service (own assumption).</summary>
+        /// <summary>Number of operators per service (assumed, not calibrated).</summary>
         [Bounds(1, RestakingGraph.OperatorsMost, Whole = true)]
         public Quantity<Count> Breadth { get; init; } = new(4);
 
-        /// <summary>Share of the stake of a service that can attack it.</summary>
+        /// <summary>Share of a service's stake needed to attack it.</summary>
         [Bounds(0.01, 1)] public Quantity<Fraction> Threshold { get; init; } = new(0.5);
 
-        /// <summary>Value that depends on all services together, whether stake secures them or not (own
-        /// assumption).</summary>
+        /// <summary>
+        /// Total value that depends on the services, whether or not stake secures it (assumed, not calibrated).
+        /// </summary>
         [Bounds(0, 1e13)] public Quantity<Usd> Value { get; init; } = new(1e9);
 
-        /// <summary>Share of that which they pay for security in a year (own assumption).</summary>
+        /// <summary>
+        /// Annual payment of the services for security, as a share of their value (assumed, not calibrated).
+        /// </summary>
         [Bounds(0, 1)] public Quantity<PerYear> Payment { get; init; } = new(0.02);
 
-        /// <summary>Faults per year of each operator that cost him his stake (own assumption).</summary>
+        /// <summary>Slashable faults per year of each operator (assumed, not calibrated).</summary>
         [Bounds(0, 1000)] public Quantity<PerYear> OperatorFaults { get; init; } = new(0.005);
 
-        /// <summary>Attacks per year where they surely pay (own assumption, as for a chain).</summary>
+        /// <summary>
+        /// Attacks per year when they are clearly profitable (assumed to be the same as for a chain).
+        /// </summary>
         [Bounds(0, 1000), Chance("more attackers", Worse.Higher)]
         public Quantity<PerYear> AttackRate { get; init; } = new(0.1);
 
@@ -70,7 +78,7 @@ public sealed class RestakingNetwork(RestakingNetwork.Parameters p) : Component
             : [];
     }
 
-    /// <summary>What attacks take by the odds.</summary>
+    /// <summary>Expected loss to attacks.</summary>
     public ExpectedTheft ExpectedTheft { get; } = new();
 
     /// <summary>All staked tokens.</summary>
@@ -82,26 +90,31 @@ public sealed class RestakingNetwork(RestakingNetwork.Parameters p) : Component
     /// <summary>Share of all stake that faults and attacks burn.</summary>
     public Lane<Fraction> Burned { get; } = Lane.Push<Fraction>("stake.burned");
 
-    /// <summary>Share of the value that is still there.</summary>
+    /// <summary>Share of the services' value that has not been stolen.</summary>
     public Lane<Fraction> Left { get; } = Lane.State<Fraction>(1);
 
-    /// <summary>Value that hangs on restaked stake.</summary>
+    /// <summary>Value secured by restaked stake.</summary>
     [Called("value of restaked services")]
     [Bounds(0)] public Lane<Usd> Value { get; } = Lane.Output<Usd>(0, Over.Final);
 
-    /// <summary>What it adds to the yield of all stake.</summary>
+    /// <summary>Yield that restaking adds, averaged over all stake.</summary>
     public Lane<PerYear> Reward { get; } = Lane.Output<PerYear>(0, Over.Mean);
 
-    /// <summary>Stake beyond what an attack gains, over the gain; below 0 an attack pays.</summary>
+    /// <summary>
+    /// Excess of the stake at risk over the gain from an attack, relative to that gain. An attack is profitable below
+    /// 0.
+    /// </summary>
     [Reserve] [Called("buffer of restaking")]
     public Lane<Number> Buffer { get; } = Lane.Output<Number>(0, Over.Min);
 
-    /// <summary>Most of the restaked stake that is lost after the fault of one operator.</summary>
+    /// <summary>Upper bound on the share of restaked stake that is lost after one operator's fault.</summary>
     [Bounds(0, 1)] public Lane<Fraction> LossBound { get; } = Lane.Output<Fraction>(0, Over.Max);
 
-    /// <summary>What attacks and first faults cost on average, less what the services pay; below 0 where restaking is
-    /// worth it.</summary>
-    [Called("loss by restaking, its pay taken off")]
+    /// <summary>
+    /// Expected loss from attacks and initial faults, minus the services' payments. Restaking is worthwhile if it is
+    /// negative.
+    /// </summary>
+    [Called("net loss from restaking")]
     public Lane<Usd> NetLoss { get; } = Lane.Output<Usd>(0, Over.Total);
 
     /// <summary>Value that attacks have taken after a fault.</summary>
@@ -111,26 +124,26 @@ public sealed class RestakingNetwork(RestakingNetwork.Parameters p) : Component
     protected override void Start(in Tick tick, int i) => Publish(i, years: 0, stolen: 0);
 
     protected override void Begin(in Tick tick) =>
-        _fault = -LaneMath.Expm1(-p.OperatorFaults * p.Operators * tick.Years);
+        _faultProbability = -LaneMath.Expm1(-p.OperatorFaults * p.Operators * tick.Years);
 
     protected override void Step(in Tick tick, int i)
     {
         Burned[i] = 0;
         var words = tick.Words(FaultDraw, i);
-        var faults = (words.Uniform0 < _fault) & (Value[i] > 0);
-        var stolen = faults.Any ? Fall(i, faults, Vec.Floor(words.Uniform1 * p.Operators)) : 0;
+        var faults = (words.Uniform0 < _faultProbability) & (Value[i] > 0);
+        var stolen = faults.Any ? RunCascade(i, faults, Vec.Floor(words.Uniform1 * p.Operators)) : 0;
         Publish(i, tick.Years, stolen);
     }
 
-    /// <summary>One operator falls, and with him who gains by it.</summary>
+    /// <summary>Slashes one operator and simulates the cascade of attacks that then become profitable.</summary>
     /// <returns>The value stolen.</returns>
-    private Vec Fall(int i, Mask faults, Vec who)
+    private Vec RunCascade(int i, Mask faults, Vec slashed)
     {
         Span<double> stake = stackalloc double[Vec.Width], value = stackalloc double[Vec.Width];
         Vec isFaulty = faults.AsOne(), ratio = Value[i] / Vec.Max(Restaked(i), 1e-9);
         for (var path = 0; path < Vec.Width; path++)
         {
-            (stake[path], value[path]) = isFaulty[path] > 0 ? _graph.Cascade(1 << (int)who[path], ratio[path]) : (0, 0);
+            (stake[path], value[path]) = isFaulty[path] > 0 ? _graph.Cascade(1 << (int)slashed[path], ratio[path]) : (0, 0);
         }
 
         var taken = Vec.Load(value, 0);
@@ -153,15 +166,18 @@ public sealed class RestakingNetwork(RestakingNetwork.Parameters p) : Component
             + (restaked * p.OperatorFaults - Value[i] * p.Payment) * years;
     }
 
-    /// <summary>Restaked stake in dollars.</summary>
+    /// <summary>Returns the restaked stake in dollars.</summary>
     private Vec Restaked(int i) => Staked[i] * Price[i] * p.RestakedShare;
 
-    private static RestakingGraph Layout(Parameters p)
+    private static RestakingGraph CreateGraph(Parameters p)
     {
         int operators = (int)p.Operators, services = (int)p.Services;
         var stakes = Enumerable.Repeat(1.0 / operators, operators).ToArray();
-        return new(stakes, [.. Enumerable.Range(0, services).Select(service => (1.0 / services,
-            p.Threshold.Value, Enumerable.Range(0, (int)p.Breadth)
-                .Aggregate(0, (all, next) => all | 1 << (service * operators / services + next) % operators)))]);
+        return new(stakes, [.. Enumerable.Range(0, services)
+            .Select(service => (1.0 / services, p.Threshold.Value, OperatorMask(service)))]);
+
+        // Returns one bit for each operator of the service.
+        int OperatorMask(int service) => Enumerable.Range(0, (int)p.Breadth)
+            .Aggregate(0, (mask, next) => mask | 1 << (service * operators / services + next) % operators);
     }
 }
