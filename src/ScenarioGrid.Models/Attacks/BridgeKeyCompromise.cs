@@ -162,6 +162,7 @@ public sealed class BridgeKeyCompromise(BridgeKeyCompromise.Parameters p) : Atta
         }
 
         var withoutRotation = BinomialTail.AtLeast(intact, needed, -LaneMath.Expm1(-effort * years));
-        return Math.Min(withoutRotation, -LaneMath.Expm1(-years / BirthDeath.MeanTime(intact, needed, effort, renewals)));
+        var meanTime = BirthDeath.MeanTime(intact, needed, effort, renewals);
+        return Math.Min(withoutRotation, -LaneMath.Expm1(-years / meanTime));
     }
 }

@@ -167,7 +167,8 @@ public sealed class ChallengeCensorship(ChallengeCensorship.Parameters p) : Atta
     private Mask Decide(in Tick tick, int i, Mask waits)
     {
         var isLate = TargetFinality[i] > (tick.Count - tick.Index) * tick.Seconds;
-        var (pays, wouldPay) = (IsProfitable(i, tick.Seconds, p.Budget), IsProfitable(i, tick.Seconds, double.MaxValue));
+        var pays = IsProfitable(i, tick.Seconds, p.Budget);
+        var wouldPay = IsProfitable(i, tick.Seconds, double.MaxValue);
         var blocker = Vec.Where(!pays, Vec.Select(wouldPay, (int)Kernel.Obstacle.Means, (int)Kernel.Obstacle.Cost));
         Obstacle[i] = Vec.Select(waits, blocker, Obstacle[i]);
         ExpectedCost[i] = Vec.Select(waits, Window(i, tick.Seconds) * BlockPrice(i), ExpectedCost[i]);

@@ -335,7 +335,8 @@ public sealed class TwapManipulation(TwapManipulation.Parameters p) : Attack
     private PushEstimate Estimate(int i, Vec price, double multiple, in VenueDepth venue, in Tick tick)
     {
         var window = Vec.Max(OracleWindow[i], 1e-3) / tick.Seconds;
-        var q = SpotPlan.Spot(OracleAveraging[i], multiple, window, _holdTicks, OracleMoveLimit[i], out var isReachable);
+        var q = SpotPlan.Spot(
+            OracleAveraging[i], multiple, window, _holdTicks, OracleMoveLimit[i], out var isReachable);
         var blocks = _holdTicks * SpotPush.BlocksPerTick(i, tick);
         var (cost, capital) = SpotPush.CostOf(i, price, q, blocks, venue, _holdTicks * tick.Years);
         var (loan, posted) = LoanAt(i, price, multiple);
@@ -362,7 +363,8 @@ public sealed class TwapManipulation(TwapManipulation.Parameters p) : Attack
         var perSide = blocks * Formulas.Pricing.TwapManipulation.Loss(1, q);
         ExpectedCost[i] = Vec.Select(waits, cost, ExpectedCost[i]);
         Winnable[i] = Vec.Select(waits, gain, Winnable[i]);
-        SecurityMargin[i] = Vec.Select(waits, Vec.Select(wins & reachable, ratio, MaxSecurityMargin), SecurityMargin[i]);
+        var margin = Vec.Select(wins & reachable, ratio, MaxSecurityMargin);
+        SecurityMargin[i] = Vec.Select(waits, margin, SecurityMargin[i]);
         MinimumLiquidity[i] = Vec.Select(waits, Vec.Where(reachable, gain / perSide), MinimumLiquidity[i]);
     }
 

@@ -213,7 +213,8 @@ public sealed class DepositDesk(DepositDesk.Parameters p) : Component
         Stolen[i] += stolen;
         PauseLeft[i] = Vec.Select(stolen > 0, p.PauseTime, PauseLeft[i]);
 
-        var isMissed = isDeep & (Prize[i] > 0) & (DoubleSpent[i] <= 0) & (tick.Uniform(NoticeDraw, i) < UndetectedProbability(i));
+        var isUndetected = tick.Uniform(NoticeDraw, i) < UndetectedProbability(i);
+        var isMissed = isDeep & (Prize[i] > 0) & (DoubleSpent[i] <= 0) & isUndetected;
         var reorgLoss = Vec.Where(isMissed, p.Respent * p.DepositLimit);
         Undone[i] += reorgLoss;
         return stolen + Vec.Where(IsAccident[i] <= 0, reorgLoss);

@@ -202,8 +202,16 @@ public sealed class ProofOfWorkChain(ProofOfWorkChain.Parameters p) : Component
         Host.FinalityDelay[i] = Vec.Select(isFinal, blocks, NeverFinalBlocks) * interval;
     }
 
-    private double SafeShare(int blocks) =>
-        _safeShares[blocks] > 0 ? _safeShares[blocks] : _safeShares[blocks] = BlockRace.ShareHeld(blocks, p.FinalityOdds);
+    private double SafeShare(int blocks)
+    {
+        if (_safeShares[blocks] > 0)
+        {
+            return _safeShares[blocks];
+        }
+
+        _safeShares[blocks] = BlockRace.ShareHeld(blocks, p.FinalityOdds);
+        return _safeShares[blocks];
+    }
 
     private void AdjustDifficulty(int i, double seconds)
     {

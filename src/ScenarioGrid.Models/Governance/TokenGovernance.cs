@@ -43,9 +43,13 @@ public sealed class TokenGovernance(TokenGovernance.Parameters p) : Component
 
     private readonly int[] _weights = CreateDelegates(p).Weights;
 
-    private readonly double _executionDelay = p.VotingDelay + p.VotingPeriod + p.Timelock, _votingProbability = VotingProbability(p),
-        _stage = p.NoticeTime / p.NoticeStages, _gathering = MeanTimeToQuorum(p),
-        _quorumOnlineProbability = BinomialTail.AtLeast((int)p.Guardians, (int)p.VetoThreshold, p.Attendance.Availability);
+    private readonly double _executionDelay = p.VotingDelay + p.VotingPeriod + p.Timelock;
+    private readonly double _votingProbability = VotingProbability(p);
+    private readonly double _stage = p.NoticeTime / p.NoticeStages;
+    private readonly double _gathering = MeanTimeToQuorum(p);
+
+    private readonly double _quorumOnlineProbability =
+        BinomialTail.AtLeast((int)p.Guardians, (int)p.VetoThreshold, p.Attendance.Availability);
 
     public sealed record Parameters : IChecked
     {

@@ -143,7 +143,8 @@ public sealed class RestakingNetwork(RestakingNetwork.Parameters p) : Component
         Vec isFaulty = faults.AsOne(), ratio = Value[i] / Vec.Max(Restaked(i), 1e-9);
         for (var path = 0; path < Vec.Width; path++)
         {
-            (stake[path], value[path]) = isFaulty[path] > 0 ? _graph.Cascade(1 << (int)slashed[path], ratio[path]) : (0, 0);
+            (stake[path], value[path]) =
+                isFaulty[path] > 0 ? _graph.Cascade(1 << (int)slashed[path], ratio[path]) : (0, 0);
         }
 
         var taken = Vec.Load(value, 0);

@@ -10,7 +10,7 @@ public class BridgeKeyCompromiseTests
     private const double Day = 86_400;
 
     [Fact]
-    public void Effort_lasts_from_the_onset_for_its_time_while_the_budget_pays()
+    public void The_added_breach_rate_applies_from_the_onset_until_the_budget_is_spent()
     {
         var p = new BridgeKeyCompromise.Parameters
         {
@@ -28,7 +28,7 @@ public class BridgeKeyCompromiseTests
     }
 
     [Fact]
-    public void Only_what_is_stolen_after_the_onset_is_profit_and_success_ends_the_effort()
+    public void Only_thefts_after_the_onset_count_as_profit_and_success_ends_the_attack()
     {
         var p = new BridgeKeyCompromise.Parameters
         {
@@ -44,7 +44,7 @@ public class BridgeKeyCompromiseTests
     }
 
     [Fact]
-    public void Effort_ends_with_its_time()
+    public void The_attack_stops_when_its_duration_ends()
     {
         var attack = new BridgeKeyCompromise(new() { For = new(3 * Day), Spending = new(0), Rational = false });
         var harness = new Harness(attack, 8, Day).Step(3);
@@ -54,11 +54,13 @@ public class BridgeKeyCompromiseTests
         Assert.Equal(0, attack.Cost.Span[0]);
     }
 
-    /// <summary>Ten days at 1000 USD against one key of ten, which falls with 1 - 0.76^10 = 0.935.</summary>
+    /// <summary>
+    /// Ten days at 1000 USD a day compromise at least one of ten keys with probability 1 - 0.76^10 = 0.935.
+    /// </summary>
     [Theory]
     [InlineData(10_600, 0)]
     [InlineData(10_800, 1)]
-    public void A_rational_attacker_begins_only_where_the_prize_is_worth_the_cost(double prize, double begins)
+    public void A_rational_attacker_starts_only_if_the_expected_gain_exceeds_the_cost(double prize, double begins)
     {
         var attack = new BridgeKeyCompromise(new()
         {
@@ -72,9 +74,9 @@ public class BridgeKeyCompromiseTests
     }
 
     [Fact]
-    public void A_bridge_falls_as_often_as_its_quorum_does()
+    public void The_success_rate_equals_the_probability_of_compromising_a_quorum()
     {
-        // Each of five keys falls with 1 - exp(-(effort) T); three are needed; the theft follows at once.
+        // Each of five keys is compromised with probability 1 - exp(-effort T). Three allow an immediate theft.
         const int Paths = 8192, Days = 10;
         var bridge = new MultisigBridge(new()
         {
@@ -85,8 +87,8 @@ public class BridgeKeyCompromiseTests
         });
         var attack = new BridgeKeyCompromise(
             new() { Effort = new(15), For = new(Days * Day), Budget = new(1e9), Rational = false });
-        var bridgeTicks = new Harness(bridge, Paths, Day).Set(bridge.Escrow.ChainIsUp, 1).Set(bridge.Escrow.Price,
-            1).Start();
+        var bridgeTicks = new Harness(bridge, Paths, Day)
+            .Set(bridge.Escrow.ChainIsUp, 1).Set(bridge.Escrow.Price, 1).Start();
         var attackTicks = new Harness(attack, Paths, Day);
         for (var day = 0; day <= Days + 1; day++)
         {

@@ -14,11 +14,11 @@ public class ChallengeCensorshipTests
     [Theory]
     [InlineData(1.05, 1)]
     [InlineData(0.95, 0)]
-    public void Paid_censorship_wins_from_the_defenders_budget_times_blocks_by_moves(double share, double wins)
+    public void Censorship_wins_above_the_defenders_budget_times_blocks_per_move(double share, double wins)
     {
         // CW-6: the attack succeeds iff A >= D T / k.
         var budget = share * DefenderBudget * ChallengeCensorship.BribeRatio(Window, Moves)[0];
-        var run = new Duel(new() { Budget = new(budget), Claim = new(3e8) }, 10).Play();
+        var run = new Scenario(new() { Budget = new(budget), Claim = new(3e8) }, 10).Play();
         Assert.Equal(wins, run.Attack.Success.Span[0]);
         Assert.Equal(wins * 3e8, run.Rollup.Exits.Stolen.Span[0]);
         Assert.Equal(wins * 3e8 - run.Attack.Cost.Span[0], run.Attack.Profit.Span[0]);
@@ -30,16 +30,16 @@ public class ChallengeCensorshipTests
     [Fact]
     public void The_price_of_a_block_is_the_larger_of_payment_and_tip()
     {
-        var dear = new Duel(new() { PaymentPerBlock = new(5000) }, 10).Play();
-        Assert.Equal(5000, dear.Attack.Paid.Span[0] / dear.Attack.BlocksCensored.Span[0], 1e-6);
-        var cheap = new Duel(new() { PaymentPerBlock = new(1) }, 10).Play();
+        var expensive = new Scenario(new() { PaymentPerBlock = new(5000) }, 10).Play();
+        Assert.Equal(5000, expensive.Attack.Paid.Span[0] / expensive.Attack.BlocksCensored.Span[0], 1e-6);
+        var cheap = new Scenario(new() { PaymentPerBlock = new(1) }, 10).Play();
         Assert.Equal(DefenderBudget / Moves, cheap.Attack.Paid.Span[0] / cheap.Attack.BlocksCensored.Span[0], 1e-6);
     }
 
     [Fact]
     public void Payments_stop_when_the_claim_is_decided()
     {
-        var run = new Duel(new() { Budget = new(1e9) }, 10).Play();
+        var run = new Scenario(new() { Budget = new(1e9) }, 10).Play();
         Assert.Equal(1, run.Attack.Success.Span[0]);
         Assert.InRange(run.Attack.BlocksCensored.Span[0], Window, Window + 20);
     }
@@ -47,35 +47,38 @@ public class ChallengeCensorshipTests
     [Fact]
     public void Honest_inclusion_lists_break_censorship()
     {
-        var run = new Duel(new() { Budget = new(1e9), HonestIncluders = new(0.05) }, 10);
+        var run = new Scenario(new() { Budget = new(1e9), HonestIncluders = new(0.05) }, 10);
         run.Play();
         Assert.Equal(0, run.Attack.Success.Span[0]);
         Assert.True(run.Attack.Profit.Span[0] < -7e6);
     }
 
-    /// <summary>A window of 1000 blocks at 1000 USD each: a claim below a million does not pay, nor does one that lists
-    /// break or the budget cannot carry.</summary>
+    /// <summary>The window is 1000 blocks at 1000 USD each, so a claim below 1M USD is unprofitable.
+    /// It is also unprofitable if inclusion lists defeat the censorship or the budget is too small.</summary>
     [Theory]
     [InlineData(3e8, 1e9, 0, 1)]
     [InlineData(9e5, 1e9, 0, 0)]
     [InlineData(3e8, 1e9, 0.05, 0)]
     [InlineData(3e8, 9e5, 0, 0)]
-    public void A_rational_attacker_claims_only_where_it_pays(double claim, double budget, double honest, double wins)
+    public void A_rational_attacker_claims_only_if_profitable(double claim, double budget, double honest, double wins)
     {
-        var run = new Duel(
+        var run = new Scenario(
             new() { Claim = new(claim), Budget = new(budget), HonestIncluders = new(honest) }, 10, isRational: true);
         run.Play();
         Assert.Equal(wins, run.Attack.Success.Span[0]);
         Assert.Equal(wins > 0, run.Attack.Cost.Span[0] > 0);
     }
 
-    /// <summary>Lists break the censorship, yet a watcher who sleeps half of the time is worth the claim.</summary>
+    /// <summary>
+    /// Inclusion lists defeat the censorship, but a watcher that is offline half of the time still makes the claim
+    /// profitable.
+    /// </summary>
     [Theory]
     [InlineData(1, false)]
     [InlineData(0.5, true)]
-    public void A_rational_attacker_reckons_with_watchers_who_sleep(double availability, bool claims)
+    public void A_rational_attacker_takes_offline_watchers_into_account(double availability, bool claims)
     {
-        var run = new Duel(
+        var run = new Scenario(
             new() { Claim = new(3e8), Budget = new(1e6), HonestIncluders = new(0.05) }, 10, true, availability);
         run.Play();
         Assert.All(run.Attack.Cost.Span.ToArray(), cost => Assert.Equal(claims, cost > 0));
@@ -84,35 +87,36 @@ public class ChallengeCensorshipTests
     [Fact]
     public void Nothing_happens_before_the_onset()
     {
-        var run = new Duel(new(), 10);
+        var run = new Scenario(new(), 10);
         run.Attack.Onset = 1e6;
         run.Play(50);
         Assert.Equal((0, 0), (run.Attack.Cost.Span[0], run.Attack.BlocksCensored.Span[0]));
         Assert.Equal(0, run.Rollup.Exits.Stolen.Span[0]);
     }
 
-    private sealed class Duel
+    private sealed class Scenario
     {
         private readonly Harness _rollup;
         private readonly Harness _attack;
 
-        public Duel(ChallengeCensorship.Parameters p, int blocks, bool isRational = false, double availability = 1)
+        public Scenario(ChallengeCensorship.Parameters p, int blocks, bool isRational = false, double availability = 1)
         {
             Rollup = new OptimisticRollup(new()
             {
-                Disputes = new() { Window = new(Window * Slot), Moves = new(Moves), ClockExtension = new(0),
-                    StallTime = new(0), Watchers = new(1), Availability = new(availability), CommonCause = new(0),
-                        DetectionTime = new(0), Bug = new(0), CensorshipOnset = new(0), FraudRate = new(0), GriefRate =
-                            new(0), Bond = new(7e6) },
+                Disputes = new()
+                {
+                    Window = new(Window * Slot), Moves = new(Moves), ClockExtension = new(0), StallTime = new(0),
+                    Watchers = new(1), Availability = new(availability), CommonCause = new(0), DetectionTime = new(0),
+                    Bug = new(0), CensorshipOnset = new(0), FraudRate = new(0), GriefRate = new(0), Bond = new(7e6),
+                },
                 Airgap = new(0),
             });
             Attack = new ChallengeCensorship(p with
             {
                 DefenderBudget = new(DefenderBudget), Rational = isRational,
             });
-            _rollup = new Harness(Rollup, 8, blocks * Slot).Set(Rollup.Disputes.ParentInclusion,
-                1).Set(Rollup.Disputes.ParentBlocks,
-                blocks);
+            _rollup = new Harness(Rollup, 8, blocks * Slot)
+                .Set(Rollup.Disputes.ParentInclusion, 1).Set(Rollup.Disputes.ParentBlocks, blocks);
             _rollup.Set(Rollup.Sequencer.ChainIsUp, 1).Set(Rollup.Exits.ExitMultiple, 1).Start();
             _attack = new Harness(Attack, 8, blocks * Slot).Set(Attack.Blocks, blocks).Set(Attack.TargetMoves, Moves);
         }
@@ -121,7 +125,7 @@ public class ChallengeCensorshipTests
 
         public ChallengeCensorship Attack { get; }
 
-        public Duel Play(int ticks = 120)
+        public Scenario Play(int ticks = 120)
         {
             for (var tick = 0; tick < ticks; tick++)
             {

@@ -4,19 +4,26 @@ using ScenarioGrid.Models.Tests.Kernel;
 
 namespace ScenarioGrid.Models.Tests.Attacks;
 
-/// <summary>A tenth of the blocks of Bitcoin, 200,000 USD each, against a desk that credits 10M USD.</summary>
+/// <summary>
+/// The attacker produces a tenth of Bitcoin's blocks, worth 200,000 USD each, and targets an exchange with a limit of
+/// 10M USD.
+/// </summary>
 public class DoubleSpendTests
 {
     private const double Reward = 200_000;
 
-    /// <summary>Odds of 1.7 % and 0.06 % by Rosenfeld; three blocks cost 147,000 USD to rent.</summary>
+    /// <summary>
+    /// Rosenfeld's success probabilities are 1.7 % and 0.06 %. Renting hash power for three blocks costs 147,000 USD at
+    /// the default rent.
+    /// </summary>
     [Theory]
     [InlineData(3, 0.01712, 1, Obstacle.None)]
     [InlineData(6, 5.9141216e-4, 0, Obstacle.Cost)]
     [InlineData(80, 0, 0, Obstacle.Reach)]
-    public void It_pays_for_few_confirmations_only(int depth, double odds, double engaged, Obstacle obstacle)
+    public void The_attack_is_profitable_only_with_few_confirmations(
+        int depth, double probability, double engaged, Obstacle obstacle)
     {
-        var (attack, _) = Run(new() { Rent = new(1) }, depth, odds);
+        var (attack, _) = Run(new() { Rent = new(1) }, depth, probability);
         Assert.Equal((engaged, (double)(int)obstacle), (Value(attack.Engaged), Value(attack.Obstacle)));
         Assert.Equal(depth * Reward / 9, Value(attack.ExpectedCost), 1e-6);
     }
@@ -24,11 +31,11 @@ public class DoubleSpendTests
     [Theory]
     [InlineData(10_000, Obstacle.Means)]
     [InlineData(15e6, Obstacle.None)]
-    public void It_takes_a_deposit_of_his_own(double budget, Obstacle obstacle) => Assert.Equal(
+    public void The_attacker_needs_capital_for_the_deposit(double budget, Obstacle obstacle) => Assert.Equal(
         (int)obstacle, Value(Run(new() { Budget = new(budget), Rent = new(1) }, 3, 0.01712).Attack.Obstacle));
 
     [Fact]
-    public void Other_venues_pay_for_what_one_does_not()
+    public void Deposits_at_other_venues_can_make_the_attack_profitable()
     {
         var alone = new DoubleSpend.Parameters { Budget = new(400e6), Rent = new(1) };
         Assert.Equal(0, Value(Run(alone, 6, 5.9141216e-4).Attack.Engaged));
@@ -37,50 +44,54 @@ public class DoubleSpendTests
 
     [Trait("Length", "Long")]
     [Fact]
-    public void He_wins_as_often_as_the_odds_say_and_pays_each_time()
+    public void Races_are_won_with_the_given_probability_and_every_attempt_is_paid_for()
     {
         const int Paths = 8192;
-        const double Odds = 0.2;
-        var (attack, harness) = Run(new(), 1, Odds, Paths);
+        const double Probability = 0.2;
+        var (attack, harness) = Run(new(), 1, Probability, Paths);
         harness.Step();
-        var shown = attack.Reorg.Span.ToArray();
-        Assert.All(shown, depth => Assert.True(depth is 0 or 2));
-        Assert.Equal(Odds, shown.Count(d => d > 0) / (double)Paths, 4 * Math.Sqrt(Odds * (1 - Odds) / Paths));
-        Assert.All(attack.DoubleSpent.Span.ToArray().Zip(shown), pair => Assert.Equal(pair.Second > 0, pair.First > 0));
+        var reorgDepths = attack.Reorg.Span.ToArray();
+        Assert.All(reorgDepths, depth => Assert.True(depth is 0 or 2));
+        var standardError = Math.Sqrt(Probability * (1 - Probability) / Paths);
+        Assert.Equal(Probability, reorgDepths.Count(d => d > 0) / (double)Paths, 4 * standardError);
+        Assert.All(attack.DoubleSpent.Span.ToArray().Zip(reorgDepths),
+            pair => Assert.Equal(pair.Second > 0, pair.First > 0));
 
-        // Who has lost the race has paid for the hash power and nothing else.
-        var loser = Array.IndexOf(shown, 0);
+        // An attacker who loses the race has paid only for the hash power.
+        var loser = Array.IndexOf(reorgDepths, 0);
         Assert.Equal(-2.2 * Reward / 9, attack.Profit.Span[loser], 2.2 * Reward / 9 + 1e-6);
         Assert.True(attack.Cost.Span[loser] >= 2.2 * Reward / 9);
     }
 
-    /// <summary>Ethereum Classic, August 2020: 3,693 blocks of 3.2 ETC at 7.14 USD, one in 13.1 seconds. As much hash
-    /// power as all miners had was for rent at 12,028 USD an hour (crypto51.app); he paid 204,000 USD and spent 5.6M
-    /// USD twice.</summary>
+    /// <summary>
+    /// Ethereum Classic, August 2020: 3,693 blocks of 3.2 ETC at 7.14 USD, one every 13.1 seconds. Hash power equal to
+    /// the whole network could be rented for 12,028 USD an hour (crypto51.app). The attacker paid 204,000 USD and
+    /// double spent 5.6M USD.
+    /// </summary>
     [Fact]
-    public void A_rented_majority_pays_about_what_it_paid_at_Ethereum_Classic()
+    public void The_cost_of_a_rented_majority_matches_the_Ethereum_Classic_attack()
     {
-        const double Loot = 5.6e6, Block = 3.2 * 7.14, PerBlock = 12_028 * 13.1 / 3600;
+        const double Proceeds = 5.6e6, Block = 3.2 * 7.14, PerBlock = 12_028 * 13.1 / 3600;
         var attack = new DoubleSpend(new() { Kept = new(1), Rent = new(PerBlock / Block) });
         var harness = Prepare(attack, 3693, 1, 8).Set(attack.RivalShare, 0.51).Set(attack.BlockReward, Block)
-            .Set(attack.Prize, Loot).Set(attack.Blocks, 3693).Start().Step(2);
-        Assert.Equal((Loot, 3694), (Value(attack.DoubleSpent), Value(attack.Reorg)));
+            .Set(attack.Prize, Proceeds).Set(attack.Blocks, 3693).Start().Step(2);
+        Assert.Equal((Proceeds, 3694), (Value(attack.DoubleSpent), Value(attack.Reorg)));
         Assert.Equal(204_000, Value(attack.Cost), 0.25 * 204_000);
-        harness.Set(attack.Stolen, Loot).Set(attack.Prize, 0).Step();
+        harness.Set(attack.Stolen, Proceeds).Set(attack.Prize, 0).Step();
         Assert.Equal(1, Value(attack.Success));
-        Assert.Equal(Loot - Value(attack.Cost) + 3693 * Block * 0.51 / 0.49, Value(attack.Profit), 1);
+        Assert.Equal(Proceeds - Value(attack.Cost) + 3693 * Block * 0.51 / 0.49, Value(attack.Profit), 1);
     }
 
     private static double Value(Lane lane) => lane.Span[0];
 
     private static (DoubleSpend Attack, Harness Harness) Run(
-        DoubleSpend.Parameters p, double depth, double odds, int paths = 8)
+        DoubleSpend.Parameters p, double depth, double probability, int paths = 8)
     {
         var attack = new DoubleSpend(p);
-        return (attack, Prepare(attack, depth, odds, paths).Start().Step());
+        return (attack, Prepare(attack, depth, probability, paths).Start().Step());
     }
 
-    private static Harness Prepare(DoubleSpend attack, double depth, double odds, int paths) =>
-        new Harness(attack, paths, 3600).Set(attack.Depth, depth).Set(attack.Odds, odds).Set(attack.Prize, 10e6)
+    private static Harness Prepare(DoubleSpend attack, double depth, double probability, int paths) =>
+        new Harness(attack, paths, 3600).Set(attack.Depth, depth).Set(attack.Odds, probability).Set(attack.Prize, 10e6)
             .Set(attack.RivalShare, 0.1).Set(attack.BlockReward, Reward).Set(attack.Blocks, 6);
 }

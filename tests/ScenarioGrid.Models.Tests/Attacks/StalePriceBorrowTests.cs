@@ -6,7 +6,7 @@ using Parameters = ScenarioGrid.Models.Attacks.StalePriceBorrow.Parameters;
 
 namespace ScenarioGrid.Models.Tests.Attacks;
 
-/// <summary>The attack between a venue that fills every order and a lender that grants every loan.</summary>
+/// <summary>Tests the attack against a venue that fills every order and a lender that grants every loan.</summary>
 public class StalePriceBorrowTests
 {
     private const double Market = 0.01, Frozen = 0.107, LoanToValue = 0.55, Quote = 1e6, Fee = 0.003;
@@ -19,16 +19,16 @@ public class StalePriceBorrowTests
     [Theory]
     [InlineData(Market / LoanToValue / (1 - Fee) * 0.9999, 0)]
     [InlineData(Market / LoanToValue / (1 - Fee) * 1.0001, 1)]
-    public void It_acts_where_the_oracle_is_above_the_market_by_one_over_the_loan_to_value(double oracle, double acts)
+    public void The_attack_starts_once_the_loan_per_token_exceeds_its_price(double oracle, double acts)
     {
         var scene = new Scene(Fast, oracle, cash: 1e7);
         scene.Step(5);
         Assert.Equal(acts, Value(scene.Attack.Engaged));
     }
 
-    // LUNA at Venus: 11.2M at 0.107 and 55 % need 190M tokens, 1.9M USD at a cent.
+    // LUNA at Venus: borrowing 11.2M USD at 0.107 USD and 55 % LTV needs 190M tokens, which cost 1.9M USD at 0.01 USD.
     [Fact]
-    public void It_takes_the_cash_of_the_lender_for_the_price_of_the_collateral()
+    public void The_attacker_drains_the_lender_for_the_cost_of_the_collateral()
     {
         var scene = new Scene(Fast, Frozen, cash: 11.2e6);
         scene.Step(200);
@@ -43,7 +43,7 @@ public class StalePriceBorrowTests
     }
 
     [Fact]
-    public void What_the_lender_grants_to_others_is_not_his()
+    public void Loans_granted_to_other_attackers_are_not_counted()
     {
         Scene alone = new(Fast, Frozen, cash: 1e6), one = new(Fast, Frozen, cash: 1e6) { Attackers = 3 };
         alone.Step(50);
@@ -53,7 +53,7 @@ public class StalePriceBorrowTests
     }
 
     [Fact]
-    public void A_supply_cap_leaves_the_loan_to_value_of_the_cap()
+    public void A_supply_cap_limits_the_loan_to_the_cap_times_the_loan_to_value_ratio()
     {
         var scene = new Scene(Fast, Frozen, cash: 11.2e6, supplyCap: 2e6);
         scene.Step(200);
@@ -66,7 +66,7 @@ public class StalePriceBorrowTests
     [InlineData(1e9, 500, 0.05)]
     [InlineData(100, 1e6, 0.05)]
     [InlineData(1e9, 1e6, 0.2)]
-    public void A_tick_spends_what_budget_speed_and_liquidity_allow(double budget, double speed, double impact)
+    public void Spending_is_limited_by_budget_speed_and_liquidity(double budget, double speed, double impact)
     {
         var scene = new Scene(
             Fast with { Budget = new(budget), Speed = new(speed), BuyImpact = new(impact) }, Frozen, cash: 1e8);
@@ -76,9 +76,9 @@ public class StalePriceBorrowTests
         Assert.Equal(expected, Value(scene.Attack.Purchases.Order), 1e-12 * expected);
     }
 
-    // A ladder cut from a constant product gives its closed form back.
+    // A ladder sampled from a constant product pool reproduces the pool's closed form.
     [Fact]
-    public void A_ladder_takes_what_the_pool_takes_that_it_describes()
+    public void A_liquidity_ladder_gives_the_same_order_as_the_pool_it_describes()
     {
         var (pool, ladder) = (new Scene(Fast with { Budget = new(1e9) }, Frozen, 1e8),
             new Scene(Fast with { Budget = new(1e9) }, Frozen, 1e8, hasLadder: true));
@@ -90,7 +90,7 @@ public class StalePriceBorrowTests
     }
 
     [Fact]
-    public void Holdings_change_only_by_what_enters_and_leaves()
+    public void Holdings_change_only_by_inflows_and_outflows()
     {
         var scene = new Scene(Fast with { StepGas = new(500_000) }, Frozen, cash: 1e6);
         var attack = scene.Attack;
@@ -120,7 +120,7 @@ public class StalePriceBorrowTests
     }
 
     [Fact]
-    public void A_purchase_that_does_not_earn_its_gas_is_not_made()
+    public void A_purchase_that_does_not_cover_its_gas_is_not_made()
     {
         var scene = new Scene(Fast with { Budget = new(100), StepGas = new(10_000_000) }, Frozen, cash: 1e8);
         scene.Step(5);
@@ -128,7 +128,7 @@ public class StalePriceBorrowTests
     }
 
     [Fact]
-    public void A_fixed_scene_gives_a_fixed_result()
+    public void Results_match_the_pinned_values()
     {
         var scene = new Scene(new(), Frozen, cash: 1e7);
         scene.Step(100);
@@ -174,14 +174,18 @@ public class StalePriceBorrowTests
 
         public StalePriceBorrow Attack { get; }
 
-        /// <summary>What the lender can lend.</summary>
+        /// <summary>Cash that the lender can lend.</summary>
         public double Cash { get; private set; }
 
-        /// <summary>Attackers who do the same at the same time, each with as much for himself.</summary>
+        /// <summary>
+        /// Number of identical attackers acting at the same time, each of which receives the same loan.
+        /// </summary>
         public int Attackers { get; init; } = 1;
 
-        /// <summary>Ticks of attack, lender and venue: the lender answers a tick later, the venue in the same one, and
-        /// arbitrage takes the price back.</summary>
+        /// <summary>
+        /// Advances the attack, the lender and the venue. The lender responds one tick later and the venue in the same
+        /// tick. Arbitrage then restores the price.
+        /// </summary>
         public void Step(int ticks)
         {
             for (var tick = 0; tick < ticks; tick++)
@@ -193,8 +197,7 @@ public class StalePriceBorrowTests
                 Cash -= granted;
                 _owed += granted;
                 _harness.Set(Attack.UnpaidLoan.Lender.Granted, granted * Attackers)
-                    .Set(Attack.UnpaidLoan.Lender.AllAsked, _asked
-                    * Attackers)
+                    .Set(Attack.UnpaidLoan.Lender.AllAsked, _asked * Attackers)
                     .Set(Attack.UnpaidLoan.Lender.SupplyRoom, _supplyCap / _oracle - _posted);
                 _posted += Value(Attack.UnpaidLoan.Lender.AttackCollateral);
                 (_asked, _ordered) = (Value(Attack.UnpaidLoan.Lender.AttackDebt), Value(Attack.Purchases.Order));

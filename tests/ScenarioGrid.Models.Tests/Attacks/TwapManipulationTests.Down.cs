@@ -4,7 +4,7 @@ using Parameters = ScenarioGrid.Models.Attacks.TwapManipulation.Parameters;
 
 namespace ScenarioGrid.Models.Tests.Attacks;
 
-/// <content>Pushes down.</content>
+/// <content>Attacks that push the price down.</content>
 public partial class TwapManipulationTests
 {
     internal static readonly Parameters Down = Reckless with { TargetMultiple = new(0.95) };
@@ -25,7 +25,7 @@ public partial class TwapManipulationTests
     }
 
     [Fact]
-    public void A_short_position_gains_what_the_oracle_falls()
+    public void A_short_position_gains_from_the_fall_in_the_oracle_price()
     {
         var scene = new Scene(Down with { Exposure = new(100) }, TwapOracle.Average.Geometric);
         scene.Lend(1e8, 0.8);
@@ -40,7 +40,8 @@ public partial class TwapManipulationTests
     [InlineData(1e5, 1e9, 1)]
     [InlineData(1e5, 1e5, 0)]
     [InlineData(10, 1e9, 0)]
-    public void A_rational_push_down_needs_a_profit_and_the_tokens(double exposure, double budget, double engaged)
+    public void A_rational_downward_push_needs_a_profit_and_enough_tokens(
+        double exposure, double budget, double engaged)
     {
         var scene = new Scene(
             Down with { Rational = true, Exposure = new(exposure), Push = Down.Push with { Budget = new(budget) } },
@@ -50,7 +51,7 @@ public partial class TwapManipulationTests
     }
 
     [Fact]
-    public void An_arithmetic_mean_cannot_be_brought_to_where_the_spot_would_be_negative()
+    public void An_arithmetic_mean_target_that_needs_a_negative_spot_price_is_unreachable()
     {
         var scene = new Scene(
             Down with { TargetMultiple = new(0.9), Rational = true, Exposure = new(1e6) },
@@ -60,7 +61,7 @@ public partial class TwapManipulationTests
     }
 
     [Fact]
-    public void A_target_at_the_price_is_refused()
+    public void A_target_multiple_of_one_is_rejected()
     {
         Assert.Empty(new Parameters().Check());
         Assert.Empty((new Parameters { TargetMultiple = new(0.999) }).Check());

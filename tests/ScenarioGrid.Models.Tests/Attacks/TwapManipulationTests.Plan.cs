@@ -9,23 +9,23 @@ using Formula = ScenarioGrid.Models.Tests.References.ManipulationCost;
 
 namespace ScenarioGrid.Models.Tests.Attacks;
 
-/// <content>What the attack waits for, weighs and sees of a venue.</content>
+/// <content>Timing and evaluation of the attack.</content>
 public partial class TwapManipulationTests
 {
     private const int Paths = 4096;
 
-    // T15: a run of two blocks ends 110 slots after the first look in the mean, at a share of 10 %.
+    // T15: with a block share of 10 %, the first two consecutive proposals end after 110 slots on average.
     [Theory]
     [InlineData(0.1, 2)]
     [InlineData(0.3, 3)]
-    public void A_proposer_waits_for_a_run_as_long_as_the_exact_chain_says(double share, int run)
+    public void The_wait_for_consecutive_proposals_matches_the_exact_Markov_chain(double share, int run)
     {
         const int Horizon = 32;
-        var (attack, harness) = Waiting(share, 12 * (run - 1));
+        var (attack, harness) = CreateProposer(share, 12 * (run - 1));
         harness.Step(Horizon - run + 1);
         var early = attack.Engaged.Span.ToArray().Average();
-        var chance = SuccessRuns.Probability(share, run, Horizon);
-        Assert.Equal(chance, early, 4 * Math.Sqrt(chance * (1 - chance) / Paths));
+        var probability = SuccessRuns.Probability(share, run, Horizon);
+        Assert.Equal(probability, early, 4 * Math.Sqrt(probability * (1 - probability) / Paths));
         harness.Step(3000);
         var begun = attack.Begun.Span.ToArray();
         Assert.All(begun, b => Assert.True(b >= 0));
@@ -70,7 +70,7 @@ public partial class TwapManipulationTests
     }
 
     [Fact]
-    public void Margin_and_least_liquidity_are_cost_and_reserve_over_what_can_be_won()
+    public void Security_margin_and_minimum_liquidity_match_their_formulas()
     {
         var scene = new Scene(Reckless with { Exposure = new(1000) }, TwapOracle.Average.Geometric);
         scene.Step(1);
@@ -83,7 +83,7 @@ public partial class TwapManipulationTests
     }
 
     [Fact]
-    public void Patience_waits_until_the_attack_pays()
+    public void The_attacker_waits_until_the_attack_is_feasible()
     {
         var scene = new Scene(
             Reckless with { Rational = true, Exposure = new(1e5), Patience = new(1200) },
@@ -98,7 +98,7 @@ public partial class TwapManipulationTests
     }
 
     [Fact]
-    public void The_lender_lends_by_its_own_oracle()
+    public void The_loan_is_based_on_the_lenders_own_oracle()
     {
         var scene = new Scene(
             Reckless with { TargetMultiple = new(1.5), Collateral = new(4e6) }, TwapOracle.Average.Geometric);
@@ -108,7 +108,7 @@ public partial class TwapManipulationTests
     }
 
     [Fact]
-    public void A_bundled_loan_is_asked_for_with_the_last_purchase_and_is_what_the_lender_grants()
+    public void A_bundled_loan_is_requested_with_the_last_purchase_and_pays_the_amount_granted()
     {
         var scene = new Scene(
             Reckless with { TargetMultiple = new(1.5), Collateral = new(4e6), Bundled = true },
@@ -127,7 +127,7 @@ public partial class TwapManipulationTests
     }
 
     [Fact]
-    public void Who_asks_for_a_quarter_of_all_gets_a_quarter_of_what_is_granted()
+    public void Granted_loans_are_shared_in_proportion_to_the_requests()
     {
         var scene = new Scene(
             Reckless with { TargetMultiple = new(1.5), Collateral = new(4e6), Bundled = true },
@@ -140,23 +140,24 @@ public partial class TwapManipulationTests
     }
 
     [Fact]
-    public void A_proposer_waits_for_as_many_blocks_whatever_the_length_of_a_tick()
+    public void The_wait_for_consecutive_proposals_does_not_depend_on_the_tick_length()
     {
         double Early(double seconds)
         {
-            var (attack, harness) = Waiting(0.5, 60, seconds);
+            var (attack, harness) = CreateProposer(0.5, 60, seconds);
             harness.Step((int)(1200 / seconds));
             return attack.Engaged.Span.ToArray().Average();
         }
 
-        // Runs of six own blocks begin among a hundred: 1 - (1 - s^6)(1 - s^7)^99 and a little more.
+        // The probability that six consecutive proposals start within 100 slots is just over 1 - (1 - s^6)(1 - s^7)^99.
         var blocks = Early(12);
         Assert.InRange(blocks, 0.5, 0.6);
         Assert.Equal(blocks, Early(60), 0.04);
     }
 
-    /// <summary>Who waits for a run of own blocks as long as the hold.</summary>
-    private static (TwapManipulation Attack, Harness Harness) Waiting(double share, double hold, double seconds = 12)
+    /// <summary>Creates an attacker who waits for enough consecutive proposals to cover the hold.</summary>
+    private static (TwapManipulation Attack, Harness Harness) CreateProposer(
+        double share, double hold, double seconds = 12)
     {
         var attack = new TwapManipulation(Reckless with
         {
@@ -167,9 +168,10 @@ public partial class TwapManipulationTests
             Patience = new(1e6),
         });
         var (harness, push) = (new Harness(attack, Paths, seconds), attack.SpotPush);
-        harness.Set(attack.OracleWindow, 1800).Set(attack.OraclePrice, Price).Set(push.Trader.Sales.Spot, Price)
-            .Set(push.Trader.Sales.Reserve, 1000).Set(push.Trader.Purchases.Reserve, 1000 * Price)
-            .Set(push.Trader.Sales.Latency, 1).Set(push.ArbitrageLag, 1);
+        var trader = push.Trader;
+        harness.Set(attack.OracleWindow, 1800).Set(attack.OraclePrice, Price).Set(trader.Sales.Spot, Price);
+        harness.Set(trader.Sales.Reserve, 1000).Set(trader.Purchases.Reserve, 1000 * Price);
+        harness.Set(trader.Sales.Latency, 1).Set(push.ArbitrageLag, 1);
         return (attack, harness.Start());
     }
 }

@@ -8,7 +8,7 @@ using Parameters = ScenarioGrid.Models.Attacks.TwapManipulation.Parameters;
 
 namespace ScenarioGrid.Models.Tests.Attacks;
 
-/// <content>Attack, oracle and venue wired lane to lane.</content>
+/// <content>Test fixture that connects the attack, the oracle and the venue directly.</content>
 public partial class TwapManipulationTests
 {
     internal sealed class Scene
@@ -77,7 +77,7 @@ public partial class TwapManipulationTests
             }
         }
 
-        /// <summary>What the attacker has at the fair price; orders on their way count as what was sent.</summary>
+        /// <summary>Returns the attacker's wealth at the fair price. Open orders count at the amount sent.</summary>
         public double Wealth() => Value(Attack.SpotPush.Trader.Cash) + Value(Attack.SpotPush.Trader.Purchases.Open)
             + Price * (Value(Attack.Pledge) + Value(Attack.SpotPush.Trader.Inventory)
                 + Value(Attack.SpotPush.Trader.Sales.Open));

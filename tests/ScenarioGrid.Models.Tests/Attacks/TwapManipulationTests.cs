@@ -8,7 +8,7 @@ using Parameters = ScenarioGrid.Models.Attacks.TwapManipulation.Parameters;
 
 namespace ScenarioGrid.Models.Tests.Attacks;
 
-/// <summary>Attack, oracle and venue wired lane to lane, as the engine does it.</summary>
+/// <summary>Tests the attack with an oracle and a venue, connected as the engine connects them.</summary>
 public partial class TwapManipulationTests
 {
     internal const double Price = 2000, Quote = 5e5;
@@ -21,7 +21,7 @@ public partial class TwapManipulationTests
         Bundled = false,
     };
 
-    // Systems row 7 (b): the oracle ends at the multiple asked for, by m^(k/W) or 1 + (m - 1) k/W.
+    // Systems row 7 (b): the oracle reaches the target multiple, which is m^(k/W) or 1 + (m - 1) k/W.
     [Theory]
     [InlineData(TwapOracle.Average.Geometric)]
     [InlineData(TwapOracle.Average.Arithmetic)]
@@ -61,7 +61,7 @@ public partial class TwapManipulationTests
             }, iter: 30);
 
     [Fact]
-    public void Holdings_change_only_by_what_enters_and_leaves()
+    public void Holdings_change_only_by_inflows_and_outflows()
     {
         var scene = new Scene(
             Reckless with
@@ -89,7 +89,7 @@ public partial class TwapManipulationTests
     }
 
     [Fact]
-    public void It_leaves_collateral_that_is_worth_less_than_the_loan()
+    public void The_attacker_abandons_collateral_that_is_worth_less_than_the_loan()
     {
         var scene = new Scene(
             Reckless with { TargetMultiple = new(1.5), Collateral = new(4e6) }, TwapOracle.Average.Geometric);
@@ -109,7 +109,7 @@ public partial class TwapManipulationTests
     }
 
     [Fact]
-    public void The_loan_is_no_more_than_the_lender_has()
+    public void The_loan_is_limited_by_the_lenders_cash()
     {
         var scene = new Scene(
             Reckless with { TargetMultiple = new(1.5), Collateral = new(4e6) }, TwapOracle.Average.Geometric);
@@ -143,7 +143,7 @@ public partial class TwapManipulationTests
     }
 
     [Fact]
-    public void A_longer_window_makes_the_same_shift_dearer()
+    public void A_longer_window_makes_the_same_shift_more_expensive()
     {
         double Cost(double window)
         {
@@ -167,7 +167,7 @@ public partial class TwapManipulationTests
     }
 
     [Fact]
-    public void Arbitrage_within_the_tick_keeps_the_oracle_where_it_is()
+    public void Arbitrage_within_the_tick_leaves_the_oracle_unchanged()
     {
         var scene = new Scene(
             Reckless, TwapOracle.Average.Geometric, timing: Timing.WithinTick);
@@ -177,7 +177,7 @@ public partial class TwapManipulationTests
     }
 
     [Fact]
-    public void A_fixed_key_gives_a_fixed_result()
+    public void Results_match_the_pinned_values()
     {
         var scene = new Scene(
             Reckless with

@@ -4,14 +4,14 @@ using ScenarioGrid.Models.Tests.Kernel;
 
 namespace ScenarioGrid.Models.Tests.Attacks;
 
-/// <summary>A third of the stake that loses 2bn USD: 2.2bn with its margin.</summary>
+/// <summary>A third of the stake would lose 2bn USD, so the bribe with its margin is 2.2bn USD.</summary>
 public class ValidatorBriberyTests
 {
     [Theory]
     [InlineData(4.3e9, 10e9, Obstacle.Cost)]
     [InlineData(4.5e9, 10e9, Obstacle.None)]
     [InlineData(4.5e9, 2.1e9, Obstacle.Means)]
-    public void It_pays_where_half_of_what_hangs_on_the_chain_is_above_the_stake_at_risk(
+    public void The_attack_starts_if_the_retained_value_and_the_budget_exceed_the_bribe(
         double value, double budget, Obstacle obstacle)
     {
         var (attack, harness) = Run(new() { Budget = new(budget) }, value);

@@ -2,19 +2,21 @@ using ScenarioGrid.Models.Attacks;
 
 namespace ScenarioGrid.Models.Tests.Attacks;
 
-/// <summary>GV-4: 400,000 tokens at 50 USD (independent script of 40 digits).</summary>
+/// <summary>
+/// GV-4: 400,000 tokens at 50 USD. Reference values come from an independent script with 40-digit precision.
+/// </summary>
 public class VoteBuyingPriceTests
 {
     [Fact]
-    public void Two_fifths_of_a_pool_cost_two_thirds_more() =>
+    public void Buying_two_fifths_of_a_pool_costs_two_thirds_more_than_the_spot_value() =>
         Assert.Equal(33_433_634.236, VoteBuying.AtOnce(4e5, 1e6, 5e7, 0.997)[0], 1e-3);
 
     [Fact]
-    public void Two_days_of_the_volume_cost_root_two_deviations_more() =>
+    public void Buying_two_days_of_volume_adds_the_square_root_of_two_daily_deviations() =>
         Assert.Equal(21_414_213.5624, VoteBuying.Slowly(4e5, 50, 2, 0.05, 1)[0], 1e-3);
 
     [Fact]
-    public void What_is_paid_in_the_mean_is_the_impact_of_all()
+    public void The_average_price_impact_along_the_purchase_equals_the_impact_paid()
     {
         const int Steps = 100_000;
         var paid = Enumerable.Range(0, Steps)
@@ -23,6 +25,6 @@ public class VoteBuyingPriceTests
     }
 
     [Fact]
-    public void More_than_a_pool_has_cannot_be_had() =>
+    public void A_purchase_of_the_whole_pool_is_unaffordable() =>
         Assert.Equal(VoteBuying.Never, VoteBuying.AtOnce(1e6, 1e6, 5e7, 1)[0]);
 }

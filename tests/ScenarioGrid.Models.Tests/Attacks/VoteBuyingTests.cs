@@ -15,7 +15,7 @@ public class VoteBuyingTests
     };
 
     [Fact]
-    public void Votes_tie_up_more_than_the_prize_and_cost_little_of_it()
+    public void The_capital_needed_exceeds_the_gain_but_the_net_cost_is_small()
     {
         var (attack, _) = Run(Buyer);
         Assert.Equal(30.5e6, Value(attack.Capital), 0.01 * 30.5e6);
@@ -24,8 +24,8 @@ public class VoteBuyingTests
         Assert.Equal(1, Value(attack.Engaged));
     }
 
-    /// <summary>Wants a treasury of 60M USD, of which he keeps 80 %.</summary>
-    private static readonly VoteBuying.Parameters Thief = new()
+    /// <summary>An attacker who targets a treasury of 60M USD and retains 80 % of it.</summary>
+    private static readonly VoteBuying.Parameters Attacker = new()
     {
         Margin = new(0), Kept = new(0.8), BuyImpact = new(0), Budget = new(60e6), DailyVolume = new(200_000),
     };
@@ -33,20 +33,21 @@ public class VoteBuyingTests
     [Theory]
     [InlineData(0.05, 0, Obstacle.Cost)]
     [InlineData(0.2, 1, Obstacle.None)]
-    public void It_pays_only_where_guardians_may_sleep(double passChance, double engaged, Obstacle obstacle)
+    public void The_attack_is_profitable_only_if_guardians_are_likely_to_miss_it(
+        double passChance, double engaged, Obstacle obstacle)
     {
         var (attack, _) = Run(Buyer, passChance);
         Assert.Equal((engaged, (double)(int)obstacle), (Value(attack.Engaged), Value(attack.Obstacle)));
     }
 
     [Fact]
-    public void Who_cannot_pay_for_the_votes_does_not_begin() =>
+    public void The_attack_does_not_start_if_the_votes_exceed_the_budget() =>
         Assert.Equal((int)Obstacle.Means, Value(Run(Buyer with { Budget = new(30e6) }).Attack.Obstacle));
 
     [Theory]
     [InlineData(1, Obstacle.None, Votes)]
     [InlineData(0, Obstacle.Reach, 0)]
-    public void Borrowed_votes_need_no_money_and_work_only_where_they_count_at_once(
+    public void Borrowed_votes_need_no_capital_and_work_only_if_they_count_immediately(
         double atOnce, Obstacle obstacle, double votes)
     {
         var (attack, harness) = Run(Buyer with { Source = VoteSource.Borrowed, Budget = new(1e6) }, 1, atOnce);
@@ -57,7 +58,7 @@ public class VoteBuyingTests
     }
 
     [Fact]
-    public void Bribed_votes_cost_what_their_owners_fear_to_lose()
+    public void Bribed_votes_cost_the_price_fall_that_their_holders_expect()
     {
         var (attack, harness) = Run(Buyer with { Source = VoteSource.Bribed, Bribe = new(0.06), Budget = new(2e6) });
         Assert.Equal((Votes, 1), (Value(attack.AttackVotes), Value(attack.Engaged)));
@@ -85,27 +86,29 @@ public class VoteBuyingTests
         Assert.InRange(Value(attack.Profit), 0.98 * Treasury, Treasury);
     }
 
-    /// <summary>GV-4 and GV-9: 400,000 votes at 50 USD, from a pool of 1M tokens at once or over ten days out of a
-    /// fifth of 200,000 a day (independent script of 40 digits).</summary>
+    /// <summary>
+    /// GV-4 and GV-9: 400,000 votes at 50 USD, bought either in one order from a pool of 1M tokens, or over ten days at
+    /// a fifth of a daily volume of 200,000. Reference values come from an independent script with 40-digit precision.
+    /// </summary>
     [Theory]
     [InlineData(9, 33_433_634.236, 0.2, 21_253_092.6112)]
     [InlineData(10, 21_414_213.5624 / 0.997, 0.2, 48e6 - 0.8 * 21_414_213.5624 / 0.997)]
-    public void Votes_cost_least_on_the_way_that_he_has_time_for(double days, double price, double left, double gain)
+    public void The_cheapest_timely_purchase_method_is_chosen(double days, double price, double left, double gain)
     {
         var fall = 1 - left * price / (400_000 * 50 * 0.997);
-        var (attack, harness) = Run(Thief with { Fall = new(fall), Patience = new(days * 86_400) }, set: Offer);
+        var parameters = Attacker with { Fall = new(fall), Patience = new(days * 86_400) };
+        var (attack, harness) = Run(parameters, set: SetUpMarket);
         Assert.Equal(price, Value(attack.Capital), 1e-3);
         Assert.Equal(gain, Value(attack.Winnable) - Value(attack.ExpectedCost), 1e-3);
         Fill(attack, harness, 1);
         Assert.Equal(days < 10, Value(attack.Trader.Cash) < 60e6 - 33e6);
     }
 
-    /// <summary>What he pays in the mean is the impact of all, and what the market shows at the end half as much
-    /// again.</summary>
+    /// <summary>The final price impact is 1.5 times the average impact that the attacker pays.</summary>
     [Fact]
-    public void The_market_follows_who_buys_slowly()
+    public void Gradual_buying_raises_the_market_price()
     {
-        var (attack, harness) = Run(Thief, set: Offer);
+        var (attack, harness) = Run(Attacker, set: SetUpMarket);
         Assert.Equal(0, Value(attack.Shift));
         attack.Trader.Inventory.Span.Fill(200_000);
         harness.Step();
@@ -113,7 +116,7 @@ public class VoteBuyingTests
     }
 
     [Fact]
-    public void Tokens_are_worth_what_the_market_pays_while_the_venue_is_down()
+    public void Tokens_are_valued_at_the_market_price_while_the_venue_is_down()
     {
         var (attack, harness) = Run(Buyer with { BuyImpact = new(0.01) });
         harness.Set(attack.IsPending, 1);
@@ -123,15 +126,19 @@ public class VoteBuyingTests
         Assert.Equal(-Votes * Price / 2, Value(attack.Profit) - before, tolerance: 1e-3 * Votes * Price);
     }
 
-    /// <summary>400,000 votes at 50 USD, a pool of 1M tokens, and returns of 5 % a day.</summary>
-    private static void Offer(VoteBuying attack, Harness harness) => harness
-        .Set(attack.VotesNeeded, 400_000).Set(attack.Prize, 60e6).Set(attack.MarketVolatility, 0.05 * Math.Sqrt(365))
-        .Set(attack.Trader.Sales.Spot, 50).Set(attack.Trader.Sales.Fee, 0.003)
-        .Set(attack.Trader.Purchases.Reserve, 50e6).Set(attack.Trader.Purchases.AveragePrice, 50);
+    /// <summary>Sets up 400,000 votes at 50 USD, a pool of 1M tokens and a daily volatility of 5 %.</summary>
+    private static void SetUpMarket(VoteBuying attack, Harness harness)
+    {
+        var trader = attack.Trader;
+        harness.Set(attack.VotesNeeded, 400_000).Set(attack.Prize, 60e6);
+        harness.Set(attack.MarketVolatility, 0.05 * Math.Sqrt(365));
+        harness.Set(trader.Sales.Spot, 50).Set(trader.Sales.Fee, 0.003);
+        harness.Set(trader.Purchases.Reserve, 50e6).Set(trader.Purchases.AveragePrice, 50);
+    }
 
     private static double Value(Lane lane) => lane.Span[0];
 
-    /// <summary>Ticks in which the venue fills all at its spot.</summary>
+    /// <summary>Advances the given number of ticks, with the venue filling all orders at its spot price.</summary>
     private static void Fill(VoteBuying attack, Harness harness, int ticks)
     {
         for (var tick = 0; tick < ticks; tick++)

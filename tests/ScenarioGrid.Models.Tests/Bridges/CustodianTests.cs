@@ -7,54 +7,56 @@ public class CustodianTests
 {
     private const double Day = 86_400;
 
-    /// <summary>Ventures a fifth of a billion, and never more; nobody talks.</summary>
-    private static readonly Custodian.Parameters Still = new()
+    /// <summary>A custodian that misappropriates a fifth of 1bn USD, with no loss chasing and no leaks.</summary>
+    private static readonly Custodian.Parameters Baseline = new()
     {
         Owed = new(1e9), Ventured = new(0.2), Chase = new(0), LeakRate = new(0), ProofInterval = new(10 * Day),
     };
 
     [Fact]
-    public void A_hole_is_hidden_until_a_proof_that_somebody_checks()
+    public void A_shortfall_stays_hidden_until_a_proof_is_verified()
     {
-        var (custodian, harness) = Run(Still with { Checkers = new(1) });
+        var (custodian, harness) = Run(Baseline with { Checkers = new(1) });
         harness.Set(custodian.MarketPrice, 50).Step(9);
-        Assert.Equal((100e6, 0, 1), (Of(custodian.Missing), Of(custodian.Lost), Of(custodian.KnownBacking)));
-        Assert.Equal(0.9, Of(custodian.Backing));
+        Assert.Equal((100e6, 0), (Value(custodian.Missing), Value(custodian.Lost)));
+        Assert.Equal(1, Value(custodian.KnownBacking));
+        Assert.Equal(0.9, Value(custodian.Backing));
         harness.Step();
-        Assert.Equal((100e6, 100e6, 0.9), (Of(custodian.Missing), Of(custodian.Lost), Of(custodian.KnownBacking)));
+        Assert.Equal((100e6, 100e6), (Value(custodian.Missing), Value(custodian.Lost)));
+        Assert.Equal(0.9, Value(custodian.KnownBacking));
 
-        // All is sold: a better price comes too late.
+        // The position has been sold, so a price recovery no longer helps.
         harness.Set(custodian.MarketPrice, 100).Step();
-        Assert.Equal(100e6, Of(custodian.Lost), 1e-6);
+        Assert.Equal(100e6, Value(custodian.Lost), 1e-6);
     }
 
     [Fact]
-    public void A_price_that_comes_back_in_time_fills_the_hole()
+    public void A_price_recovery_before_the_next_proof_closes_the_shortfall()
     {
-        var (custodian, harness) = Run(Still with { Checkers = new(1) });
+        var (custodian, harness) = Run(Baseline with { Checkers = new(1) });
         harness.Set(custodian.MarketPrice, 50).Step(5).Set(custodian.MarketPrice, 100).Step(20);
-        Assert.Equal((0, 0), (Of(custodian.Missing), Of(custodian.IsFound)));
+        Assert.Equal((0, 0), (Value(custodian.Missing), Value(custodian.IsFound)));
     }
 
     [Fact]
-    public void Who_chases_his_losses_loses_more_the_later_he_is_found()
+    public void Loss_chasing_increases_the_loss_when_proofs_are_less_frequent()
     {
         double Lost(double days)
         {
-            var p = Still with { Checkers = new(1), Chase = new(12), ProofInterval = new(days * Day) };
+            var p = Baseline with { Checkers = new(1), Chase = new(12), ProofInterval = new(days * Day) };
             var (custodian, harness) = Run(p);
             harness.Step(120, tick => harness.Set(custodian.MarketPrice, 100 * Math.Exp(-0.02 * tick)));
-            return Of(custodian.Lost);
+            return Value(custodian.Lost);
         }
 
         Assert.True(Lost(7) < Lost(30) && Lost(30) < Lost(90), $"{Lost(7)} {Lost(30)} {Lost(90)}");
     }
 
     [Fact]
-    public void Leaks_find_it_too()
+    public void Leaks_reveal_a_shortfall_without_a_proof()
     {
         const int Paths = 20_000;
-        var custodian = new Custodian(Still with { Checkers = new(0), LeakRate = new(365) });
+        var custodian = new Custodian(Baseline with { Checkers = new(0), LeakRate = new(365) });
         new Harness(custodian, Paths, Day).Set(custodian.MarketPrice, 100).Start().Set(custodian.MarketPrice, 50)
             .Step();
         var share = custodian.IsFound.Span.ToArray().Average();
@@ -62,14 +64,14 @@ public class CustodianTests
     }
 
     [Fact]
-    public void Proofs_cost_what_they_are_many()
+    public void The_running_cost_is_proportional_to_the_number_of_proofs()
     {
-        var (custodian, harness) = Run(Still with { ProofInterval = new(Day / 2), ProofCost = new(1000) });
+        var (custodian, harness) = Run(Baseline with { ProofInterval = new(Day / 2), ProofCost = new(1000) });
         harness.Step();
-        Assert.Equal(2000, Of(custodian.RunningCost));
+        Assert.Equal(2000, Value(custodian.RunningCost));
     }
 
-    private static double Of(ScenarioGrid.Models.Kernel.Lane lane) => lane.Span[0];
+    private static double Value(ScenarioGrid.Models.Kernel.Lane lane) => lane.Span[0];
 
     private static (Custodian Custodian, Harness Harness) Run(Custodian.Parameters p)
     {

@@ -17,23 +17,24 @@ public class DepositDeskTests
     [InlineData(0.3, 6, 0.15644958192)]
     [InlineData(0.49, 6, 0.94589545143)]
     [InlineData(0.3, 80, 1.33779452306e-7)]
-    public void A_double_spend_succeeds_with_the_exact_odds_BC_3(double share, int confirmations, double expected)
+    public void The_success_probability_matches_Rosenfeld_BC_3(double share, int confirmations, double expected)
     {
         var (desk, _) = Run(new() { Confirmations = new(confirmations) }, share);
         Assert.Equal(expected, Value(desk.Odds), 1e-10 * expected);
     }
 
-    /// <summary>BC-8: an attack with one and a half times the honest hash power on six blocks takes the time of
-    /// 7.839.</summary>
+    /// <summary>
+    /// BC-8: with 1.5 times the honest hash power, overtaking six blocks takes 7.839 block times on average.
+    /// </summary>
     [Fact]
-    public void The_cost_of_a_majority_protects_so_much_BC_8()
+    public void The_secured_value_equals_the_cost_of_a_majority_attack_BC_8()
     {
         var (desk, _) = Run(new() { Confirmations = new(6) }, 0.1);
         Assert.Equal(1.5 * 7.8392589271 * 200_000, Value(desk.SecuredValue), 1e-3);
     }
 
     [Fact]
-    public void Six_confirmations_lose_more_than_nine_although_nothing_happens()
+    public void Fewer_confirmations_raise_the_expected_loss_even_without_a_simulated_theft()
     {
         var six = Run(new() { Confirmations = new(6) }, 0.1).Desk;
         var nine = Run(new() { Confirmations = new(9) }, 0.1).Desk;
@@ -42,9 +43,11 @@ public class DepositDeskTests
         Assert.True(Value(nine.ExpectedLoss) > 0);
     }
 
-    /// <summary>Where hash power costs nothing, every attempt is made: rate times odds times limit.</summary>
+    /// <summary>
+    /// With free hash power every attempt is made, so the loss is rate times success probability times limit.
+    /// </summary>
     [Fact]
-    public void The_expected_loss_is_that_of_the_attempts()
+    public void The_expected_loss_is_the_attempt_rate_times_the_probability_times_the_limit()
     {
         var (desk, harness) = Run(new()
         {
@@ -54,9 +57,9 @@ public class DepositDeskTests
         Assert.Equal(365 * 0.01712 * 1e6 / 8760, Value(desk.ExpectedLoss), 1e-6);
     }
 
-    /// <summary>Closed for a week after each theft, it loses its limit once a week at most.</summary>
+    /// <summary>Deposits are paused for a week after each theft, so the limit is lost at most once a week.</summary>
     [Fact]
-    public void A_closed_desk_loses_nothing_more()
+    public void The_pause_after_a_theft_caps_the_expected_loss()
     {
         var p = new DepositDesk.Parameters { Confirmations = new(3), DepositLimit = new(1e6), DoubleSpends = new(1e6) };
         var (desk, harness) = Run(p, 0.1);
@@ -77,7 +80,7 @@ public class DepositDeskTests
     [Theory]
     [InlineData(5, 0)]
     [InlineData(6, 2e6)]
-    public void What_is_spent_twice_is_lost_when_so_many_blocks_are_undone(double depth, double stolen)
+    public void A_double_spend_succeeds_only_if_the_reorg_reaches_the_confirmation_depth(double depth, double stolen)
     {
         var (desk, harness) = Run(new() { PauseTime = new(24 * Hour) }, 0.1);
         harness.Set(desk.ReorgDepth, depth).Set(desk.DoubleSpent, 2e6).Step();
@@ -89,17 +92,19 @@ public class DepositDeskTests
     }
 
     [Fact]
-    public void Nobody_gets_more_than_the_limit()
+    public void A_theft_is_capped_at_the_deposit_limit()
     {
         var (desk, harness) = Run(new(), 0.1);
         harness.Set(desk.ReorgDepth, 9).Set(desk.DoubleSpent, 1e9).Step();
         Assert.Equal(10e6, Value(desk.Stolen));
     }
 
-    /// <summary>Six blocks of ten minutes are an hour: with a mean of an hour, 1/e of the splits are seen too
-    /// late.</summary>
+    /// <summary>
+    /// Six blocks of ten minutes take an hour. With a mean detection time of an hour, 1/e of the forks are detected too
+    /// late.
+    /// </summary>
     [Fact]
-    public void An_accident_costs_where_nobody_sees_it_in_time()
+    public void An_accidental_reorg_causes_a_loss_if_it_is_not_detected_in_time()
     {
         const int Paths = 8192;
         var (desk, harness) = Run(new() { NoticeTime = new(Hour) }, 0, Paths);
@@ -112,7 +117,7 @@ public class DepositDeskTests
     [Fact]
     public void Deposits_above_the_limit_wait_for_days()
     {
-        // 20M a day come in and 10M are credited: after ten days 90M wait, but for the first 10M at once.
+        // 20M USD arrive and 10M are credited per day, plus an initial 10M. After ten days, 90M are waiting.
         var (desk, harness) = Run(new()
         {
             DepositLimit = new(10e6), Inflow = new(20e6 / 86_400), DepositSize = new(1),

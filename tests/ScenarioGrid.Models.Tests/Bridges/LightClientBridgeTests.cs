@@ -27,7 +27,7 @@ public class LightClientBridgeTests
     }
 
     [Fact]
-    public void They_wait_until_the_bridge_is_open()
+    public void Corrupt_validators_cannot_steal_while_the_bridge_is_paused()
     {
         var (bridge, harness) = Run(Quiet);
         harness.Set(bridge.Escrow.Halted, 1).Set(bridge.IsCorrupted, 1).Step(5);
@@ -37,7 +37,7 @@ public class LightClientBridgeTests
     }
 
     [Fact]
-    public void Their_odds_are_its_expected_loss()
+    public void The_expected_loss_follows_the_corruption_rate()
     {
         var (bridge, harness) = Run(Quiet);
         harness.Set(bridge.CorruptionRate, 0.01).Step();
@@ -57,7 +57,7 @@ public class LightClientBridgeTests
     }
 
     [Fact]
-    public void Broken_proofs_are_forged_and_a_stolen_council_takes_all()
+    public void A_broken_proof_system_or_a_hostile_upgrade_drains_the_bridge()
     {
         var (broken, harness) = Run(Quiet with { Forgeries = Quiet.Forgeries with { FalseBlocks = new(100_000) } });
         harness.Set(broken.Forgeries.Trust.ProvingTime, 600).Step(2);

@@ -14,7 +14,7 @@ public class LiquidityNetworkBridgeTests
     };
 
     [Fact]
-    public void Every_dollar_is_in_the_pool_in_transit_or_lost_but_for_fees() =>
+    public void Liquidity_plus_fees_is_conserved_across_the_pool_transit_and_losses() =>
         Gen.Select(Gen.Double[1e4, 1e7], Gen.Double[0, 1000], Gen.Double[0, 500]).Sample((liquidity, outflow, rate) =>
         {
             var p = Calm with { Liquidity = new(liquidity), Outflow = new(outflow), FailureRate = new(rate) };
@@ -32,9 +32,9 @@ public class LiquidityNetworkBridgeTests
         }, iter: 50);
 
     [Fact]
-    public void In_transit_settles_at_outflow_times_the_settlement_time()
+    public void The_value_in_transit_converges_to_the_outflow_times_the_settlement_time()
     {
-        // Steady state of T' = (T + paid)(1 - share) in ticks: paid before it settles counts one tick later.
+        // Steady state of T' = T (1 - share) + paid: a payout starts to settle one tick after it is made.
         var bridge = new LiquidityNetworkBridge(Calm);
         Run(bridge, seconds: 1).Start().Step(60_000);
         var share = 1 - Math.Exp(-1 / Settlement);
@@ -52,9 +52,9 @@ public class LiquidityNetworkBridgeTests
     }
 
     [Fact]
-    public void A_pool_lasts_as_long_as_finality_stalls_if_it_holds_what_crosses_meanwhile()
+    public void A_pool_survives_a_finality_stall_if_it_covers_the_outflow_during_the_stall()
     {
-        // 100 USD a second for a day are 8.6M.
+        // 100 USD a second for a day is 8.6M USD.
         double Queue(double liquidity)
         {
             var bridge = new LiquidityNetworkBridge(Calm with { Liquidity = new(liquidity) });
@@ -67,7 +67,7 @@ public class LiquidityNetworkBridgeTests
     }
 
     [Fact]
-    public void Providers_lose_what_they_paid_for_deposits_that_are_undone()
+    public void Providers_lose_the_payouts_for_reorganised_deposits()
     {
         double Undone(double confirmations)
         {
@@ -81,9 +81,9 @@ public class LiquidityNetworkBridgeTests
     }
 
     [Fact]
-    public void A_failure_loses_what_is_in_transit_with_the_probability_of_its_rate()
+    public void Settlement_failures_occur_at_the_failure_rate()
     {
-        // One tick of an hour, the second, is hit with p = 1 - exp(-rate / 8760).
+        // Only the second hourly tick has value in transit. It fails with p = 1 - exp(-rate / 8760).
         var bridge = new LiquidityNetworkBridge(Calm with { FailureRate = new(1000) });
         const int Paths = 20_000;
         new Harness(bridge, Paths, Hour).Start().Step(2);

@@ -6,7 +6,7 @@ namespace ScenarioGrid.Models.Tests.Bridges;
 
 public class MultisigBridgeTests
 {
-    /// <summary>No transfers, signers always online, nothing goes wrong by itself.</summary>
+    /// <summary>A bridge with no transfers, no signer outages and no random failures.</summary>
     private static MultisigBridge.Parameters Quiet { get; } = new()
     {
         Keys = new() { KeyCompromise = new(0), KeyRotation = new(0), CommonCause = new(0), Correlation = new(0) },
@@ -15,8 +15,8 @@ public class MultisigBridgeTests
         Attendance = new() { Availability = new(1) },
     };
 
-    /// <summary>One key, lost at once to a thief who acts at once.</summary>
-    private static MultisigBridge.Parameters Robbed { get; } = Quiet with
+    /// <summary>A bridge with a single key, whose compromise leads to an immediate theft.</summary>
+    private static MultisigBridge.Parameters SingleKey { get; } = Quiet with
     {
         Keys = Quiet.Keys with { Signers = new(1), Threshold = new(1) },
         Theft = Quiet.Theft with { LaunchRate = new(1e9) },
@@ -24,11 +24,11 @@ public class MultisigBridgeTests
     };
 
     [Fact]
-    public void Without_a_limit_everything_goes_at_once()
+    public void Without_a_rate_limit_all_funds_are_stolen_immediately()
     {
-        var run = new Run(Robbed with
+        var run = new Run(SingleKey with
         {
-            Escrow = Robbed.Escrow with { Limits = Robbed.Escrow.Limits with { Limit = Limiter.None } },
+            Escrow = SingleKey.Escrow with { Limits = SingleKey.Escrow.Limits with { Limit = Limiter.None } },
         }, 60, 8).Rob();
         Assert.Equal(300e6, run.Bridge.Theft.Loot.Stolen.Span[0]);
         Assert.Equal(0, run.Bridge.Escrow.Backing.Span[0]);
@@ -36,7 +36,7 @@ public class MultisigBridgeTests
     }
 
     [Fact]
-    public void Too_few_signers_online_stop_the_bridge_and_the_others_take_their_time()
+    public void The_bridge_stops_without_a_quorum_and_signing_time_adds_to_the_delay()
     {
         var p = Quiet with
         {
@@ -52,16 +52,16 @@ public class MultisigBridgeTests
     }
 
     [Fact]
-    public void A_theft_that_is_noticed_ends_in_a_pause_and_new_keys()
+    public void A_detected_theft_leads_to_a_pause_and_new_keys()
     {
-        var p = Robbed with { Theft = Robbed.Theft with { DetectionTime = new(0), ResponseTime = new(0) } };
+        var p = SingleKey with { Theft = SingleKey.Theft with { DetectionTime = new(0), ResponseTime = new(0) } };
         var bridge = new Run(p, 600, 8).Rob().Bridge;
         Assert.Equal((1, 1, 0), (bridge.Theft.Loot.IsDrained.Span[0], bridge.Escrow.IsPaused.Span[0],
             bridge.KeyHolders.KeysCompromised.Span[0]));
     }
 
     [Fact]
-    public void Value_is_conserved_and_claims_stay_covered_unless_stolen_or_undone() =>
+    public void Value_is_conserved_and_claims_stay_backed_except_for_thefts_and_reorgs() =>
         Gen.Select(Gen.Double[12, 10_000], Gen.Double[0, 1000], Gen.Double[0, 5000], Gen.Int[0, 3], Gen.Int[0, 1000])
             .Sample((seconds, hazard, flow, limiter, seed) =>
             {
@@ -89,7 +89,7 @@ public class MultisigBridgeTests
             }, iter: 25);
 
     [Fact]
-    public void Nobody_asks_for_more_than_there_is()
+    public void Withdrawal_requests_never_exceed_the_minted_value()
     {
         var run = new Run(Quiet with
         {
@@ -101,7 +101,7 @@ public class MultisigBridgeTests
     }
 
     [Fact]
-    public void Results_are_pinned()
+    public void Results_match_the_pinned_values()
     {
         var p = new MultisigBridge.Parameters
         {
@@ -116,9 +116,10 @@ public class MultisigBridgeTests
     }
 
     [Fact]
-    public void A_theft_shows_in_the_backing_only_when_it_is_noticed()
+    public void A_theft_lowers_the_known_backing_only_after_detection()
     {
-        var p = Robbed with { Theft = Robbed.Theft with { DetectionTime = new(86_400), ResponseTime = new(3600) } };
+        var theft = SingleKey.Theft with { DetectionTime = new(86_400), ResponseTime = new(3600) };
+        var p = SingleKey with { Theft = theft };
         var bridge = new Run(p, 600, 8).Rob().Bridge;
         Assert.Equal(1, bridge.Theft.IsDraining.Span[0]);
         Assert.True(bridge.Escrow.Backing.Span[0] < 1);
@@ -130,12 +131,12 @@ public class MultisigBridgeTests
     }
 
     [Fact]
-    public void A_pause_delays_transfers_by_what_is_left_of_it()
+    public void A_pause_delays_transfers_by_its_remaining_time()
     {
-        var p = Robbed with
+        var p = SingleKey with
         {
-            Theft = Robbed.Theft with { DetectionTime = new(0), ResponseTime = new(0) },
-            Escrow = Robbed.Escrow with { PauseTime = new(86_400) },
+            Theft = SingleKey.Theft with { DetectionTime = new(0), ResponseTime = new(0) },
+            Escrow = SingleKey.Escrow with { PauseTime = new(86_400) },
         };
         var run = new Run(p, 600, 8).Rob();
         Assert.Equal(960 + 30 + 86_400, run.Bridge.Escrow.Delay.Span[0], 1e-6);
@@ -170,7 +171,7 @@ public class MultisigBridgeTests
 
         public Harness Harness { get; }
 
-        /// <summary>One tick in which every organisation is breached.</summary>
+        /// <summary>Runs one tick in which every organisation is breached.</summary>
         public Run Rob()
         {
             Harness.Set(Bridge.KeyHolders.CompromiseRate, 1e9).Step();

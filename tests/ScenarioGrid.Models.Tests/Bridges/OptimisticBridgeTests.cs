@@ -9,7 +9,7 @@ public class OptimisticBridgeTests
 {
     private const double Hour = 3600;
 
-    /// <summary>Nobody cheats by himself, no transfers, no limits.</summary>
+    /// <summary>A bridge with no random fraud, no transfers and no rate limits.</summary>
     private static readonly OptimisticBridge.Parameters Quiet = new()
     {
         Disputes = new OptimisticBridge.Parameters().Disputes with { FraudRate = new(0), GriefRate = new(0) },
@@ -17,7 +17,7 @@ public class OptimisticBridgeTests
     };
 
     [Fact]
-    public void A_false_message_takes_all_where_nobody_watches_and_nothing_where_somebody_does()
+    public void A_fraudulent_message_steals_everything_without_watchers_and_nothing_with_one()
     {
         double Stolen(int watchers)
         {
@@ -37,7 +37,7 @@ public class OptimisticBridgeTests
     }
 
     [Fact]
-    public void The_limits_bound_what_one_message_takes()
+    public void Rate_limits_cap_the_theft_by_one_message()
     {
         var limits = new OutflowLimitParameters { Limit = Limiter.TokenBucket, BucketCapacity = new(5e6) };
         var (bridge, harness) = Run(Quiet with
@@ -53,9 +53,9 @@ public class OptimisticBridgeTests
     [Theory]
     [InlineData(1)]
     [InlineData(0.25)]
-    public void What_is_stolen_is_what_is_expected(double share)
+    public void The_mean_simulated_theft_matches_the_expected_loss(double share)
     {
-        // Cheats who do not reckon, once a day; no pause, so that each takes a bucket of 1M USD.
+        // Attackers ignore profit and have one opportunity a day. Without a pause, each can take a 1M USD bucket.
         var p = Quiet with
         {
             Disputes = Quiet.Disputes with
@@ -79,7 +79,7 @@ public class OptimisticBridgeTests
             expected += bridge.ExpectedLoss.Span[0];
         }
 
-        // 365 a year, half of them made, one in ten unseen, that share of 1M USD each.
+        // Of 10 opportunities, half are used and a tenth of those succeed. Each steals its share of 1M USD.
         Assert.Equal(10 * 0.5 * 0.1 * share * 1e6, expected, tolerance: share * 2e3);
         var deviation = share * 1e6 * Math.Sqrt(0.5);
         AssertMean(expected, bridge.Loot.Stolen.Mean(), deviation, Paths, 0.03 * expected);

@@ -4,7 +4,7 @@ using ScenarioGrid.Models.Tests.Kernel;
 
 namespace ScenarioGrid.Models.Tests.Chains;
 
-/// <content>Bidders with a fixed rule, blocks sold at what is bid, and blobs.</content>
+/// <content>Fixed bids, first-price auctions and blobs.</content>
 public partial class ProofOfStakeChainTests
 {
     [Theory]
@@ -12,7 +12,7 @@ public partial class ProofOfStakeChainTests
     [InlineData(BidRule.SlowAverage, 2.45, 0.0)]
     [InlineData(BidRule.DailyMedian, 1.3, 1.0)]
     [InlineData(BidRule.DailyMedian, 2.45, 0.0)]
-    public void A_fixed_bid_of_twice_the_usual_fails_when_gas_is_more_than_twice_as_dear(
+    public void A_fixed_bid_of_twice_the_usual_price_fails_when_the_price_more_than_doubles(
         BidRule rule, double demand, double expected)
     {
         var chain = new ProofOfStakeChain(Exact with { BidRule = rule, AdaptiveBidders = new(1) });
@@ -22,12 +22,12 @@ public partial class ProofOfStakeChainTests
     }
 
     [Fact]
-    public void The_median_of_a_day_has_followed_after_half_a_day()
+    public void The_daily_median_follows_a_price_jump_after_half_a_day()
     {
         var chain = new ProofOfStakeChain(Exact with { BidRule = BidRule.DailyMedian, AdaptiveBidders = new(0) });
         var harness = new Harness(chain, seconds: 600).Start().Step(6).Set(chain.GasMarket.DemandMultiple, 3);
 
-        // After 12 hours 12 samples of 24 are dear: the median lies between, sqrt(20.1 * 180.1), times 2 not enough.
+        // After 12 hours, 12 of 24 samples are high. The median is sqrt(20.1 * 180.1), and twice that is too low.
         harness.Step(6 * 12);
         Assert.Equal(0, chain.Host.Inclusion.Span[0]);
         Assert.Equal(0.5 * Math.Log(20.1 * 180.1), chain.LogDay.MedianOfDay.Span[0], 1e-4);
@@ -37,7 +37,7 @@ public partial class ProofOfStakeChainTests
     }
 
     [Fact]
-    public void Attackers_and_halts_leave_fixed_bids_out()
+    public void Attackers_and_halts_exclude_fixed_bids()
     {
         var chain = new ProofOfStakeChain(Exact with { AttackerShare = new(0.3) });
         var harness = new Harness(chain).Start().Step();
@@ -46,9 +46,12 @@ public partial class ProofOfStakeChainTests
         Assert.Equal(0, chain.Host.StaticInclusion.Span[0]);
     }
 
-    /// <summary>March 2020: gas six times as dear; keepers who bid twice the usual are 1.1 deviations below.</summary>
+    /// <summary>
+    /// March 2020: the gas price rose sixfold, so keepers who bid twice the usual price were 1.1 standard deviations
+    /// too low.
+    /// </summary>
     [Fact]
-    public void Where_all_pay_what_they_bid_the_price_jumps_at_once_and_bids_are_included_by_their_height()
+    public void In_a_first_price_auction_the_price_jumps_immediately_and_inclusion_depends_on_the_bid()
     {
         var chain = new ProofOfStakeChain(Exact with
         {
@@ -84,7 +87,7 @@ public partial class ProofOfStakeChainTests
     }
 
     [Fact]
-    public void More_blobs_must_fit_than_the_target()
+    public void The_blob_maximum_must_exceed_the_blob_target()
     {
         Assert.Empty(new ProofOfStakeChain.Parameters().Check());
         var broken = new ProofOfStakeChain.Parameters { BlobMax = new(6) }.Check();
@@ -92,7 +95,7 @@ public partial class ProofOfStakeChainTests
     }
 
     [Fact]
-    public void Blobs_cost_one_wei_until_somebody_wants_them_and_then_what_fills_their_target()
+    public void The_blob_fee_is_one_wei_without_demand_and_otherwise_clears_at_the_target()
     {
         var (none, some) = (new ProofOfStakeChain(Exact), new ProofOfStakeChain(Exact with { BlobDemand = new(0.8) }));
         new Harness(none).Start().Set(none.GasMarket.DemandMultiple, 5).Step(100);

@@ -8,7 +8,7 @@ namespace ScenarioGrid.Models.Tests.Chains;
 public partial class ProofOfStakeChainTests
 {
     [Fact]
-    public void A_halt_stops_blocks_and_finality_and_both_come_back()
+    public void A_halt_stops_blocks_and_finality_and_both_resume_afterwards()
     {
         var chain = new ProofOfStakeChain(Exact);
         var harness = new Harness(chain, seconds: 60).Start().Step(5).Set(chain.Host.Halted, 1);
@@ -26,7 +26,7 @@ public partial class ProofOfStakeChainTests
         Assert.Equal(3612, chain.Host.Delay.Span[0]);
         Assert.Equal(2.5 * Epoch + 3600, chain.Host.FinalityDelay.Span[0]);
 
-        // What gathered in the mempool fills the first blocks; finality needs two good epochs (13 minutes).
+        // The mempool backlog fills the first blocks. Finality needs two good epochs (13 minutes).
         harness.Set(chain.Host.Halted, 0).Step();
         Assert.Equal((1.0, 5.0, 2.0), (chain.Host.IsUp.Span[0], chain.Host.Blocks.Span[0],
             chain.GasMarket.Utilisation.Span[0]));

@@ -9,7 +9,7 @@ public partial class ProofOfStakeChainTests
 {
     private const double Epoch = 384;
 
-    /// <summary>No chance and no missed slots: what is left are the rules.</summary>
+    /// <summary>A deterministic chain with no missed slots.</summary>
     private static readonly ProofOfStakeChain.Parameters Exact = new()
     {
         Gas = new() { DemandDeviation = new(0) },
@@ -20,7 +20,7 @@ public partial class ProofOfStakeChainTests
     [InlineData(1)]
     [InlineData(5)]
     [InlineData(10)]
-    public void Doubled_demand_drives_the_base_fee_to_four_times_along_the_published_path(int slotsPerTick)
+    public void Doubled_demand_quadruples_the_base_fee_along_the_published_path(int slotsPerTick)
     {
         var chain = new ProofOfStakeChain(Exact);
         var harness = new Harness(chain, seconds: 12 * slotsPerTick).Start().Set(chain.GasMarket.DemandMultiple, 2);
@@ -52,7 +52,7 @@ public partial class ProofOfStakeChainTests
     [InlineData(600)]
     [InlineData(3600)]
     [InlineData(10_800)]
-    public void Long_ticks_give_the_fees_of_short_ones(double seconds)
+    public void Long_and_short_ticks_give_the_same_fees(double seconds)
     {
         var (slow, fast) = (new ProofOfStakeChain(Exact), new ProofOfStakeChain(Exact));
         var (slowRun, fastRun) = (new Harness(slow, seconds: 12).Start(), new Harness(fast, seconds: seconds).Start());
@@ -63,20 +63,20 @@ public partial class ProofOfStakeChainTests
             for (var slot = 0; slot < seconds / 12; slot++)
             {
                 slowRun.Step();
-                (burned, used) = (burned + slow.FeesBurned.Span[0], used + slow.GasMarket.Utilisation.Span[0]
-                    * 12 / seconds);
+                burned += slow.FeesBurned.Span[0];
+                used += slow.GasMarket.Utilisation.Span[0] * 12 / seconds;
             }
 
             fastRun.Set(fast.GasMarket.DemandMultiple, demand).Step();
-            Assert.Equal(slow.GasMarket.BaseFee.Span[0], fast.GasMarket.BaseFee.Span[0], 1e-4
-                * slow.GasMarket.BaseFee.Span[0]);
+            var expectedFee = slow.GasMarket.BaseFee.Span[0];
+            Assert.Equal(expectedFee, fast.GasMarket.BaseFee.Span[0], 1e-4 * expectedFee);
             Assert.Equal(burned, fast.FeesBurned.Span[0], 1e-4 * burned);
             Assert.Equal(used, fast.GasMarket.Utilisation.Span[0], 1e-4);
         }
     }
 
     [Fact]
-    public void A_path_does_not_depend_on_the_paths_beside_it()
+    public void A_path_does_not_depend_on_the_other_paths_in_its_vector()
     {
         double[] demands = [1, 1.3, 0.2, 15];
         var together = new ProofOfStakeChain(Exact);
@@ -93,10 +93,11 @@ public partial class ProofOfStakeChainTests
     }
 
     /// <summary>
-    /// The double form stays within the rounding of whole wei: 30 M gas, blocks full or empty in turn.
+    /// The floating-point base fee differs from the integer rule only by rounding, for full and empty blocks of 30M
+    /// gas.
     /// </summary>
     [Fact]
-    public void The_double_form_follows_the_whole_number_rule()
+    public void The_floating_point_base_fee_matches_the_integer_rule()
     {
         var chain = new ProofOfStakeChain(Exact with { Gas = Exact.Gas with { BacklogLife = new(1) } });
         var harness = new Harness(chain).Start();
@@ -137,7 +138,7 @@ public partial class ProofOfStakeChainTests
         var chain = new ProofOfStakeChain(Exact with { AdaptiveBidders = new(1) });
         var harness = new Harness(chain).Start().Set(chain.GasMarket.DemandMultiple, 10).Step();
 
-        // Ten targets are asked for, two are served: the last one served has outbid four in five.
+        // Demand is ten gas targets and two are included, so the lowest included bid beats four fifths of all bids.
         Assert.Equal(2, chain.GasMarket.Utilisation.Span[0]);
         Assert.Equal(0.2, chain.Host.Inclusion.Span[0], 1e-12);
         Assert.Equal(60, chain.Host.Delay.Span[0], 1e-9);
@@ -152,18 +153,18 @@ public partial class ProofOfStakeChainTests
     }
 
     [Fact]
-    public void Bidders_with_a_fixed_rule_are_left_out_until_their_average_has_caught_up()
+    public void Fixed_bids_are_excluded_until_their_average_has_caught_up()
     {
         var p = Exact with { AdaptiveBidders = new(0), BidMultiple = new(2), BidHalfLife = new(3600) };
         var chain = new ProofOfStakeChain(p);
         var harness = new Harness(chain).Start().Set(chain.GasMarket.DemandMultiple, Math.Sqrt(6)).Step(100);
 
-        // The gas price is six times as high, as on 12 March 2020, the bids twice the old average.
+        // The gas price has risen sixfold, as on 12 March 2020, while the bids are twice the old average.
         Assert.InRange(chain.Host.GasPrice.Span[0], 115, 125);
         Assert.Equal(0, chain.Host.Inclusion.Span[0]);
         Assert.Equal(86_400, chain.Host.Delay.Span[0]);
 
-        // A geometric average makes up ln 3 of ln 6 in 1.37 half-lives.
+        // The geometric average needs 1.37 half-lives to cover ln 3 of the ln 6 rise.
         harness.Step(200);
         Assert.Equal(0, chain.Host.Inclusion.Span[0]);
         harness.Step(200);
@@ -191,7 +192,7 @@ public partial class ProofOfStakeChainTests
     }
 
     [Fact]
-    public void A_market_in_a_regime_raises_demand_as_a_shock_does()
+    public void A_market_regime_raises_demand_in_the_same_way_as_a_shock()
     {
         var (regime, shock) = (new ProofOfStakeChain(Exact), new ProofOfStakeChain(Exact));
         new Harness(regime).Start().Set(regime.GasMarket.MarketDemand, 1.7).Step(30);
@@ -201,7 +202,7 @@ public partial class ProofOfStakeChainTests
     }
 
     [Fact]
-    public void Log_demand_has_the_deviation_and_memory_of_its_parameters()
+    public void Log_demand_has_the_configured_deviation_and_half_life()
     {
         var p = Exact with
         {
@@ -241,7 +242,7 @@ public partial class ProofOfStakeChainTests
     }
 
     [Fact]
-    public void More_demand_never_lowers_the_fee_nor_the_delay() =>
+    public void More_demand_never_lowers_the_base_fee() =>
         Gen.Select(Gen.Double[0.1, 8], Gen.Double[1, 2], Gen.Int[1, 40]).Sample((demand, more, ticks) =>
         {
             var (low, high) = (Run(demand), Run(demand * more));
@@ -256,7 +257,7 @@ public partial class ProofOfStakeChainTests
         });
 
     [Fact]
-    public void A_fixed_key_gives_fixed_fees()
+    public void Fees_match_the_pinned_values()
     {
         var chain = new ProofOfStakeChain(new());
         new Harness(chain, seconds: 600).Set(chain.GasMarket.MarketVolatility, 2).Start().Step(300);

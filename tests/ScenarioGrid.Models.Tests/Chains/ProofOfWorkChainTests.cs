@@ -13,15 +13,17 @@ public class ProofOfWorkChainTests
         DemandDeviation = new(0), NetworkDelay = new(0), RentableHash = new(0),
     };
 
-    /// <summary>BC-4 and BC-13, exact row: blocks after which a reversal is less likely than 1e-3 and 1e-4.</summary>
+    /// <summary>
+    /// BC-4 and BC-13, exact row: confirmations after which the reorg probability is below 1e-3 and 1e-4.
+    /// </summary>
     [Theory]
     [InlineData(0.1, 1e-3, 6)]
     [InlineData(0.3, 1e-3, 32)]
     [InlineData(0.45, 1e-3, 539)]
     [InlineData(0.2, 1e-4, 18)]
-    public void Finality_is_the_time_until_a_reversal_is_unlikely_BC_4(double share, double odds, int blocks)
+    public void Finality_is_the_time_until_a_reorg_is_unlikely_BC_4(double share, double risk, int blocks)
     {
-        var (chain, _) = Run(Calm with { RentableHash = new(share / (1 - share)), FinalityOdds = new(odds) });
+        var (chain, _) = Run(Calm with { RentableHash = new(share / (1 - share)), FinalityOdds = new(risk) });
         Assert.Equal(share, Value(chain.Reversals.RivalShare), 1e-12);
         Assert.Equal(blocks * 600, Value(chain.Host.FinalityDelay), 1e-6);
     }
@@ -30,9 +32,12 @@ public class ProofOfWorkChainTests
     public void Nothing_is_final_against_a_majority() => Assert.Equal(
         6e8, Value(Run(Calm with { RentableHash = new(1.1) }).Chain.Host.FinalityDelay));
 
-    /// <summary>BC-6: with as many blocks made as travel at a time, 0.38 of them are as strong as the rest.</summary>
+    /// <summary>
+    /// BC-6: if the network delay equals the block time, an attacker with a share of 0.38 is as strong as the honest
+    /// miners.
+    /// </summary>
     [Fact]
-    public void Blocks_that_travel_slowly_make_an_attacker_stronger_BC_6()
+    public void Network_delay_strengthens_an_attacker_BC_6()
     {
         const double Tolerated = 0.381966011250;
         var (chain, _) = Run(Calm with
@@ -43,7 +48,7 @@ public class ProofOfWorkChainTests
     }
 
     [Fact]
-    public void A_crash_sends_miners_away_slows_the_chain_and_makes_its_attacker_stronger()
+    public void A_price_crash_reduces_hash_power_slows_the_chain_and_strengthens_the_attacker()
     {
         var (chain, harness) = Run(Calm with { RentableHash = new(0.2), HashElasticity = new(1) });
         var (reward, share) = (Value(chain.Reversals.BlockReward), Value(chain.Reversals.RivalShare));
@@ -54,14 +59,14 @@ public class ProofOfWorkChainTests
         Assert.True(Value(chain.Reversals.RivalShare) > 1.2 * share);
         Assert.True(Value(chain.Reversals.BlockReward) < 0.6 * reward);
 
-        // After 2016 blocks the difficulty follows, and in the end blocks take ten minutes again.
+        // The difficulty adjusts every 2016 blocks, so the block time eventually returns to ten minutes.
         harness.Step(24 * 365);
         Assert.Equal(0.5, Value(chain.HashPower), 0.01);
         Assert.Equal(600, Value(chain.Host.BlockInterval), 5);
     }
 
     [Fact]
-    public void A_shock_undoes_its_blocks_once()
+    public void A_reorg_shock_applies_only_once()
     {
         var (chain, harness) = Run(Calm);
         harness.Set(chain.Host.Reorg, 24).Step();
@@ -73,7 +78,7 @@ public class ProofOfWorkChainTests
     }
 
     [Fact]
-    public void A_rush_makes_its_blocks_dear_by_the_elasticity()
+    public void A_demand_surge_raises_the_fee_according_to_the_elasticity()
     {
         var (chain, harness) = Run(Calm);
         var usual = Value(chain.Host.GasPrice);

@@ -19,7 +19,7 @@ public partial class ShardedChainTests
         var sum = 1 - Share(0, 64) + hot;
         for (var path = 0; path < 8; path++)
         {
-            // The account alone is a load of 0.5 * 8 * hot, whatever else is moved away from it.
+            // The account alone has a load of 0.5 * 8 * hot, even if all other traffic is moved away.
             Assert.True(one.ShardBalancer.Imbalance.Span[path] >= 8 * hot / sum);
             Assert.True(one.GasMarket.BaseFee.Span[path] >= 0.99 * 20 * Math.Pow(4 * hot, 2));
             Assert.True(some.ShardBalancer.Imbalance.Span[path] >= 8 * (0.4 * hot + 0.6 * hot / 8) / sum - 1e-12);
@@ -37,7 +37,7 @@ public partial class ShardedChainTests
     }
 
     [Fact]
-    public void The_balancer_takes_the_home_app_off_the_hot_shard_after_its_delay_and_at_its_cost()
+    public void The_balancer_separates_the_home_app_from_the_hot_app_with_a_delay_and_a_cost()
     {
         var chain = new ShardedChain(new()
         {
@@ -66,8 +66,8 @@ public partial class ShardedChainTests
         harness.Step();
         Assert.NotEqual(before, chain.ShardBalancer.Placement.AllRows.ToArray());
 
-        // The hot app alone is more than all others: it leaves them, or they leave it one by one. What is left is its
-        // own load of 0.5 * 4 * 30 w targets.
+        // The hot app outweighs all other apps together, so it ends up alone on its shard with a load of 0.5 * 4 * 30 w
+        // gas targets.
         harness.Step(600);
         Assert.All(chain.ShardBalancer.Placement.Row(5).ToArray().Zip(chain.ShardBalancer.Placement.Row(0).ToArray()),
             at => Assert.NotEqual(at.First, at.Second));
@@ -80,7 +80,7 @@ public partial class ShardedChainTests
     [InlineData(1, 0)]
     [InlineData(4, 0.375)]
     [InlineData(64, 0.4921875)]
-    public void Messages_cross_shards_as_often_as_the_other_app_is_elsewhere(int shards, double share)
+    public void The_cross_shard_share_is_the_probability_that_the_called_app_is_elsewhere(int shards, double share)
     {
         var chain = new ShardedChain(Exact with
         {
@@ -91,7 +91,7 @@ public partial class ShardedChainTests
         });
         new Harness(chain).Start().Step();
 
-        // In a calm both inclusions take a slot; what breaks, with probability 1 % per message, starts again.
+        // Without congestion each inclusion takes one slot. 1 % of the messages fail and are retried.
         Assert.Equal(share, chain.CrossShardShare.Span[0], 1e-15);
         Assert.Equal(12 * 4, chain.CrossShardDelay.Span[0], 1e-12);
         Assert.Equal(12 * (1 + share * 4) / (1 - 0.01 * share), chain.Host.Delay.Span[0], 1e-9);
@@ -117,7 +117,7 @@ public partial class ShardedChainTests
     }
 
     [Fact]
-    public void A_full_shard_makes_messages_late_and_breaks_some()
+    public void A_full_shard_delays_messages_and_makes_some_fail()
     {
         var (soon, late) = (Run(2), Run(200));
         Assert.Equal(soon.CrossShardDelay.Span.ToArray(), late.CrossShardDelay.Span.ToArray());
@@ -134,7 +134,7 @@ public partial class ShardedChainTests
     }
 
     [Fact]
-    public void A_fixed_bid_fails_on_the_hot_shard_until_the_median_of_a_day_has_followed()
+    public void A_fixed_bid_fails_on_the_hot_shard_until_the_daily_median_has_caught_up()
     {
         var chain = new ShardedChain(Exact with { BidMultiple = new(1.5) });
         var harness = new Harness(chain, seconds: 600).Start().Step();

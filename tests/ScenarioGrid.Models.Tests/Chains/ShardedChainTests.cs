@@ -6,7 +6,7 @@ namespace ScenarioGrid.Models.Tests.Chains;
 
 public partial class ShardedChainTests
 {
-    /// <summary>No chance but the hash: what is left are the rules.</summary>
+    /// <summary>A chain that is deterministic except for the hash assignment of apps.</summary>
     private static readonly ShardedChain.Parameters Exact = new()
     {
         Gas = new() { DemandDeviation = new(0) },
@@ -31,7 +31,7 @@ public partial class ShardedChainTests
     }
 
     [Fact]
-    public void One_shard_is_the_chain_that_is_not_sharded() =>
+    public void One_shard_matches_an_unsharded_chain() =>
         Gen.Select(Gen.Double[0.1, 12], Gen.Double[0, 3], Gen.Int[1, 25]).Sample((demand, volatility, blocks) =>
         {
             var whole = new ProofOfStakeChain(new()
@@ -61,7 +61,7 @@ public partial class ShardedChainTests
         }, iter: 50);
 
     [Fact]
-    public void The_base_fee_of_a_shard_goes_to_the_level_of_its_load()
+    public void The_base_fee_of_a_shard_converges_to_the_equilibrium_for_its_load()
     {
         var chain = new ShardedChain(Exact);
         new Harness(chain, paths: 64, seconds: 60).Start().Set(chain.HotAppMultiple, 6).Step(300);
@@ -77,7 +77,7 @@ public partial class ShardedChainTests
     }
 
     [Fact]
-    public void A_market_in_a_regime_raises_demand_as_a_shock_does()
+    public void A_market_regime_raises_demand_in_the_same_way_as_a_shock()
     {
         var (regime, shock) = (new ShardedChain(Exact), new ShardedChain(Exact));
         new Harness(regime).Start().Set(regime.GasMarket.MarketDemand, 1.7).Step(30);
@@ -87,7 +87,7 @@ public partial class ShardedChainTests
     }
 
     [Fact]
-    public void It_starts_at_its_level_and_stays_there()
+    public void The_chain_starts_and_stays_in_equilibrium()
     {
         var chain = new ShardedChain(Exact with
         {
@@ -101,7 +101,7 @@ public partial class ShardedChainTests
     }
 
     [Fact]
-    public void Throughput_never_exceeds_capacity_and_is_all_of_it_under_a_rush_on_all_shards() =>
+    public void Throughput_never_exceeds_capacity_and_reaches_it_in_a_surge_on_all_shards() =>
         Gen.Select(Gen.Int[1, 12], Gen.Enum<Assignment>(), Gen.Double[-2, 4], Gen.Double[-2, 4])
             .Sample((shards, assignment, demand, hot) =>
             {
@@ -118,17 +118,17 @@ public partial class ShardedChainTests
                     Assert.InRange(chain.Throughput.Span[0], 0, 1);
                 }
 
-                var rush = new ShardedChain(Exact with
+                var surge = new ShardedChain(Exact with
                 {
                     Balancer = Exact.Balancer with { Divisible = new(1), Assignment = Assignment.Split, Shards =
                         new(shards), Threshold = new(1), Release = new(1) },
                 });
-                new Harness(rush).Start().Set(rush.GasMarket.DemandMultiple, 1e6).Step();
-                Assert.Equal(1, rush.Throughput.Span[0]);
+                new Harness(surge).Start().Set(surge.GasMarket.DemandMultiple, 1e6).Step();
+                Assert.Equal(1, surge.Throughput.Span[0]);
             }, iter: 40);
 
     [Fact]
-    public void A_hotter_app_never_cools_its_shard() =>
+    public void More_demand_for_the_hot_app_never_lowers_its_shards_fee() =>
         Gen.Select(Gen.Double[0.1, 30], Gen.Double[1, 4], Gen.Int[1, 40]).Sample((hot, more, ticks) =>
         {
             var (low, high) = (Run(hot), Run(hot * more));
@@ -147,7 +147,7 @@ public partial class ShardedChainTests
         }, iter: 50);
 
     [Fact]
-    public void Long_ticks_give_the_fees_of_short_ones()
+    public void Long_and_short_ticks_give_the_same_fees()
     {
         var (slow, fast) = (new ShardedChain(Exact), new ShardedChain(Exact));
         var (slowRun, fastRun) = (new Harness(slow, seconds: 12).Start(), new Harness(fast, seconds: 1200).Start());
@@ -202,7 +202,7 @@ public partial class ShardedChainTests
     }
 
     [Fact]
-    public void The_least_base_fee_is_at_most_the_usual_one()
+    public void The_minimum_base_fee_must_not_exceed_the_reference_fee()
     {
         Assert.Empty(new ShardedChain.Parameters().Check());
         var cheap = new ShardedChain.Parameters { Gas = new() { ReferenceBaseFee = new(0.5) } };
@@ -210,7 +210,7 @@ public partial class ShardedChainTests
     }
 
     [Fact]
-    public void A_fixed_key_gives_fixed_fees()
+    public void Fees_match_the_pinned_values()
     {
         var chain = new ShardedChain(new() { Balancer = new() { Assignment = Assignment.Dynamic } });
         new Harness(chain, seconds: 60).Set(chain.GasMarket.MarketVolatility, 2).Start().Set(chain.HotAppMultiple,

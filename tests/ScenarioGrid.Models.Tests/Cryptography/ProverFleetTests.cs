@@ -6,46 +6,50 @@ using static ScenarioGrid.Models.Tests.Kernel.StandardErrors;
 
 namespace ScenarioGrid.Models.Tests.Cryptography;
 
-/// <summary>Rows CR-9 and CR-10 (Amdahl's law), and the laws of the queue.</summary>
+/// <summary>Rows CR-9 and CR-10 (Amdahl's law), and properties of the proving queue.</summary>
 public class ProverFleetTests
 {
     private const double Minute = 60, Load = 2e6;
 
-    /// <summary>A thousand machines of 4,000 gas a second that nothing slows down: half of what they can do.</summary>
-    private static readonly ProverFleet.Parameters Plain = new()
+    /// <summary>
+    /// A thousand fully parallel machines of 4,000 gas a second each. The test load is half of their capacity.
+    /// </summary>
+    private static readonly ProverFleet.Parameters Ideal = new()
     {
         Provers = new(1000), ProverSpeed = new(4000), ParallelShare = new(1), BreakRate = new(0),
     };
 
-    /// <summary>CR-9: a billion dollars pay for 91.77 bits.</summary>
+    /// <summary>CR-9: a billion dollars is enough to break 91.77 bits of security.</summary>
     [Fact]
-    public void A_forgery_costs_as_much_as_its_bits()
+    public void The_forgery_cost_follows_the_bits_of_security()
     {
         var lost = ProofScheme.Of(ProofSystem.Groth).Bits - 91.7745207222;
         Assert.Equal(1e9, ProofScheme.Of(ProofSystem.Groth).ForgeryUsd(lost)[0], 1.0);
-        var fleet = new ProverFleet(Plain);
+        var fleet = new ProverFleet(Ideal);
         new Harness(fleet, 8, Minute).Start().Set(fleet.BitsLost, lost).Step();
         Assert.Equal(1e9, fleet.ForgeryCost.Span[0], 1.0);
     }
 
-    /// <summary>CR-10: 64 machines work as fast as 15.42 where a twentieth of the work cannot be shared.</summary>
+    /// <summary>CR-10: 64 machines give a speed-up of 15.42 if a twentieth of the work is serial.</summary>
     [Fact]
-    public void More_machines_help_less_and_less()
+    public void The_speed_up_follows_Amdahls_law()
     {
-        var (fleet, harness) = Run(Plain with { Provers = new(64), ParallelShare = new(0.95) }, 0);
+        var (fleet, harness) = Run(Ideal with { Provers = new(64), ParallelShare = new(0.95) }, 0);
         harness.Set(fleet.Work, 1e9).Step(10).Set(fleet.Work, 0).Step(10);
         var before = fleet.Queue.Span[0];
         harness.Step();
         Assert.Equal(15.421686747 * 4000 * Minute, before - fleet.Queue.Span[0], 1.0);
     }
 
-    /// <summary>Just after a batch is closed the next one is an interval away, and takes load / speed of it.</summary>
+    /// <summary>
+    /// Just after a batch closes, the next one closes an interval later and takes load / speed of an interval to prove.
+    /// </summary>
     [Theory]
     [InlineData(600)]
     [InlineData(3600)]
-    public void What_is_done_now_is_proven_with_its_batch(double interval)
+    public void A_transaction_is_proven_together_with_its_batch(double interval)
     {
-        var (fleet, harness) = Run(Plain with { BatchInterval = new(interval) }, Load);
+        var (fleet, harness) = Run(Ideal with { BatchInterval = new(interval) }, Load);
         var longest = 0.0;
         for (var tick = 0; tick < 300; tick++)
         {
@@ -57,18 +61,18 @@ public class ProverFleetTests
     }
 
     [Fact]
-    public void Too_few_machines_fall_behind_by_what_they_lack()
+    public void The_queue_grows_by_the_capacity_shortfall()
     {
-        var (fleet, harness) = Run(Plain with { Provers = new(250) }, Load);
+        var (fleet, harness) = Run(Ideal with { Provers = new(250) }, Load);
         harness.Step(1000);
         Assert.Equal(Load / 2 * 1000 * Minute, fleet.Queue.Span[0], Load * 600);
         Assert.True(fleet.Latency.Span[0] > 900 * Minute);
     }
 
     [Fact]
-    public void A_second_proof_takes_as_much_work_again_and_strikes_back_only_together()
+    public void A_second_proof_doubles_the_work_and_only_joint_breaks_count()
     {
-        var one = Plain with { BreakRate = new(2), BreakCorrelation = new(0) };
+        var one = Ideal with { BreakRate = new(2), BreakCorrelation = new(0) };
         var (fleet, harness) = Run(one with { SecondProof = ProofSystem.Stark }, Load);
         harness.Step(11);
         Assert.Equal(2 * Load * 600 - 4e6 * 2 * Minute, fleet.Queue.Span[0], 1.0);
@@ -81,32 +85,34 @@ public class ProverFleetTests
     [InlineData(ProofSystem.Plonk, true)]
     [InlineData(ProofSystem.GrothBls, false)]
     [InlineData(ProofSystem.Stark, false)]
-    public void A_second_proof_holds_where_it_rests_on_something_else(ProofSystem second, bool isForged)
+    public void A_second_proof_stays_secure_if_it_relies_on_a_different_assumption(ProofSystem second, bool isForged)
     {
-        var (fleet, harness) = Run(Plain with { SecondProof = second }, Load);
+        var (fleet, harness) = Run(Ideal with { SecondProof = second }, Load);
         harness.Set(fleet.BitsLost, 256).Step();
         Assert.Equal(isForged, fleet.ForgeryCost.Span[0] < 1);
     }
 
     [Fact]
-    public void Breaks_come_as_often_as_told_and_last_until_they_are_mended()
+    public void Breaks_occur_at_their_rate_and_last_for_the_repair_time()
     {
         const int Paths = 8192;
-        var fleet = new ProverFleet(Plain with { BreakRate = new(50), RepairTime = new(6 * 3600) });
+        var fleet = new ProverFleet(Ideal with { BreakRate = new(50), RepairTime = new(6 * 3600) });
         new Harness(fleet, Paths, 3600).Start().Step(200);
         var open = fleet.ForgeryCost.Span.ToArray().Count(c => c <= 0) / (double)Paths;
         AssertShare(1 - Math.Exp(-50 * 6 / 8760.0), open, Paths);
     }
 
-    /// <summary>CR-9: a batch that costs 20 USD, 5 transactions a second, 1e-5 USD for a second of waiting: batches of
-    /// 4,472 are the cheapest, at 0.00894 USD a transaction.</summary>
+    /// <summary>
+    /// CR-9: a batch costs 20 USD, there are 5 transactions a second, and waiting costs 1e-5 USD a second. The cheapest
+    /// batch size is 4,472, at 0.00894 USD per transaction.
+    /// </summary>
     [Fact]
-    public void The_cheapest_batch_balances_its_proof_against_the_wait()
+    public void The_cheapest_batch_size_balances_proof_cost_against_waiting_cost()
     {
         const double Rate = 5, Wait = 1e-5;
         double Cost(double size)
         {
-            var p = Plain with { BatchInterval = new(size / Rate), ProverCost = new(0) };
+            var p = Ideal with { BatchInterval = new(size / Rate), ProverCost = new(0) };
             var (fleet, harness) = Run(p, 0, size / Rate);
             var gas = ProofScheme.Of(ProofSystem.Groth).Gas;
             harness.Set(fleet.Gas.NativePrice, 1).Set(fleet.Gas.GasPrice, 20 / (gas * 1e-9)).Step();

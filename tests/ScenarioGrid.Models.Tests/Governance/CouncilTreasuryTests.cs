@@ -18,7 +18,7 @@ public class CouncilTreasuryTests
     };
 
     [Fact]
-    public void Bills_are_paid_and_the_runway_says_for_how_long()
+    public void Bills_are_paid_and_the_runway_is_the_funds_divided_by_the_spending()
     {
         var (treasury, _) = Run(Calm, 100);
         Assert.Equal(1e6 - 100 * Hour, treasury.Funds.Span[0], 1e-6);
@@ -26,7 +26,9 @@ public class CouncilTreasuryTests
         Assert.Equal(0, treasury.Unpaid.Span[0]);
     }
 
-    /// <summary>The fourth of seven signatures comes after 1/7 + 1/6 + 1/5 + 1/4 of the time that one takes.</summary>
+    /// <summary>
+    /// The fourth of seven signatures arrives after 1/7 + 1/6 + 1/5 + 1/4 times the mean signing time.
+    /// </summary>
     [Fact]
     public void Bills_wait_for_the_signatures()
     {
@@ -42,7 +44,7 @@ public class CouncilTreasuryTests
     }
 
     [Fact]
-    public void Thieves_with_enough_keys_take_what_the_limits_let_through()
+    public void An_attacker_with_enough_keys_steals_up_to_the_rate_limit()
     {
         var p = Calm with
         {

@@ -8,7 +8,7 @@ public class SecurityCouncilTests
 {
     private const double Hour = 3600;
 
-    /// <summary>All keys are lost at once, once a year.</summary>
+    /// <summary>A council whose keys are all compromised together once a year.</summary>
     private static readonly SecurityCouncil.Parameters Weak = new()
     {
         Keys = new() { Signers = new(12), Threshold = new(9), KeyCompromise = new(0), CommonCause = new(1) },
@@ -19,7 +19,7 @@ public class SecurityCouncilTests
     [InlineData(0)]
     [InlineData(3)]
     [InlineData(21)]
-    public void Hostile_upgrades_come_as_often_as_told(double hours)
+    public void Simulated_hostile_upgrades_match_the_capture_rate(double hours)
     {
         const int Paths = 8192, Ticks = 2920;
         var council = new SecurityCouncil(Weak with { UpgradeDelay = new(hours * Hour) });
@@ -33,14 +33,14 @@ public class SecurityCouncilTests
             stops += council.Stops.Mean();
         }
 
-        // Poisson counts; the last upgrades are still on their way.
+        // The counts are Poisson. The extra tolerance allows for upgrades that are still pending at the end.
         var expected = Math.Exp(-hours / 5);
         AssertMean(expected, captures, Math.Sqrt(expected), Paths, 0.003 * expected);
         AssertMean(1 - expected, stops, 1, Paths, 0.003);
     }
 
     [Fact]
-    public void What_nobody_notices_passes_after_any_delay()
+    public void A_missed_upgrade_succeeds_regardless_of_the_delay()
     {
         var council = new SecurityCouncil(Weak with { UpgradeDelay = new(1e7), Blindness = new(0.2) });
         new Harness(council).Start();
@@ -48,7 +48,7 @@ public class SecurityCouncilTests
     }
 
     [Fact]
-    public void Keys_are_worth_what_hangs_on_them_as_often_as_nobody_stops_it()
+    public void The_prize_is_the_secured_value_times_the_success_probability()
     {
         var council = new SecurityCouncil(Weak with { UpgradeDelay = new(5 * Hour), Blindness = new(0.01) });
         var harness = new Harness(council, seconds: Hour).Set(council.Secured, 3e9);

@@ -7,7 +7,9 @@ public class TokenGovernanceTests
 {
     private const double Hour = 3600;
 
-    /// <summary>A day until votes are counted, one to vote and one to wait; nobody else votes for harm.</summary>
+    /// <summary>
+    /// Voting delay, voting period and timelock of one day each, with a fixed turnout and no guardians.
+    /// </summary>
     private static readonly TokenGovernance.Parameters Days = new()
     {
         VotingDelay = new(24 * Hour), VotingPeriod = new(24 * Hour), Timelock = new(24 * Hour), Guardians = new(0),
@@ -17,7 +19,7 @@ public class TokenGovernanceTests
     [Theory]
     [InlineData(682_191, 1)]
     [InlineData(633_000, 0)]
-    public void Who_outvotes_the_others_takes_the_treasury_after_the_timelock(double votes, double captured)
+    public void An_attacker_who_wins_the_vote_steals_the_treasury_after_the_timelock(double votes, double captured)
     {
         var (dao, harness) = Run(Days);
         harness.Set(dao.AttackVotes, votes).Step(25).Set(dao.AttackVotes, 0).Step(47);
@@ -29,9 +31,11 @@ public class TokenGovernanceTests
         Assert.Equal(24e6 * captured, dao.Stolen.Span[0]);
     }
 
-    /// <summary>GV-10: 150M USD a day leave of 1bn in a timelock of two days.</summary>
+    /// <summary>
+    /// GV-10: owners withdraw 150M USD a day from a treasury of 1bn USD during a timelock of two days.
+    /// </summary>
     [Fact]
-    public void Owners_take_out_of_reach_what_they_can_while_a_vote_waits()
+    public void Owners_withdraw_up_to_the_exit_limit_during_the_timelock()
     {
         var (dao, harness) = Run(Days with
         {
@@ -41,11 +45,11 @@ public class TokenGovernanceTests
         Assert.Equal((1 - 0.3) * 1e9, dao.Stolen.Span[0], 1e-3);
     }
 
-    /// <summary>Six of eight who are there six times of ten are seldom there together.</summary>
+    /// <summary>With an availability of 60 %, six of eight guardians are rarely online together.</summary>
     [Theory]
     [InlineData(4)]
     [InlineData(6)]
-    public void The_chance_to_pass_is_that_of_guardians_who_must_come_together(double needed)
+    public void The_pass_probability_accounts_for_the_wait_for_a_quorum_of_guardians(double needed)
     {
         const int Paths = 8192;
         var (dao, harness) = Run(Days with
@@ -53,9 +57,9 @@ public class TokenGovernanceTests
             Guardians = new(8), VetoThreshold = new(needed), NoticeTime = new(12 * Hour),
             Attendance = new() { Availability = new(0.6), SigningTime = new(0) },
         }, Paths);
-        var told = dao.PassChance.Span[0];
+        var predicted = dao.PassChance.Span[0];
         harness.Set(dao.AttackVotes, 1e6).Step(80);
-        Assert.Equal(told, dao.IsCaptured.Mean(), tolerance: 0.03 + 0.15 * told);
+        Assert.Equal(predicted, dao.IsCaptured.Mean(), tolerance: 0.03 + 0.15 * predicted);
     }
 
     [Fact]
@@ -66,23 +70,26 @@ public class TokenGovernanceTests
         Assert.Equal(0, dao.IsCaptured.Span[0]);
     }
 
-    /// <summary>Beanstalk, April 2022: votes of one transaction count where nobody asks who held them before.</summary>
+    /// <summary>
+    /// Beanstalk, April 2022: flash-loaned tokens can vote if there is no earlier snapshot of voting power.
+    /// </summary>
     [Theory]
     [InlineData(0, 1)]
     [InlineData(12, 0)]
-    public void Tokens_held_for_a_moment_count_only_without_a_delay(double delay, double captured)
+    public void Flash_loaned_tokens_count_only_without_a_voting_delay(double delay, double captured)
     {
         var (dao, harness) = Run(Days with { VotingDelay = new(delay), VotingPeriod = new(0), Timelock = new(0) });
         harness.Set(dao.AttackVotes, 1e6).Step().Set(dao.AttackVotes, 0).Step(3);
         Assert.Equal(captured, dao.IsCaptured.Span[0]);
     }
 
-    /// <summary>Own reckoning: noticed after five hours in the mean, 54.9 % get through three hours and 1.50 %
-    /// twenty-one.</summary>
+    /// <summary>
+    /// With a mean detection time of five hours, 54.9 % of proposals survive 3 hours and 1.50 % survive 21 hours.
+    /// </summary>
     [Theory]
     [InlineData(3, 0.54881163609402643)]
     [InlineData(21, 0.014995576820477703)]
-    public void Guardians_let_through_what_they_do_not_notice_in_time(double hours, double expected)
+    public void A_proposal_passes_if_the_guardians_do_not_notice_it_in_time(double hours, double expected)
     {
         const int Paths = 20_000;
         var (dao, harness) = Run(Days with
@@ -97,11 +104,14 @@ public class TokenGovernanceTests
         Assert.Equal(0, dao.IsPending.Span[0]);
     }
 
-    /// <summary>The fourth of eight signatures takes 0.63 of the time of one: 15 hours of a day.</summary>
+    /// <summary>
+    /// The fourth of eight signatures arrives after 0.63 times the mean signing time, or 15 hours for a mean of one
+    /// day.
+    /// </summary>
     [Theory]
     [InlineData(14, 1)]
     [InlineData(17, 0)]
-    public void A_veto_comes_too_late_where_signing_takes_longer_than_the_timelock(double hours, double captured)
+    public void A_veto_fails_if_signing_takes_longer_than_the_timelock(double hours, double captured)
     {
         var (dao, harness) = Run(Days with
         {
@@ -112,12 +122,15 @@ public class TokenGovernanceTests
         Assert.Equal(captured, dao.IsCaptured.Span[0]);
     }
 
-    /// <summary>GV-8: two steps of a day each take at most two days in 59.4 % of cases, three of two days each at most
-    /// seven in 67.9 % (independent script of 40 digits).</summary>
+    /// <summary>
+    /// GV-8: two stages of one day each finish within two days with probability 59.4 %. Three stages of two days each
+    /// finish within seven days with probability 67.9 %. Reference values come from an independent script with 40-digit
+    /// precision.
+    /// </summary>
     [Theory]
     [InlineData(2, 1, 2, 0.59399415029)]
     [InlineData(3, 2, 7, 0.679152801138)]
-    public void An_answer_in_several_steps_seldom_comes_at_once(
+    public void Detection_in_several_stages_follows_the_Erlang_distribution(
         double stages, double each, double days, double expected)
     {
         const int Paths = 20_000;
@@ -131,9 +144,9 @@ public class TokenGovernanceTests
         Assert.Equal(1 - expected, dao.IsCaptured.Mean(), 4 * Math.Sqrt(expected * (1 - expected) / Paths));
     }
 
-    /// <summary>Guardians who notice in two steps and then have to come together.</summary>
+    /// <summary>The guardians detect the proposal in two stages and must then reach a quorum.</summary>
     [Fact]
-    public void Steps_and_the_wait_for_a_quorum_of_guardians_add_up()
+    public void Detection_stages_and_the_wait_for_a_quorum_of_guardians_add_up()
     {
         const int Paths = 8192;
         var (dao, harness) = Run(Days with
@@ -141,15 +154,17 @@ public class TokenGovernanceTests
             Guardians = new(8), VetoThreshold = new(6), NoticeTime = new(24 * Hour), NoticeStages = new(2),
             Attendance = new() { Availability = new(0.6), SigningTime = new(0) },
         }, Paths);
-        var told = dao.PassChance.Span[0];
+        var predicted = dao.PassChance.Span[0];
         harness.Set(dao.AttackVotes, 1e6).Step(80);
-        Assert.Equal(told, dao.IsCaptured.Mean(), tolerance: 0.03 + 0.15 * told);
+        Assert.Equal(predicted, dao.IsCaptured.Mean(), tolerance: 0.03 + 0.15 * predicted);
     }
 
-    /// <summary>Four equal delegates who vote in two days in the mean: in two days 63 % of them do, and three of four
-    /// in 53 %, so a useful vote is held 1.9 times.</summary>
+    /// <summary>
+    /// Four equal delegates have a mean voting time of two days. Each votes within two days with probability 63 %, and
+    /// at least three do so with probability 53 %. A useful vote is therefore held 1.9 times on average.
+    /// </summary>
     [Fact]
-    public void Votes_gather_as_delegates_answer()
+    public void Slow_delegates_lower_the_quorum_probability_and_lengthen_decisions()
     {
         const int Paths = 20_000;
         var (dao, _) = Run(Days with
@@ -167,7 +182,7 @@ public class TokenGovernanceTests
     }
 
     [Fact]
-    public void Guardians_protect_nobody_after_their_term()
+    public void Guardians_cannot_veto_after_their_term()
     {
         var (dao, harness) = Run(Days with
         {
@@ -191,7 +206,7 @@ public class TokenGovernanceTests
         hours * Hour, Run(Days with { Quorum = new(quorum) }).Dao.DecisionTime.Span[0]);
 
     [Fact]
-    public void A_veto_needs_more_guardians_than_there_are() => Assert.Equal(
+    public void A_veto_threshold_above_the_number_of_guardians_is_rejected() => Assert.Equal(
         ["vetoThreshold"], new TokenGovernance.Parameters { Guardians = new(3) }.Check().Select(c => c.Parameter));
 
     private static (TokenGovernance Dao, Harness Harness) Run(TokenGovernance.Parameters p, int paths = 8)

@@ -9,7 +9,7 @@ public class OptimisticRollupTests
 {
     private const double Slot = 12;
 
-    /// <summary>One perfect watcher, one move, no extras: only inclusion decides.</summary>
+    /// <summary>One perfect watcher and one move, so that only inclusion decides a dispute.</summary>
     private static OptimisticRollup.Parameters Bare { get; } = new()
     {
         Airgap = new(0),
@@ -31,7 +31,7 @@ public class OptimisticRollupTests
     }
 
     [Fact]
-    public void Wait_shorter_than_a_tick_takes_one_tick()
+    public void A_wait_shorter_than_a_tick_takes_one_tick()
     {
         var run = new Run(Bare with { Disputes = Bare.Disputes with { Window = new(60) }, PostInterval = new(1) }, 600,
             1, 8).Ticks(36_000);
@@ -39,7 +39,7 @@ public class OptimisticRollupTests
     }
 
     [Fact]
-    public void Exits_are_paid_no_earlier_than_the_window_less_a_cohort()
+    public void Withdrawals_are_paid_at_most_one_cohort_before_the_window_ends()
     {
         var run = new Run(Bare with { Disputes = Bare.Disputes with { Window = new(64_000) },
             Exits = new() { EntryRate = new(0) } },
@@ -57,16 +57,18 @@ public class OptimisticRollupTests
     }
 
     [Fact]
-    public void Value_is_conserved_whatever_happens() =>
+    public void Value_is_conserved_under_random_halts_claims_and_upgrades() =>
         Gen.Select(Gen.Double[60, 700_000], Gen.Double[12, 7200], Gen.Double[0, 5000], Gen.Double[0, 1],
             Gen.Int[0, 1000])
             .Sample((window, seconds, rate, share, seed) =>
             {
                 var p = new OptimisticRollup.Parameters
                 {
-                    Disputes = new() { Window = new(window), FraudRate = new(rate), GriefRate = new(rate), ClaimShare =
-                        new(share), Rationality = new(1), Watchers = new(1), Availability = new(0.5), GriefBudget =
-                            new(1e9) },
+                    Disputes = new()
+                    {
+                        Window = new(window), FraudRate = new(rate), GriefRate = new(rate), ClaimShare = new(share),
+                        Rationality = new(1), Watchers = new(1), Availability = new(0.5), GriefBudget = new(1e9),
+                    },
                     Exits = new() { ExitRate = new(rate) },
                 };
                 var run = new Run(p, seconds, 0.3, 8, seed: (ulong)seed);
@@ -96,19 +98,19 @@ public class OptimisticRollupTests
             Disputes = Bare.Disputes with { Window = new(600), Bond = new(7) },
             Exits = new() { EntryRate = new(0), ExitRate = new(0), Tvl = new(1000) },
         };
-        var blind = new Run(p with { Disputes = p.Disputes with { Watchers = new(0) } }, 60, 1,
+        var unwatched = new Run(p with { Disputes = p.Disputes with { Watchers = new(0) } }, 60, 1,
             8).Attack(300).Ticks(660);
-        Assert.Equal((300, 700, 0), Outcome(blind));
-        var greedy = new Run(p with { Disputes = p.Disputes with { Watchers = new(0) } }, 60, 1,
+        Assert.Equal((300, 700, 0), Outcome(unwatched));
+        var oversized = new Run(p with { Disputes = p.Disputes with { Watchers = new(0) } }, 60, 1,
             8).Attack(5000).Ticks(660);
-        Assert.Equal((1000, 0), (greedy.Rollup.Exits.Stolen.Span[0], greedy.Rollup.Exits.Tvl.Span[0]));
+        Assert.Equal((1000, 0), (oversized.Rollup.Exits.Stolen.Span[0], oversized.Rollup.Exits.Tvl.Span[0]));
         var watched = new Run(p, 60, 1, 8).Attack(300).Ticks(660);
         Assert.Equal((0, 1000, 7), Outcome(watched));
         Assert.Equal(0, watched.Rollup.Disputes.BondsLocked.Span[0]);
     }
 
     [Fact]
-    public void False_challenges_delay_exits_and_are_bounded_by_the_bonds_they_burn()
+    public void Griefing_challenges_delay_withdrawals_until_their_budget_is_spent()
     {
         var p = Bare with
         {
@@ -121,7 +123,7 @@ public class OptimisticRollupTests
     }
 
     [Fact]
-    public void Stolen_keys_of_a_council_bypass_the_window()
+    public void A_hostile_upgrade_bypasses_the_challenge_window()
     {
         var p = Bare with { Exits = new() { Tvl = new(1e6), ExitRate = new(0), EntryRate = new(0) } };
         var run = new Run(p, 43_200, 1, 8);
@@ -130,7 +132,7 @@ public class OptimisticRollupTests
     }
 
     [Fact]
-    public void Sequencer_is_up_for_its_availability()
+    public void The_sequencers_uptime_matches_its_availability()
     {
         var p = Bare with
         {
@@ -197,7 +199,7 @@ public class OptimisticRollupTests
     }
 
     [Fact]
-    public void Sweep_over_windows_finds_the_cheapest_one()
+    public void A_sweep_over_windows_finds_the_cheapest_one()
     {
         // Systems row 1 (f): W* = ln(pVNl/c) / (Nl), here 18 h with Nl = 1 / 6 h; the grid steps by 6 h.
         const double Hazard = 1 / 21_600.0, Loss = 1e9, Cost = 2304.97, Hours = 3600;
@@ -222,10 +224,11 @@ public class OptimisticRollupTests
         Assert.InRange(grid.MinBy(Expected), 12, 24);
     }
 
-    /// <summary>Nobody refutes the claim, but the council has an hour in the mean to freeze it within one of
-    /// window.</summary>
+    /// <summary>
+    /// No watcher refutes the claim. The window and the council's mean reaction time are both one hour.
+    /// </summary>
     [Fact]
-    public void A_council_freezes_claims_that_nobody_refutes()
+    public void A_council_freezes_unrefuted_claims()
     {
         const int Paths = 8192;
         var p = Bare with { Disputes = Bare.Disputes with { Window = new(3600), Watchers = new(0) } };
@@ -237,7 +240,7 @@ public class OptimisticRollupTests
     [Theory]
     [InlineData(1e20, 0)]
     [InlineData(0, 1)]
-    public void Where_proofs_are_asked_for_a_false_claim_needs_a_false_proof(double forgery, double fraud)
+    public void With_a_prover_a_fraudulent_claim_needs_a_forged_proof(double forgery, double fraud)
     {
         var p = Bare with { Disputes = Bare.Disputes with { Window = new(3600), Watchers = new(0) } };
         var run = new Run(p, 600, 1, 8);
@@ -246,7 +249,7 @@ public class OptimisticRollupTests
     }
 
     [Fact]
-    public void Results_are_pinned()
+    public void Results_match_the_pinned_values()
     {
         var p = new OptimisticRollup.Parameters
         {
@@ -272,8 +275,8 @@ public class OptimisticRollupTests
         {
             Rollup = new OptimisticRollup(p);
             Harness = new Harness(Rollup, paths, seconds, seed: seed);
-            Harness.Set(Rollup.Disputes.ParentInclusion, inclusion).Set(Rollup.Disputes.ParentBlocks, blocks > 0
-                ? blocks : seconds / Slot);
+            Harness.Set(Rollup.Disputes.ParentInclusion, inclusion)
+                .Set(Rollup.Disputes.ParentBlocks, blocks > 0 ? blocks : seconds / Slot);
             Harness.Set(Rollup.Sequencer.ChainIsUp, 1).Set(Rollup.Sequencer.ChainFinality, 960)
                 .Set(Rollup.Exits.ExitMultiple, 1).Start();
             _seconds = seconds;
@@ -293,7 +296,7 @@ public class OptimisticRollupTests
 
         public double Fraud => Rollup.Exits.FraudAccepted.Mean();
 
-        /// <summary>A false claim in the next tick.</summary>
+        /// <summary>Runs one tick in which a fraudulent claim is submitted.</summary>
         public Run Attack(double value)
         {
             Harness.Set(Rollup.Disputes.FraudClaim, value).Step();
@@ -312,7 +315,7 @@ public class OptimisticRollupTests
             return this;
         }
 
-        /// <summary>Ticks until no claim is live on any path.</summary>
+        /// <summary>Runs until no claim is open on any path.</summary>
         public Run Resolve()
         {
             while (Rollup.Disputes.ClaimIsLive.Span.ContainsAnyExcept(0.0))

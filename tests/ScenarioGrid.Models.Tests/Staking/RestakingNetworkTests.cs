@@ -4,19 +4,21 @@ using ScenarioGrid.Models.Tests.Kernel;
 
 namespace ScenarioGrid.Models.Tests.Staking;
 
-/// <summary>A tenth of 40M tokens at 1000 USD: 4bn USD with ten operators.</summary>
+/// <summary>A tenth of 40M tokens at 1000 USD is restaked, which is 4bn USD across ten operators.</summary>
 public class RestakingNetworkTests
 {
-    /// <summary>Two operators of 0.4bn attack a service of 0.2bn, and with the same stake its neighbour; a single
-    /// service of 1bn is worth more than they lose.</summary>
+    /// <summary>
+    /// With five services of 0.2bn USD, two operators of 0.4bn USD each can attack two neighbouring services with the
+    /// same stake. A single service of 1bn USD is worth more than the operators lose.
+    /// </summary>
     [Theory]
     [InlineData(5, 0.8 / 0.4 - 1)]
     [InlineData(1, 0.8 / 1 - 1)]
-    public void Neighbours_share_operators_and_so_a_group_attacks_several(int services, double buffer) =>
+    public void A_coalition_can_attack_several_services_that_share_operators(int services, double buffer) =>
         Assert.Equal(buffer, Value(Run(new() { Services = new(services) }).Network.Buffer), 1e-12);
 
     [Fact]
-    public void A_falling_token_eats_the_buffer()
+    public void A_falling_token_price_reduces_the_buffer()
     {
         var (network, harness) = Run(new());
         var (buffer, loss) = (Value(network.Buffer), Value(network.ExpectedTheft.ExpectedLoss));
@@ -26,7 +28,7 @@ public class RestakingNetworkTests
     }
 
     [Fact]
-    public void A_fault_burns_stake_of_the_chain_and_may_set_off_more()
+    public void A_fault_burns_the_chains_stake_and_can_trigger_a_cascade()
     {
         var faulty = new RestakingNetwork.Parameters { OperatorFaults = new(1000) };
         var (safe, harness) = Run(faulty);
@@ -40,7 +42,7 @@ public class RestakingNetworkTests
     }
 
     [Fact]
-    public void Services_that_no_stake_secures_are_there_for_whoever_wants_them()
+    public void Services_without_stake_are_attacked_at_the_full_rate()
     {
         double Loss(double share) =>
             Value(Run(new() { RestakedShare = new(share) }).Network.ExpectedTheft.ExpectedLoss);
@@ -50,7 +52,7 @@ public class RestakingNetworkTests
         Assert.True(Loss(0) > 10 * Loss(0.1));
     }
 
-    /// <summary>4bn USD are restaked, and an operator loses his tenth every twenty years.</summary>
+    /// <summary>4bn USD are restaked, and each operator is slashed 0.005 times a year.</summary>
     [Fact]
     public void Stake_that_operators_lose_counts_as_a_loss()
     {
@@ -60,7 +62,7 @@ public class RestakingNetworkTests
     }
 
     [Fact]
-    public void A_service_has_no_more_operators_than_there_are() => Assert.Equal(
+    public void More_operators_per_service_than_exist_are_rejected() => Assert.Equal(
         ["breadth"], new RestakingNetwork.Parameters { Operators = new(3) }.Check().Select(c => c.Parameter));
 
     private static double Value(Lane lane) => lane.Span[0];

@@ -8,14 +8,14 @@ public class ValidatorStakeTests
 {
     private const double Day = 86_400, Price = 2500;
 
-    /// <summary>Holders ask for 3 % and for nothing else: 30.7M tokens.</summary>
+    /// <summary>Holders require a yield of 3 % with no risk premium, which gives 30.7M staked tokens.</summary>
     private static readonly ValidatorStake.Parameters Calm = new()
     {
         Fees = new(0), DiscountRate = new(0), FaultRate = new(0), SecuredValue = new(5e9), EvidenceTime = new(1),
     };
 
     [Fact]
-    public void Stake_stays_where_the_yield_is_what_holders_ask()
+    public void Stake_stays_constant_at_the_required_yield()
     {
         var (stake, harness) = Run(Calm);
         Assert.Equal(30_737_102.4, Value(stake.Staked), 1);
@@ -24,7 +24,7 @@ public class ValidatorStakeTests
     }
 
     [Fact]
-    public void Who_must_wait_longer_or_may_be_slashed_stakes_less()
+    public void Longer_unbonding_and_slashing_risk_reduce_the_stake()
     {
         double Staked(ValidatorStake.Parameters p) => Value(Run(p).Stake.Staked);
         Assert.True(Staked(Calm with { DiscountRate = new(0.2), UnbondingTime = new(21 * Day) }) < 0.8 * Staked(Calm));
@@ -32,9 +32,11 @@ public class ValidatorStakeTests
         Assert.True(Staked(Calm with { FaultRate = new(0.1), SlashedShare = new(0.1) }) > 0.9 * Staked(Calm));
     }
 
-    /// <summary>A third of the stake at 2500 USD is 25.6bn USD; it covers 5bn down to 488 USD.</summary>
+    /// <summary>
+    /// A third of the stake is worth 25.6bn USD at 2500 USD. It covers 5bn USD down to a price of 488 USD.
+    /// </summary>
     [Fact]
-    public void Stake_covers_what_hangs_on_it_down_to_a_price()
+    public void Stake_covers_the_secured_value_down_to_the_cover_price()
     {
         var (stake, harness) = Run(Calm with { Flight = new(0) });
         Assert.Equal(30_737_102.4 / 3 * Price, Value(stake.Cost), 1e3);
@@ -45,7 +47,7 @@ public class ValidatorStakeTests
         Assert.Equal(1, Value(stake.IsUncovered));
     }
 
-    /// <summary>Validators who are free before they are found out lose nothing.</summary>
+    /// <summary>Validators who exit before their attack is proven are not slashed.</summary>
     [Fact]
     public void A_short_unbonding_lets_attackers_leave_unpunished()
     {
@@ -53,7 +55,7 @@ public class ValidatorStakeTests
         Assert.Equal((1 - Math.Exp(-1 / 24.0)) * 30_737_102.4 / 3 * Price, Value(stake.Cost), 1e3);
     }
 
-    /// <summary>Who plans an attack has queued before.</summary>
+    /// <summary>Attackers join the exit queue in advance, so a long queue does not trap them.</summary>
     [Fact]
     public void A_run_never_makes_the_chain_safer()
     {
@@ -70,7 +72,7 @@ public class ValidatorStakeTests
     }
 
     [Fact]
-    public void No_more_is_lost_than_there_is()
+    public void The_expected_loss_never_exceeds_the_secured_value()
     {
         var (stake, harness) = Run(Calm with { AttackRate = new(1000) });
         harness.Set(stake.MarketPrice, 1);
@@ -84,9 +86,9 @@ public class ValidatorStakeTests
         Assert.Equal(5e9, lost, 1e3);
     }
 
-    /// <summary>ST-9: a million tokens take 17.36 days where 256 leave an epoch.</summary>
+    /// <summary>ST-9: a million tokens take 17.36 days to exit at 256 tokens per epoch.</summary>
     [Fact]
-    public void A_queue_takes_its_time_ST_9()
+    public void The_exit_delay_is_the_queue_divided_by_the_exit_limit_ST_9()
     {
         const double PerDay = 256 * 225;
         var (stake, harness) = Run(Calm with
@@ -99,7 +101,7 @@ public class ValidatorStakeTests
     }
 
     [Fact]
-    public void A_fall_makes_holders_leave_and_their_sales_push_the_price()
+    public void A_price_fall_makes_holders_unstake_and_their_sales_lower_the_price()
     {
         double Left(double unbonding)
         {
@@ -111,12 +113,12 @@ public class ValidatorStakeTests
 
         var (soon, late) = (Left(1), Left(28));
         Assert.InRange(soon, 0.04, 0.12);
-        Assert.True(late < 0.4 * soon, $"{soon} of the stake have left after one day each, {late} after 28");
+        Assert.True(late < 0.4 * soon, $"{soon} of the stake left with 1 day of unbonding, {late} with 28 days");
     }
 
-    /// <summary>ST-7: with 40 % offline the rest has two thirds of the votes again after 3107 epochs.</summary>
+    /// <summary>ST-7: with 40 % offline, the online stake regains two thirds of the votes after 3107 epochs.</summary>
     [Fact]
-    public void Finality_comes_back_when_idle_stake_has_leaked_away_ST_7()
+    public void Finality_resumes_once_enough_offline_stake_has_leaked_ST_7()
     {
         var stake = new ValidatorStake(Calm);
         var harness = new Harness(stake, seconds: 384).Set(stake.MarketPrice, Price).Start().Set(stake.Offline, 0.4);
@@ -129,7 +131,7 @@ public class ValidatorStakeTests
     }
 
     [Fact]
-    public void Corrupt_validators_take_all_once_and_lose_their_third()
+    public void Corrupt_validators_steal_everything_once_and_lose_their_stake()
     {
         var (stake, harness) = Run(Calm);
         harness.Set(stake.Bribed, 1).Step();

@@ -170,7 +170,8 @@ public sealed class GasMarket(GasMarketParameters p) : Part
         if (isFull.Any)
         {
             var median = BaseFee[i] * (p.TipMedian / p.ReferenceBaseFee);
-            var lowest = median * LaneMath.Exp(p.BidDeviation * Gaussian.Inverse(1 - Vec.Max(used / demanded, MinIncludedShare)));
+            var includedShare = Vec.Max(used / demanded, MinIncludedShare);
+            var lowest = median * LaneMath.Exp(p.BidDeviation * Gaussian.Inverse(1 - includedShare));
             tip = Vec.Select(isFull, Vec.Max(tip, lowest), tip);
         }
 

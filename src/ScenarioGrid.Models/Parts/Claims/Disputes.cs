@@ -312,7 +312,11 @@ public sealed class Disputes(DisputesParameters p, double capitalCost) : Part
             return ClaimIsLive[i] > 0;
         }
 
-        Vec time = Clock[i], timeToDetection = Unseen[i], movesLeft = MovesLeft[i], replying = Reply[i], censored = IsCensored[i];
+        var time = Clock[i];
+        var timeToDetection = Unseen[i];
+        var movesLeft = MovesLeft[i];
+        var replying = Reply[i];
+        var censored = IsCensored[i];
         var stall = Math.Min(p.StallTime, p.Window / p.Moves);
         var extension = Math.Min(p.ClockExtension, p.Window);
         var blocks = Vec.Max(Vec.Floor(Vec.Where(up, ParentBlocks[i]) + 0.5), 0);
@@ -338,7 +342,8 @@ public sealed class Disputes(DisputesParameters p, double capitalCost) : Part
             replying = Vec.Select(waits, Vec.Max(replying - slot, 0), replying);
             timeToDetection -= Vec.Where(isHonestTurn, slot);
             time -= Vec.Where(isHonestTurn, slot);
-            var included = isHonestTurn & (timeToDetection <= tolerance) & (draw.Uniform0 < Vec.Select(censored > 0, censoredInclusion, openInclusion));
+            var inclusion = Vec.Select(censored > 0, censoredInclusion, openInclusion);
+            var included = isHonestTurn & (timeToDetection <= tolerance) & (draw.Uniform0 < inclusion);
             movesLeft -= included.AsOne();
             var won = included & (movesLeft <= 0);
             var continues = included & !won;

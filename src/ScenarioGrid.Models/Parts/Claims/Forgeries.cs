@@ -79,7 +79,8 @@ public sealed class Forgeries(ForgeryParameters p) : Part
         var expectedGain = FraudOdds[i] * p.ClaimShare * value;
 
         // Without a prover there is nothing to forge.
-        var attackerShare = Vec.Where(Trust.ProvingTime[i] > 0, Temptation.Share(Trust.Forgery[i], expectedGain, p.Rationality));
+        var hasProver = Trust.ProvingTime[i] > 0;
+        var attackerShare = Vec.Where(hasProver, Temptation.Share(Trust.Forgery[i], expectedGain, p.Rationality));
         Trust.Publish(tick, i, value, p.FalseBlocks, attackerShare, FraudOdds[i] * p.ClaimShare, others);
 
         var succeeds = FalseBlock.Step(i, running, tick.Seconds, out var stopped);

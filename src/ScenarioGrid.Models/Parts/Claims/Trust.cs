@@ -117,7 +117,8 @@ public sealed class Trust : Part
         var exposedYears = (RepairTime[i] + UpgradeWait[i]) * (1 / Tick.YearSeconds);
         var isCounted = (ProvingTime[i] > 0) & (Forgery[i] <= 0);
         var exploitedBreaks = (Breaks[i] > 0).Any ? -Breaks[i] * LaneMath.Expm1(-rate * exposedYears) : 0;
-        var claims = Vec.Where(!isCounted, rate * tempted) + exploitedBreaks * rate / Vec.Max(exploitedBreaks + rate, 1e-300);
+        var claimsFromBreaks = exploitedBreaks * rate / Vec.Max(exploitedBreaks + rate, 1e-300);
+        var claims = Vec.Where(!isCounted, rate * tempted) + claimsFromBreaks;
         ExpectedLoss[i] = -LaneMath.Expm1((claims * taken + CaptureRate[i] + others) * -tick.Years) * value;
     }
 }

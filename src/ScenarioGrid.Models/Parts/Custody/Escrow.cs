@@ -285,7 +285,8 @@ public sealed class Escrow(EscrowParameters p) : Part
         Entered[i] += arrived;
         var coveredShare = Cover.CoverLeft[i] / Vec.Max(Minted[i], 1e-300);
         var demandMultiplier = 1 + _runMultiplier * Vec.Max(1 - KnownBacking[i] - coveredShare, 0);
-        var expectedRequests = p.Outflow * tick.Seconds / p.TransferSize * demandMultiplier * Vec.Max(OutflowMultiple[i], 0);
+        var normalRequests = p.Outflow * tick.Seconds / p.TransferSize;
+        var expectedRequests = normalRequests * demandMultiplier * Vec.Max(OutflowMultiple[i], 0);
         var notRequested = Vec.Max(Minted[i] - Line[i] - Ready[i] - Large.Sum[i], 0);
         Enqueue(i, Vec.Min(Counts.Poisson(expectedRequests, arrivals.Uniform1) * p.TransferSize, notRequested));
         Pay(i, up);

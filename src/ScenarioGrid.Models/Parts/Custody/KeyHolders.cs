@@ -199,7 +199,8 @@ public sealed class KeyHolders(KeyParameters p) : Part
     /// Applies one event. The integer part of each index selects the organisation that is breached or that rotates its
     /// keys.
     /// </summary>
-    private void ApplyEvent(int i, Mask breach, Mask renewal, Mask common, Vec intactIndex, Vec breachedIndex, Vec uniform)
+    private void ApplyEvent(
+        int i, Mask breach, Mask renewal, Mask common, Vec intactIndex, Vec breachedIndex, Vec uniform)
     {
         var isBelowThreshold = !CanSign(i);
         IsAttacked[i] = Vec.Select(breach & isBelowThreshold & (CompromiseRate[i] > 0), 1, IsAttacked[i]);

@@ -13,17 +13,17 @@ public class ConfirmationsTests
     [InlineData(64, 64, 1e6)]
     [InlineData(100_000, 80, 0)]
     [InlineData(100_000, 81, 1e6)]
-    public void Who_waits_for_as_many_blocks_as_are_undone_pays_for_nothing(
-        double confirmations, double undone, double lost)
+    public void A_reorg_causes_a_loss_only_if_it_reaches_the_confirmation_depth(
+        double confirmations, double reorgDepth, double lost)
     {
-        // The block of the deposit is the first: with 12 the oldest of 12 undone had counted. 80 blocks are final.
+        // The deposit's own block is its first confirmation. A block is final after 80 blocks.
         var run = new Run(new() { Confirmations = new(confirmations), SpentTwice = new(1e6) });
-        run.Harness.Set(run.Confirmations.ReorgDepth, undone).Step();
+        run.Harness.Set(run.Confirmations.ReorgDepth, reorgDepth).Step();
         Assert.Equal(lost, run.Confirmations.Undone.Span[0]);
     }
 
     [Fact]
-    public void Deposits_count_when_they_are_final_or_old_enough()
+    public void Deposits_are_credited_when_they_are_final_or_have_enough_confirmations()
     {
         double Wait(double confirmations, double finality)
         {
@@ -37,7 +37,7 @@ public class ConfirmationsTests
     }
 
     [Fact]
-    public void Nobody_takes_more_than_is_in_reach()
+    public void The_loss_is_capped_at_the_accessible_value()
     {
         var run = new Run(new() { Confirmations = new(1) }) { Reach = 3e6 };
         run.Harness.Set(run.Confirmations.ReorgDepth, 2).Step();

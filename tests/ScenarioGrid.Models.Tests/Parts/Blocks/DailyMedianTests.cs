@@ -7,7 +7,7 @@ namespace ScenarioGrid.Models.Tests.Parts.Blocks;
 public class DailyMedianTests
 {
     [Fact]
-    public void It_is_the_median_of_sorted_values_also_with_ties() =>
+    public void The_result_matches_the_median_of_the_sorted_values_including_ties() =>
         Gen.Select(Gen.Double[-5, 5].Array[24], Gen.Int[0, 3]).Sample((values, ties) =>
         {
             double[] sample = [.. values.Select(v => ties == 0 ? v : Math.Floor(v / ties))];
@@ -34,7 +34,7 @@ public class DailyMedianTests
             Assert.Equal(expected, day.Hours.Opened);
         }
 
-        // The hours from 20 to 25, over the end of the ring.
+        // Hours 20 to 25 wrap around the end of the ring buffer.
         Record(day, 4, 18_000, 7);
         Assert.Equal([7.0, 7.0, 0.0], [day.Hours[0, 0][0], day.Hours[4, 0][0], day.Hours[5, 0][0]]);
         Record(day, 0, 200_000, 3);

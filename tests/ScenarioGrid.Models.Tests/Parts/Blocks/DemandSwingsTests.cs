@@ -11,17 +11,17 @@ public class DemandSwingsTests
     [Theory]
     [InlineData(60)]
     [InlineData(3600)]
-    public void Half_of_a_distance_is_gone_after_the_half_life_whatever_the_tick(double seconds)
+    public void A_deviation_halves_after_the_half_life_for_any_tick_length(double seconds)
     {
-        var users = new Users();
-        new Harness(users, Paths, seconds).Set(users.DemandSwings.LogDemand, 2).Step((int)(3600 / seconds));
-        double[] logs = [.. users.DemandSwings.LogDemand.Span];
+        var component = new DemandComponent();
+        new Harness(component, Paths, seconds).Set(component.DemandSwings.LogDemand, 2).Step((int)(3600 / seconds));
+        double[] logs = [.. component.DemandSwings.LogDemand.Span];
         var deviation = 0.4 * Math.Sqrt(1 - 0.25);
         StandardErrors.AssertMean(1, logs.Average(), deviation, Paths);
         Assert.Equal(deviation, Math.Sqrt(logs.Average(log => (log - 1) * (log - 1))), 0.04 * deviation);
     }
 
-    private sealed class Users : Component
+    private sealed class DemandComponent : Component
     {
         public DemandSwings DemandSwings { get; } = new(halfLife: 3600, deviation: 0.4, draw: 0);
 

@@ -5,7 +5,7 @@ using ScenarioGrid.Models.Tests.Kernel;
 
 namespace ScenarioGrid.Models.Tests.Parts.Blocks;
 
-/// <summary>What holds of every chain with a fee market.</summary>
+/// <summary>Properties of every chain with a fee market.</summary>
 public class GasMarketTests
 {
     public static TheoryData<string, Chain> Chains
@@ -25,7 +25,7 @@ public class GasMarketTests
 
     [Theory]
     [MemberData(nameof(Chains))]
-    public void A_volatile_market_makes_gas_dearer_up_to_a_bound(string name, Chain chain)
+    public void Volatility_raises_the_gas_price_up_to_a_limit(string name, Chain chain)
     {
         double Price(double volatility)
         {
@@ -33,21 +33,23 @@ public class GasMarketTests
             return chain.Host.GasPrice.Span[0];
         }
 
-        var (calm, rough, wild) = (Price(0.93), Price(3), Price(50));
-        Assert.True(calm < rough && rough < wild, name);
-        Assert.Equal(wild, Price(100));
+        var (calm, elevated, turbulent) = (Price(0.93), Price(3), Price(50));
+        Assert.True(calm < elevated && elevated < turbulent, name);
+        Assert.Equal(turbulent, Price(100));
     }
 
-    /// <summary>A shock and the volatility beside it tell of one rush: the larger counts. Less demand is less in any
-    /// market.</summary>
+    /// <summary>
+    /// A shock and the accompanying volatility describe the same surge, so only the larger applies. A demand reduction
+    /// applies at any volatility.
+    /// </summary>
     [Theory]
     [MemberData(nameof(Chains))]
-    public void A_rush_is_counted_once(string name, Chain chain)
+    public void A_demand_surge_is_counted_only_once(string name, Chain chain)
     {
-        double Price(double volatility, double dial)
+        double Price(double volatility, double multiple)
         {
-            Run(chain, 12).Set(chain.Market.MarketVolatility, volatility).Set(chain.Market.DemandMultiple,
-                dial).Step(2000);
+            Run(chain, 12).Set(chain.Market.MarketVolatility, volatility)
+                .Set(chain.Market.DemandMultiple, multiple).Step(2000);
             return chain.Host.GasPrice.Span[0];
         }
 
@@ -56,10 +58,10 @@ public class GasMarketTests
         Assert.True(Price(4.97, 0.5) < Price(4.97, 1), name);
     }
 
-    /// <summary>Ten targets of liquidations bid for the five slots of a minute.</summary>
+    /// <summary>Liquidations demand ten gas targets in the five slots of one minute.</summary>
     [Theory]
     [MemberData(nameof(Chains))]
-    public void Gas_of_protocols_raises_the_base_fee_and_then_is_gone(string name, Chain chain)
+    public void Protocol_gas_raises_the_base_fee_temporarily(string name, Chain chain)
     {
         var harness = Run(chain, 60).Step(100);
         var (fee, used) = (chain.Market.BaseFee.Span[0], chain.Market.Utilisation.Span[0]);
@@ -68,7 +70,7 @@ public class GasMarketTests
             $"{name}: from {fee} to {chain.Market.BaseFee.Span[0]} gwei");
         Assert.True(chain.Market.Utilisation.Span[0] > 1.5 * used, name);
 
-        // What protocols add is over half of the demand, and the price moves by twice as much as demand.
+        // Protocol gas is over half of the demand, and the price changes twice as much as demand.
         Assert.InRange(chain.Host.FeeResponse.Span[0], 0.5 / 0.5, 1 / 0.5);
 
         harness.Set(chain.Host.ProtocolGas, 0).Step(500);
@@ -76,10 +78,12 @@ public class GasMarketTests
         Assert.Equal(fee, chain.Market.BaseFee.Span[0], 1e-3 * fee);
     }
 
-    /// <summary>Four ticks of three seconds make a slot: what is pushed in any of them is in its block.</summary>
+    /// <summary>
+    /// Four ticks of three seconds make one slot. Gas sent in any of them counts towards that slot's block.
+    /// </summary>
     [Theory]
     [MemberData(nameof(Chains))]
-    public void Gas_of_protocols_waits_for_the_end_of_the_slot(string name, Chain chain)
+    public void Protocol_gas_waits_for_the_end_of_the_slot(string name, Chain chain)
     {
         double Fee(int at)
         {
@@ -98,41 +102,41 @@ public class GasMarketTests
     [InlineData(1.86, 1.3)]
     [InlineData(100, 3.9)]
     public void Demand_rises_with_volatility_above_calm_up_to_its_limit(double volatility, double expected) =>
-        Assert.Equal(expected, Rush(volatility), 1e-15);
+        Assert.Equal(expected, Surge(volatility), 1e-15);
 
     /// <summary>The lognormal quantile: N^-1(0.8) is 0.8416212335729143.</summary>
     [Fact]
-    public void The_last_tip_is_the_quantile_of_those_who_are_outbid()
+    public void The_lowest_included_tip_is_the_quantile_of_the_excluded_bids()
     {
-        Assert.Equal(2 * Math.Exp(0.8416212335729143), LastTip(2, 10, 1, 0.1), 1e-14);
-        Assert.Equal(2, LastTip(1, 2, 1, 0.1), 1e-15);
-        Assert.Equal(0.1, LastTip(1, 1 + 1e-12, 1, 0.1));
+        Assert.Equal(2 * Math.Exp(0.8416212335729143), LowestTip(2, 10, 1, 0.1), 1e-14);
+        Assert.Equal(2, LowestTip(1, 2, 1, 0.1), 1e-15);
+        Assert.Equal(0.1, LowestTip(1, 1 + 1e-12, 1, 0.1));
     }
 
     [Fact]
-    public void The_last_tip_rises_with_demand_and_never_falls_below_the_floor() =>
+    public void The_lowest_included_tip_rises_with_demand_and_never_falls_below_the_floor() =>
         Gen.Select(Gen.Double[1.001, 50], Gen.Double[1, 5], Gen.Double[0.01, 3]).Sample((want, more, deviation) =>
         {
-            var low = LastTip(1, want, deviation, 0.5);
-            var high = LastTip(1, want * more, deviation, 0.5);
+            var low = LowestTip(1, want, deviation, 0.5);
+            var high = LowestTip(1, want * more, deviation, 0.5);
             Assert.True(high >= low && low >= 0.5);
         });
 
     internal static Harness Run(Chain chain, double seconds) =>
-        new Harness(chain.Component, seconds: seconds).Set(chain.Market.DemandMultiple,
-            1).Set(chain.Market.MarketDemand, 1)
-            .Set(chain.Market.MarketPrice, 2000).Set(chain.Market.MarketVolatility, 0.93).Set(chain.Host.Halted,
-            0).Start();
+        new Harness(chain.Component, seconds: seconds)
+            .Set(chain.Market.DemandMultiple, 1).Set(chain.Market.MarketDemand, 1)
+            .Set(chain.Market.MarketPrice, 2000).Set(chain.Market.MarketVolatility, 0.93)
+            .Set(chain.Host.Halted, 0).Start();
 
-    private static double Rush(double volatility)
+    private static double Surge(double volatility)
     {
         var market = new GasMarket(new());
         market.Hold().Set(market.MarketVolatility, volatility);
         return market.Rush(0)[0];
     }
 
-    /// <summary>At the reference fee, where the median tip is 2 gwei.</summary>
-    private static double LastTip(double used, double want, double deviation, double floor)
+    /// <summary>Returns the lowest included tip at the reference fee, where the median tip is 2 gwei.</summary>
+    private static double LowestTip(double used, double want, double deviation, double floor)
     {
         var market = new GasMarket(new() { BidDeviation = new(deviation), TipFloor = new(floor) });
         market.Hold().Set(market.BaseFee, 20);

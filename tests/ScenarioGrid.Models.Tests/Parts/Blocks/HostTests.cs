@@ -1,11 +1,11 @@
 namespace ScenarioGrid.Models.Tests.Parts.Blocks;
 
-/// <summary>What holds of every chain, whoever lives on it.</summary>
+/// <summary>Properties of the ports that every chain provides.</summary>
 public class HostTests
 {
     [Theory]
     [MemberData(nameof(GasMarketTests.Chains), MemberType = typeof(GasMarketTests))]
-    public void In_a_halt_nothing_is_included_and_the_delay_is_that_of_the_halt(string name, GasMarketTests.Chain chain)
+    public void During_a_halt_nothing_is_included_and_the_delay_grows(string name, GasMarketTests.Chain chain)
     {
         var harness = GasMarketTests.Run(chain, 60).Step(10);
         var (delay, price) = (chain.Host.Delay.Span[0], chain.Host.GasPrice.Span[0]);
@@ -26,7 +26,7 @@ public class HostTests
         Assert.Equal(delay, chain.Host.Delay.Span[0], 1e-6);
     }
 
-    /// <summary>Twelve seconds a slot: a tick of 7 s ends none or one of them.</summary>
+    /// <summary>With 12 s slots, a tick of 7 s contains at most one slot end.</summary>
     [Theory]
     [MemberData(nameof(GasMarketTests.Chains), MemberType = typeof(GasMarketTests))]
     public void Blocks_come_at_the_ends_of_slots(string name, GasMarketTests.Chain chain)

@@ -6,7 +6,7 @@ namespace ScenarioGrid.Models.Tests.Parts.Blocks;
 public class ReversalsTests
 {
     [Fact]
-    public void Accidents_come_at_their_rate_and_undo_their_mean_of_blocks()
+    public void Accidental_reorgs_have_the_configured_rate_and_mean_depth()
     {
         const int Paths = 4096, Ticks = 100;
         var chain = new ProofOfWorkChain(new()
@@ -26,9 +26,11 @@ public class ReversalsTests
         Assert.Equal(24, depths.Average(), 4 * 24 / Math.Sqrt(expected));
     }
 
-    /// <summary>Two and a half epochs of 32 slots are not final, and as many more as a stall has lasted.</summary>
+    /// <summary>
+    /// The last 2.5 epochs of 32 slots are not final, nor are the blocks produced during a finality stall.
+    /// </summary>
     [Fact]
-    public void Final_blocks_of_a_chain_of_stake_stay()
+    public void Final_blocks_of_a_proof_of_stake_chain_are_never_reorganised()
     {
         var chain = new ProofOfStakeChain(new());
         var harness = new Harness(chain, seconds: 3600).Start().Step();
@@ -39,13 +41,15 @@ public class ReversalsTests
         Assert.Equal(80 + 2 * 300, chain.Host.ReorgDepth.Span[0], 1e-9);
     }
 
-    /// <summary>D'Amato and Schwarz-Schilling: a proposer's boost of 0.4 and two slots of votes outweigh a slot of the
-    /// others from a share of 0.2 on.</summary>
+    /// <summary>
+    /// D'Amato and Schwarz-Schilling: from an attacker share of 0.2, a proposer boost of 0.4 and two slots of votes
+    /// outweigh one slot of honest votes.
+    /// </summary>
     [Theory]
     [InlineData(0, 0.4)]
     [InlineData(0.2, 1)]
     [InlineData(0.3, 1.75)]
-    public void Stake_undoes_what_its_votes_outweigh(double share, double blocks)
+    public void The_certain_reorg_depth_follows_the_attackers_share_of_votes(double share, double blocks)
     {
         var chain = new ProofOfStakeChain(new() { AttackerShare = new(share) });
         new Harness(chain).Start();

@@ -10,15 +10,15 @@ public class SequencerTests
 {
     private const double Gwei = 1e-9, Price = 2500;
 
-    /// <summary>Never fails.</summary>
-    private static readonly SequencerParameters Sound =
+    /// <summary>A sequencer that never fails.</summary>
+    private static readonly SequencerParameters Reliable =
         new() { SequencerUptime = new(315_360_000), SequencerRepair = new(1) };
 
     /// <summary>Two million gas a second are 40/3 transactions, 4000/3 bytes a second, 400,000 in 300 s.</summary>
     [Fact]
-    public void A_batch_in_transactions_costs_sixteen_gas_a_byte_and_its_own_gas()
+    public void A_calldata_batch_costs_sixteen_gas_a_byte_plus_the_batch_gas()
     {
-        var rollup = new OptimisticRollup(new() { Sequencer = Sound with { Data = DataPlace.Calldata } });
+        var rollup = new OptimisticRollup(new() { Sequencer = Reliable with { Data = DataPlace.Calldata } });
         var harness = Run(rollup, 30).Step(9);
         Assert.Equal((0.0, 270.0), (rollup.Sequencer.BatchCost.Span[0], rollup.Sequencer.UnpostedAge.Span[0]));
 
@@ -29,7 +29,7 @@ public class SequencerTests
     }
 
     [Fact]
-    public void Blobs_are_paid_whole_and_the_cheaper_place_is_taken()
+    public void Blobs_are_paid_for_in_whole_units_and_the_cheaper_location_is_chosen()
     {
         foreach (var blobFee in (double[])[1e-9, 3, 400])
         {
@@ -39,7 +39,7 @@ public class SequencerTests
 
             double Cost(DataPlace place)
             {
-                var rollup = new OptimisticRollup(new() { Sequencer = Sound with { Data = place } });
+                var rollup = new OptimisticRollup(new() { Sequencer = Reliable with { Data = place } });
                 Run(rollup, 300).Set(rollup.Sequencer.BlobFee, blobFee).Step();
                 return rollup.Sequencer.BatchCost.Span[0];
             }
@@ -47,14 +47,14 @@ public class SequencerTests
     }
 
     [Fact]
-    public void What_is_executed_is_posted_once_however_long_the_parent_chain_halts()
+    public void Executed_transactions_are_posted_exactly_once_after_a_parent_chain_halt()
     {
         var rollup = new OptimisticRollup(new() { Sequencer =
-            Sound with { Data = DataPlace.Calldata, BatchGas = new(21_000) } });
+            Reliable with { Data = DataPlace.Calldata, BatchGas = new(21_000) } });
         var harness = Run(rollup, 60).Step(3).Set(rollup.Sequencer.ChainIsUp, 0).Step(50);
         Assert.Equal((0.0, 3180.0), (rollup.Sequencer.BatchCost.Span[0], rollup.Sequencer.UnpostedAge.Span[0]));
 
-        // Four minutes of work, and what asked in the halt and has not given up.
+        // The batch holds four minutes of work, including transactions that waited through the halt.
         harness.Set(rollup.Sequencer.ChainIsUp, 1).Step();
         var bytes = 3 * 80_000 + rollup.Sequencer.Utilisation.Span[0] * 7e6 * 60 * 100 / 150_000;
         Assert.Equal((16 * bytes + 21_000) * 20 * Gwei * Price, rollup.Sequencer.BatchCost.Span[0], 1e-6);
@@ -65,19 +65,19 @@ public class SequencerTests
     [Fact]
     public void Long_ticks_pay_for_every_batch_in_them()
     {
-        var rollup = new OptimisticRollup(new() { Sequencer = Sound with { Data = DataPlace.Calldata } });
+        var rollup = new OptimisticRollup(new() { Sequencer = Reliable with { Data = DataPlace.Calldata } });
         Run(rollup, 3600).Step();
         Assert.Equal(12 * (16 * 400_000 + 200_000) * 20 * Gwei * Price, rollup.Sequencer.BatchCost.Span[0], 1e-5);
     }
 
     [Fact]
-    public void Above_its_capacity_transactions_wait_and_give_up()
+    public void Transactions_above_the_capacity_queue_and_are_abandoned()
     {
-        var rollup = new OptimisticRollup(new() { Sequencer = Sound with { Patience = new(600) } });
+        var rollup = new OptimisticRollup(new() { Sequencer = Reliable with { Patience = new(600) } });
         Run(rollup, 60).Set(rollup.Sequencer.DemandMultiple, 5).Step(400);
         Assert.Equal(1, rollup.Sequencer.Utilisation.Span[0]);
 
-        // Q = (Q + 3 M h) e^(-h/600): the three million gas a second too much give up.
+        // Q = (Q + 3 M h) e^(-h/600). The excess of three million gas a second is abandoned.
         var stays = Math.Exp(-0.1);
         Assert.Equal(180e6 * stays / (1 - stays), rollup.Sequencer.Queue.Span[0], 1);
         Assert.Equal(180e6 / 150_000, rollup.Sequencer.DroppedTransactions.Span[0], 1e-6);
@@ -86,10 +86,10 @@ public class SequencerTests
     }
 
     [Fact]
-    public void Gas_asked_for_is_executed_waits_or_is_given_up() =>
+    public void All_gas_demanded_is_executed_queued_or_abandoned() =>
         Gen.Select(Gen.Double[0, 6], Gen.Double[0, 1], Gen.Double[1, 3000]).Sample((multiple, up, seconds) =>
         {
-            var rollup = new OptimisticRollup(new() { Sequencer = Sound });
+            var rollup = new OptimisticRollup(new() { Sequencer = Reliable });
             var harness = Run(rollup, seconds).Set(rollup.Sequencer.DemandMultiple, multiple)
                 .Set(rollup.Sequencer.ChainIsUp, up);
             var (asked, gone) = (0.0, 0.0);
@@ -105,23 +105,23 @@ public class SequencerTests
         });
 
     [Fact]
-    public void Dearer_gas_never_makes_a_batch_cheaper() =>
+    public void A_higher_gas_price_never_makes_a_batch_cheaper() =>
         Gen.Select(Gen.Enum<DataPlace>(), Gen.Double[0, 500], Gen.Double[1, 4]).Sample((place, gas, more) =>
         {
             Assert.True(Cost(gas * more) >= Cost(gas));
 
             double Cost(double price)
             {
-                var rollup = new OptimisticRollup(new() { Sequencer = Sound with { Data = place } });
+                var rollup = new OptimisticRollup(new() { Sequencer = Reliable with { Data = place } });
                 Run(rollup, 300).Set(rollup.Sequencer.Parent.GasPrice, price).Step();
                 return rollup.Sequencer.BatchCost.Span[0];
             }
         });
 
     [Fact]
-    public void A_fixed_load_gives_fixed_bits()
+    public void Results_match_the_pinned_values()
     {
-        var rollup = new OptimisticRollup(new() { Sequencer = Sound with { BatchInterval = new(70) } });
+        var rollup = new OptimisticRollup(new() { Sequencer = Reliable with { BatchInterval = new(70) } });
         Run(rollup, 12).Set(rollup.Sequencer.DemandMultiple, 3.7).Set(rollup.Sequencer.BlobFee, 0.3).Step(6);
         double[] pinned = [rollup.Sequencer.BatchCost.Span[0], rollup.Sequencer.TransactionCost.Span[0],
             rollup.Sequencer.Queue.Span[0]];

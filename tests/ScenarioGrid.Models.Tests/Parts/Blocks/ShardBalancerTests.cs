@@ -15,39 +15,39 @@ public class ShardBalancerTests
     };
 
     [Fact]
-    public void Where_apps_fall_is_uniform_over_the_shards()
+    public void Apps_are_assigned_to_shards_uniformly()
     {
-        var board = new Board(Exact with { Shards = new(5), Apps = new(20) });
-        var harness = new Harness(board, paths: 8000).Start();
+        var chain = new Chain(Exact with { Shards = new(5), Apps = new(20) });
+        var harness = new Harness(chain, paths: 8000).Start();
         for (var shard = 0; shard < 5; shard++)
         {
-            var count = board.Balancer.Placement.Row(19).Count(shard);
+            var count = chain.Balancer.Placement.Row(19).Count(shard);
             AssertShare(0.2, (double)count / harness.Paths, harness.Paths);
         }
 
-        Assert.All(board.Balancer.Placement.Row(0).ToArray(), shard => Assert.Equal(0, shard));
-        Assert.All(board.Balancer.Placement.Row(5).ToArray(), shard => Assert.Equal(0, shard));
+        Assert.All(chain.Balancer.Placement.Row(0).ToArray(), shard => Assert.Equal(0, shard));
+        Assert.All(chain.Balancer.Placement.Row(5).ToArray(), shard => Assert.Equal(0, shard));
     }
 
     [Fact]
-    public void Shares_on_shards_are_those_of_the_apps_placed_there()
+    public void A_shards_traffic_share_is_the_sum_over_its_apps()
     {
         foreach (var assignment in Enum.GetValues<Assignment>())
         {
-            var board = new Board(Exact with { Assignment = assignment, MigrationDelay = new(0) });
-            new Harness(board, paths: 32).Start().Set(board.HotAppMultiple, 8).Step(50);
+            var chain = new Chain(Exact with { Assignment = assignment, MigrationDelay = new(0) });
+            new Harness(chain, paths: 32).Start().Set(chain.HotAppMultiple, 8).Step(50);
             for (var path = 0; path < 32; path++)
             {
                 var shares = new double[8];
                 for (var app = 1; app < 64; app++)
                 {
-                    var isSplit = assignment == Assignment.Split && board.Balancer.IsSplit.Row(app)[path] > 0;
-                    shares[(int)board.Balancer.Placement.Row(app)[path]] += Share(app, 64) * (isSplit ? 0.3 : 1);
+                    var isSplit = assignment == Assignment.Split && chain.Balancer.IsSplit.Row(app)[path] > 0;
+                    shares[(int)chain.Balancer.Placement.Row(app)[path]] += Share(app, 64) * (isSplit ? 0.3 : 1);
                 }
 
                 Assert.All(Enumerable.Range(0, 8), s =>
-                    Assert.Equal(shares[s], board.Balancer.ShardShare.Row(s)[path], 1e-12));
-                Assert.Equal(1 - Share(0, 64), shares.Sum() + board.Balancer.Spread.Span[path], 1e-12);
+                    Assert.Equal(shares[s], chain.Balancer.ShardShare.Row(s)[path], 1e-12));
+                Assert.Equal(1 - Share(0, 64), shares.Sum() + chain.Balancer.Spread.Span[path], 1e-12);
             }
         }
     }
@@ -55,16 +55,16 @@ public class ShardBalancerTests
     [Fact]
     public void Nothing_moves_under_a_static_hash()
     {
-        var board = new Board(Exact);
-        var harness = new Harness(board, paths: 8).Start();
-        double[] placement = [.. board.Balancer.Placement.AllRows];
-        harness.Set(board.HotAppMultiple, 100).Step(100);
-        Assert.Equal(placement, board.Balancer.Placement.AllRows.ToArray());
-        Assert.Equal(0, board.Balancer.Migrations.Span[0] + board.Balancer.MigrationCost.Span[0]);
+        var chain = new Chain(Exact);
+        var harness = new Harness(chain, paths: 8).Start();
+        double[] placement = [.. chain.Balancer.Placement.AllRows];
+        harness.Set(chain.HotAppMultiple, 100).Step(100);
+        Assert.Equal(placement, chain.Balancer.Placement.AllRows.ToArray());
+        Assert.Equal(0, chain.Balancer.Migrations.Span[0] + chain.Balancer.MigrationCost.Span[0]);
     }
 
     [Fact]
-    public void Rules_between_parameters_are_told_with_their_numbers()
+    public void Inconsistent_parameters_are_reported_with_their_values()
     {
         Assert.Empty(new ShardBalancerParameters().Check());
         var broken = new ShardBalancerParameters
@@ -79,70 +79,72 @@ public class ShardBalancerTests
     public void Equal_apps_in_equal_numbers_are_spread_evenly() =>
         Gen.Select(Gen.Int[1, 9], Gen.Int[1, 6]).Where((s, k) => s * k > 1).Sample((shards, each) =>
         {
-            var board = new Board(Eager with
+            var chain = new Chain(Eager with
             {
                 Shards = new(shards), Apps = new(shards * each), ZipfExponent = new(0), HomeApp = new(1),
             });
-            new Harness(board).Start().Step(60);
-            Assert.All(board.Balancer.Imbalance.Span.ToArray(), x => Assert.Equal(1, x, 1e-9));
+            new Harness(chain).Start().Step(60);
+            Assert.All(chain.Balancer.Imbalance.Span.ToArray(), x => Assert.Equal(1, x, 1e-9));
         });
 
     [Fact]
     public void Every_move_lowers_the_highest_load() =>
         Gen.Select(Gen.Int[2, 10], Gen.Double[0.1, 40], Gen.Double[0, 2]).Sample((shards, hot, exponent) =>
         {
-            var board = new Board(Eager with { Shards = new(shards), ZipfExponent = new(exponent) });
-            var harness = new Harness(board, paths: 16).Start().Set(board.HotAppMultiple, hot);
+            var chain = new Chain(Eager with { Shards = new(shards), ZipfExponent = new(exponent) });
+            var harness = new Harness(chain, paths: 16).Start().Set(chain.HotAppMultiple, hot);
             double[] last = [.. Enumerable.Repeat(double.MaxValue, 16)], moves = [.. last];
             for (var tick = 0; tick < 80; tick++)
             {
                 harness.Step();
                 for (var path = 0; path < 16; path++)
                 {
-                    Assert.True(board.Balancer.Imbalance.Span[path] <= last[path] + 1e-12);
+                    Assert.True(chain.Balancer.Imbalance.Span[path] <= last[path] + 1e-12);
                 }
 
-                last = [.. board.Balancer.Imbalance.Span];
-                moves = [.. board.Balancer.Migrations.Span];
+                last = [.. chain.Balancer.Imbalance.Span];
+                moves = [.. chain.Balancer.Migrations.Span];
             }
 
             Assert.All(moves, m => Assert.Equal(0, m));
         }, iter: 40);
 
-    /// <summary>All assignments of few apps are tried: the balancer's highest load exceeds the least possible one by
-    /// no more than the smallest app on that shard.</summary>
+    /// <summary>
+    /// Compares with an exhaustive search over a few apps. The balancer's highest load exceeds the optimum by at most
+    /// the smallest app on that shard.
+    /// </summary>
     [Fact]
-    public void At_once_and_without_threshold_the_balancer_is_within_one_app_of_the_optimum() =>
+    public void Without_delay_or_threshold_the_balancer_is_within_one_app_of_the_optimum() =>
         Gen.Select(Gen.Int[2, 4], Gen.Int[3, 7], Gen.Double[0.05, 20]).Sample((shards, apps, hot) =>
         {
-            var board = new Board(Eager with { Shards = new(shards), Apps = new(apps), HomeApp = new(2) });
-            new Harness(board).Start().Set(board.HotAppMultiple, hot).Step(30);
+            var chain = new Chain(Eager with { Shards = new(shards), Apps = new(apps), HomeApp = new(2) });
+            new Harness(chain).Start().Set(chain.HotAppMultiple, hot).Step(30);
             double[] sizes = [.. Enumerable.Range(0, apps).Select(a => Share(a, apps) * (a == 0 ? hot : 1))];
-            var best = Best(sizes, shards);
+            var best = OptimalMaxLoad(sizes, shards);
             for (var path = 0; path < 8; path++)
             {
-                var at = sizes.Select((size, app) => (Size: size, Shard: board.Balancer.Placement.Row(app)[path]))
+                var at = sizes.Select((size, app) => (Size: size, Shard: chain.Balancer.Placement.Row(app)[path]))
                     .GroupBy(x => x.Shard).MaxBy(g => g.Sum(x => x.Size))!;
                 Assert.InRange(at.Sum(x => x.Size), best - 1e-12, best + at.Min(x => x.Size) + 1e-12);
             }
         }, iter: 60);
 
     [Fact]
-    public void Between_release_and_threshold_the_balancer_goes_on_but_does_not_begin()
+    public void Between_release_and_threshold_the_balancer_continues_but_does_not_start()
     {
-        var board = new Board(Eager with
+        var chain = new Chain(Eager with
         {
             Threshold = new(1.6), Release = new(1.1), Apps = new(256), ZipfExponent = new(0.5),
         });
-        var harness = new Harness(board, paths: 64).Start();
+        var harness = new Harness(chain, paths: 64).Start();
         var (begun, left) = (0, 0);
         for (var tick = 0; tick < 120; tick++)
         {
-            harness.Set(board.HotAppMultiple, tick < 40 ? 1 : 7).Step();
+            harness.Set(chain.HotAppMultiple, tick < 40 ? 1 : 7).Step();
             for (var path = 0; path < 64; path++)
             {
-                var (imbalance, isMoved) = (board.Balancer.Imbalance.Span[path],
-                    board.Balancer.Migrations.Span[path] > 0);
+                var (imbalance, isMoved) = (chain.Balancer.Imbalance.Span[path],
+                    chain.Balancer.Migrations.Span[path] > 0);
                 begun += isMoved && imbalance > 1.6 ? 1 : 0;
                 left += isMoved && imbalance < 1.6 ? 1 : 0;
                 Assert.False(isMoved && imbalance <= 1.1);
@@ -153,7 +155,7 @@ public class ShardBalancerTests
         Assert.True(begun > 0 && left > 0, $"{begun} moves above the threshold, {left} below it");
     }
 
-    private static double Best(double[] sizes, int shards)
+    private static double OptimalMaxLoad(double[] sizes, int shards)
     {
         var best = double.MaxValue;
         for (var code = 0; code < Math.Pow(shards, sizes.Length); code++)
@@ -172,7 +174,7 @@ public class ShardBalancerTests
 
     private static double Share(int app, int apps) => 1.0 / (app + 1) / Enumerable.Range(1, apps).Sum(k => 1.0 / k);
 
-    private sealed class Board(ShardBalancerParameters p) : Component
+    private sealed class Chain(ShardBalancerParameters p) : Component
     {
         public ShardBalancer Balancer { get; } = new(p);
 

@@ -10,7 +10,7 @@ public class DisputesTests
 {
     private const double Slot = 12;
 
-    /// <summary>One perfect watcher, one move, no extras: only inclusion decides.</summary>
+    /// <summary>One perfect watcher and one move, so that only inclusion decides a dispute.</summary>
     private static readonly DisputesParameters Bare = new()
     {
         Moves = new(1), ClockExtension = new(0), StallTime = new(0), Watchers = new(1), Availability = new(1),
@@ -24,7 +24,7 @@ public class DisputesTests
     [InlineData(12)]
     [InlineData(120)]
     [InlineData(3600)]
-    public void Fraud_wins_as_often_as_no_block_includes_the_challenge(double seconds)
+    public void Fraud_succeeds_if_no_block_includes_the_challenge(double seconds)
     {
         var run = new Run(Bare with { Window = new(50 * Slot) }, seconds, 0.1, 16_384).Attack(1e6).Resolve();
         run.AssertFraud(WindowForms.Miss(0.1, 50));
@@ -52,7 +52,7 @@ public class DisputesTests
     }
 
     [Fact]
-    public void Several_moves_must_all_land_on_the_honest_clock()
+    public void All_moves_must_be_included_before_the_honest_clock_runs_out()
     {
         // CW-3, third row: 3 moves, 100 blocks, p = .05.
         var p = Bare with { Window = new(100 * Slot), Moves = new(3) };
@@ -60,7 +60,7 @@ public class DisputesTests
     }
 
     [Fact]
-    public void Time_of_the_other_side_does_not_count_against_the_honest_clock()
+    public void The_claimants_time_does_not_count_against_the_honest_clock()
     {
         var p = Bare with { Window = new(100 * Slot), Moves = new(3), StallTime = new(33 * Slot) };
         var run = new Run(p, 300, 0.05, 4096).Attack(1e6).Resolve();
@@ -68,7 +68,7 @@ public class DisputesTests
     }
 
     [Fact]
-    public void Extension_of_the_clock_helps_the_honest_side()
+    public void A_clock_extension_helps_the_honest_party()
     {
         var p = Bare with { Window = new(100 * Slot), Moves = new(3) };
         var plain = new Run(p, 300, 0.03, 2048).Attack(1e6).Resolve().Fraud;
@@ -81,7 +81,7 @@ public class DisputesTests
     [InlineData(1)]
     [InlineData(2)]
     [InlineData(5)]
-    public void Independent_watchers_miss_exponentially_rarely(int watchers)
+    public void The_miss_probability_falls_exponentially_with_the_number_of_watchers(int watchers)
     {
         const double Window = 72 * 600, Hazard = 0.7 / Window;
         var p = Bare with { Window = new(Window), Watchers = new(watchers), DetectionTime = new(1 / Hazard) };
@@ -90,7 +90,7 @@ public class DisputesTests
     }
 
     [Fact]
-    public void Watchers_inclusion_and_bugs_join_as_independent_stages()
+    public void Watchers_inclusion_and_dispute_errors_combine_as_independent_stages()
     {
         // RU-9: n = 3, a = .9, c = .01, inclusion .01 per block, 1000 blocks, bug .001: .0120216640986.
         var p = Bare with
@@ -102,7 +102,7 @@ public class DisputesTests
     }
 
     [Fact]
-    public void Suppressed_challenges_thin_inclusion()
+    public void Censorship_lowers_the_inclusion_probability()
     {
         var run = new Run(Bare with { Window = new(50 * Slot) }, 300, 0.5, 16_384);
         run.Harness.Set(run.Game.Disputes.Censorship, 0.8);
@@ -110,7 +110,7 @@ public class DisputesTests
     }
 
     [Fact]
-    public void False_claims_come_at_the_rate_of_the_decision_rule()
+    public void Fraudulent_claims_occur_at_the_rate_of_the_decision_rule()
     {
         // h = rate / (1 + (c / pV)^4): p = .01 (one watcher, c = .01), V = 1e9, c = .99 bond + r bond W.
         const double Bond = 8e6, Window = 600;
@@ -129,11 +129,11 @@ public class DisputesTests
     public void A_deterrent_bond_keeps_a_rational_attacker_away()
     {
         var p = Bare with { FraudRate = new(100_000), CommonCause = new(0.01), Rationality = new(32) };
-        var odds = DisputeGame.DeterrentBond(0.01, 1e9);
+        var deterrent = DisputeGame.DeterrentBond(0.01, 1e9);
         double Claims(double bond) =>
             new Run(p with { Bond = new(bond) }, 3600, 1, 256).Ticks(3600).Game.Disputes.FalseClaims.Mean();
-        Assert.Equal(0, Claims(2 * odds));
-        Assert.True(Claims(0.5 * odds) > 0.9);
+        Assert.Equal(0, Claims(2 * deterrent));
+        Assert.True(Claims(0.5 * deterrent) > 0.9);
     }
 
     [Fact]
@@ -148,9 +148,11 @@ public class DisputesTests
         Assert.Equal(1, run.Fraud);
     }
 
-    /// <summary>One after the other: each locks its bond for the time of its moves and burns it.</summary>
+    /// <summary>
+    /// Challenges run one after another. Each locks its bond for the duration of its moves and then loses it.
+    /// </summary>
     [Fact]
-    public void False_challenges_burn_their_bonds_until_the_budget_is_gone()
+    public void Griefing_challenges_burn_their_bonds_until_the_budget_is_spent()
     {
         var run = new Run(Bare with { GriefRate = new(100_000), GriefBudget = new(5.5e6), ChallengeBond = new(1e6),
             Moves = new(10), StallTime = new(360) }, 600, 1, 64);
@@ -167,14 +169,14 @@ public class DisputesTests
         Assert.All(run.Game.Disputes.GriefBurn.Span.ToArray(), burned => Assert.Equal(5e6, burned));
     }
 
-    /// <summary>A billion at stake, on a chain that may halt.</summary>
+    /// <summary>A dispute game over 1bn USD on a chain that can halt.</summary>
     private sealed class Game(DisputesParameters p) : Component
     {
         public Disputes Disputes { get; } = new(p, capitalCost: 0.05);
 
         public Lane<Fraction> IsUp { get; } = Lane.Dial<Fraction>(1);
 
-        /// <summary>1 where a false claim has passed.</summary>
+        /// <summary>1 once a fraudulent claim has been accepted.</summary>
         public Lane<Fraction> Accepted { get; } = Lane.State<Fraction>();
 
         protected override void Begin(in Tick tick) => Disputes.Begin(tick);
@@ -207,7 +209,7 @@ public class DisputesTests
 
         public double Fraud => Game.Accepted.Mean();
 
-        /// <summary>A false claim in the next tick.</summary>
+        /// <summary>Runs one tick in which a fraudulent claim is submitted.</summary>
         public Run Attack(double value)
         {
             Harness.Set(Game.Disputes.FraudClaim, value).Step().Set(Game.Disputes.FraudClaim, 0);
@@ -220,7 +222,7 @@ public class DisputesTests
             return this;
         }
 
-        /// <summary>Ticks until no claim is live on any path.</summary>
+        /// <summary>Runs until no claim is open on any path.</summary>
         public Run Resolve()
         {
             while (Game.Disputes.ClaimIsLive.Span.ContainsAnyExcept(0.0))

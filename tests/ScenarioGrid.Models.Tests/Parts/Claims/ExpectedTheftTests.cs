@@ -6,11 +6,11 @@ namespace ScenarioGrid.Models.Tests.Parts.Claims;
 
 public class ExpectedTheftTests
 {
-    /// <summary>The services fall as often as attackers come, who are not held off by any stake.</summary>
+    /// <summary>No stake deters the attackers, so the services are attacked at the full rate.</summary>
     [Theory]
     [InlineData(0.1)]
     [InlineData(1000)]
-    public void What_is_taken_once_is_gone(double rate)
+    public void A_value_can_be_stolen_only_once(double rate)
     {
         var network = new RestakingNetwork(new()
         {

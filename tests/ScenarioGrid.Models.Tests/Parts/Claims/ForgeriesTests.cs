@@ -9,7 +9,7 @@ public class ForgeriesTests
 {
     private const double Hour = 3600;
 
-    /// <summary>Somebody forges in every tick in which he can.</summary>
+    /// <summary>An attacker who forges a proof in every tick in which it is possible.</summary>
     private static readonly ForgeryParameters Eager = new() { FalseBlocks = new(100_000), ExecutionDelay = new(0) };
 
     [Fact]
@@ -21,7 +21,7 @@ public class ForgeriesTests
     }
 
     [Fact]
-    public void A_false_block_lands_unless_a_council_freezes_it_in_time()
+    public void A_fraudulent_block_succeeds_unless_a_council_freezes_it_in_time()
     {
         const int Paths = 4096;
         var (rollup, harness) = Run(Eager with { ExecutionDelay = new(5 * Hour) }, Paths);
@@ -31,7 +31,7 @@ public class ForgeriesTests
     }
 
     [Fact]
-    public void What_is_frozen_stays_so_until_a_forgery_costs_too_much()
+    public void A_freeze_lasts_until_forgery_is_unprofitable()
     {
         var (rollup, harness) = Run(Eager);
         harness.Step(5);
@@ -47,7 +47,7 @@ public class ForgeriesTests
         return (rollup, harness);
     }
 
-    /// <summary>Counts false blocks that take a billion.</summary>
+    /// <summary>A rollup of 1bn USD that counts successful fraudulent blocks.</summary>
     private sealed class Rollup(ForgeryParameters p) : Component
     {
         public Forgeries Forgeries { get; } = new(p);

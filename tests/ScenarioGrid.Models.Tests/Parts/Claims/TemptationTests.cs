@@ -10,7 +10,8 @@ public class TemptationTests
     [InlineData(5, 1, 0, 0.5)]
     [InlineData(0, 1, 4, 1)]
     [InlineData(1, 0, 4, 0)]
-    public void Who_could_does_as_often_as_it_pays(double cost, double prize, double rationality, double share)
+    public void The_share_of_attackers_follows_the_logit_formula(
+        double cost, double prize, double rationality, double share)
     {
         Assert.Equal(share, Temptation.Share(cost, prize, rationality)[0], 1e-12);
         Assert.Equal(share > 0.4, Temptation.Yields(0.4, cost, prize, rationality).Any);
@@ -21,6 +22,6 @@ public class TemptationTests
     [InlineData(0, 1)]
     [InlineData(1, 0)]
     [InlineData(2, 1)]
-    public void The_usual_rationality_is_four(double cost, double prize) =>
+    public void The_default_rationality_is_four(double cost, double prize) =>
         Assert.Equal(Temptation.Share(cost, prize, 4)[0], Temptation.Share(cost, prize)[0], 1e-15);
 }

@@ -9,7 +9,7 @@ public class TrustTests
     private const double Hour = 3600;
 
     [Fact]
-    public void Proofs_are_cheap_to_forge_at_once_and_sound_again_after_an_upgrade()
+    public void A_break_applies_immediately_and_a_fix_only_after_the_upgrade_delay()
     {
         var (rollup, harness) = Run(48 * Hour);
         harness.Set(rollup.Trust.ForgeryCost, 0).Step(10);
@@ -20,10 +20,12 @@ public class TrustTests
         Assert.Equal(1e20, rollup.Trust.Forgery.Span[0]);
     }
 
-    /// <summary>A tenth of a break a year, open for three days, in which somebody forges at 12 a year; half gets
-    /// through.</summary>
+    /// <summary>
+    /// There are 0.1 breaks a year, each open for three days. Forgeries occur at 12 a year during a break, and half of
+    /// them succeed.
+    /// </summary>
     [Fact]
-    public void The_loss_to_expect_grows_with_the_time_that_a_break_stays_open()
+    public void The_expected_loss_grows_with_the_time_that_a_break_stays_open()
     {
         var (rollup, harness) = Run(48 * Hour);
         harness.Set(rollup.Trust.Breaks, 0.1).Set(rollup.Trust.RepairTime, 24 * Hour)
@@ -33,14 +35,14 @@ public class TrustTests
         var expected = 1e9 * (1 - Math.Exp(-rate / 8760));
         Assert.Equal(expected, rollup.Trust.ExpectedLoss.Span[0], 1e-6);
 
-        // What chance has broken has been counted before.
+        // A random break on the path is already included in the long-run rate.
         harness.Set(rollup.Trust.ForgeryCost, 0).Step();
         Assert.Equal(expected, rollup.Trust.ExpectedLoss.Span[0], 1e-6);
     }
 
-    /// <summary>However often proofs break, nobody forges more than twelve times a year.</summary>
+    /// <summary>However often the proof system breaks, there are at most twelve forgeries a year.</summary>
     [Fact]
-    public void No_more_is_lost_than_forgers_can_take()
+    public void The_expected_loss_is_capped_by_the_forgery_rate()
     {
         var (rollup, harness) = Run(48 * Hour);
         harness.Set(rollup.Trust.Breaks, 1e6).Set(rollup.Trust.RepairTime, 24 * Hour).Step();
@@ -54,7 +56,7 @@ public class TrustTests
             .Set(rollup.Trust.ProvingTime, 600).Set(rollup.Trust.UpgradeWait, upgradeWait).Start());
     }
 
-    /// <summary>A billion, half of which a false claim takes in the mean.</summary>
+    /// <summary>A rollup of 1bn USD, of which a fraudulent claim steals half on average.</summary>
     private sealed class Rollup : Component
     {
         public Trust Trust { get; } = new();

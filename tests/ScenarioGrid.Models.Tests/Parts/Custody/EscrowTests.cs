@@ -10,7 +10,7 @@ public class EscrowTests
     private static readonly EscrowParameters Quiet = new() { Inflow = new(0), Outflow = new(0), CapitalCost = new(0) };
 
     [Fact]
-    public void Who_spends_twice_is_paid_out_of_what_is_locked()
+    public void A_double_spend_is_paid_out_of_the_locked_value()
     {
         var run = new Run(Quiet, 600, 8);
         run.Harness.Set(run.Escrow.Confirmations.ReorgDepth, 200);
@@ -23,7 +23,7 @@ public class EscrowTests
     }
 
     [Fact]
-    public void The_price_moves_what_is_locked_and_what_is_minted_alike()
+    public void The_price_moves_the_locked_and_the_minted_value_equally()
     {
         var run = new Run(Quiet, 600, 8).Ticks(1);
         run.Harness.Set(run.Escrow.Price, 0.5);
@@ -33,7 +33,7 @@ public class EscrowTests
     }
 
     [Fact]
-    public void More_demand_than_the_bucket_lets_through_waits()
+    public void Demand_above_the_bucket_rate_is_queued()
     {
         var p = Quiet with { Outflow = new(100), TransferSize = new(1), Limits =
                 Quiet.Limits with { Limit = Limiter.TokenBucket, BucketCapacity = new(10_000), BucketRate =
@@ -58,7 +58,7 @@ public class EscrowTests
     }
 
     [Fact]
-    public void The_governor_counts_no_more_than_its_limit_and_lets_go_after_a_day()
+    public void The_governor_enforces_its_daily_limit_and_releases_transfers_after_a_day()
     {
         var p = Quiet with { Outflow = new(100), TransferSize = new(1), LargeShare = new(0), Limits =
                 Quiet.Limits with { Limit = Limiter.Governor, DailyLimit = new(4e6) } };
@@ -74,10 +74,10 @@ public class EscrowTests
     }
 
     [Fact]
-    public void Holders_leave_the_faster_the_less_is_known_to_be_backed()
+    public void Withdrawals_accelerate_as_the_known_backing_falls()
     {
-        // 72,000 USD of 300M are uncovered: 24 hundredths of a thousandth.
-        double Left(double race)
+        // 72,000 USD of 300M USD are unbacked, a share of 0.024 %.
+        double Withdrawn(double race)
         {
             var p = Quiet with
             {
@@ -94,16 +94,16 @@ public class EscrowTests
             return before + 10 * 30_000 - run.Escrow.Minted.Span[0] + run.Escrow.Queue.Span[0];
         }
 
-        Assert.Equal(300_000, Left(0), 0.05 * 300_000);
-        Assert.Equal(300_000 * (1 + 1e4 * 72e3 / 300e6), Left(1e4), 0.05 * 1e6);
+        Assert.Equal(300_000, Withdrawn(0), 0.05 * 300_000);
+        Assert.Equal(300_000 * (1 + 1e4 * 72e3 / 300e6), Withdrawn(1e4), 0.05 * 1e6);
     }
 
     [Theory]
     [InlineData(Hole.LastOnes, 0)]
     [InlineData(Hole.Everybody, 0.5)]
-    public void Who_comes_last_bears_the_hole_or_all_do(Hole hole, double backing)
+    public void The_shortfall_falls_on_the_last_holders_or_is_shared_pro_rata(Hole hole, double backing)
     {
-        // Half is stolen; then three quarters of the claims are cashed in.
+        // Half of the funds are stolen, and three quarters of the claims are then redeemed.
         var run = new Run(Quiet with
         {
             Tvl = new(1e6), Outflow = new(750), TransferSize = new(1), PauseTime = new(0), Hole = hole, Race = new(0),
@@ -116,7 +116,7 @@ public class EscrowTests
     }
 
     [Fact]
-    public void A_false_message_takes_what_the_bucket_holds_and_pauses_the_bridge()
+    public void A_forged_message_empties_the_bucket_and_pauses_the_bridge()
     {
         var limits = new OutflowLimitParameters { Limit = Limiter.TokenBucket, BucketCapacity = new(5e6) };
         var run = new Run(Quiet with { Limits = limits }, 600, 8);
@@ -125,7 +125,7 @@ public class EscrowTests
         Assert.Equal((295e6, 1), (run.Escrow.Locked.Span[0], run.Escrow.IsPaused.Span[0]));
     }
 
-    /// <summary>A bridge that everybody believes.</summary>
+    /// <summary>A bridge that accepts every message.</summary>
     private sealed class Run : Component
     {
         public Run(EscrowParameters p, double seconds, int paths)
@@ -139,7 +139,7 @@ public class EscrowTests
 
         public Harness Harness { get; }
 
-        /// <summary>What a false message asks for in each tick.</summary>
+        /// <summary>Value that a forged message requests in each tick.</summary>
         public double Falsehood { get; set; }
 
         public Run Ticks(int ticks)

@@ -7,7 +7,7 @@ namespace ScenarioGrid.Models.Tests.Parts.Custody;
 
 public class KeyHoldersTests
 {
-    /// <summary>Nothing goes wrong by itself.</summary>
+    /// <summary>Keys with no random breaches or rotations.</summary>
     private static readonly KeyParameters Quiet =
         new() { KeyCompromise = new(0), KeyRotation = new(0), CommonCause = new(0), Correlation = new(0) };
 
@@ -15,7 +15,7 @@ public class KeyHoldersTests
     [Theory]
     [InlineData(9, 5, 0.1, 0, 10, 7.45634920635)]
     [InlineData(5, 2, 0.1, 4, 100, 24.5)]
-    public void Keys_fall_in_the_mean_time_of_the_birth_death_chain(
+    public void The_mean_time_to_compromise_matches_the_birth_death_chain(
         int n, int k, double lost, double renewed, double faster, double years)
     {
         var mean = years / faster;
@@ -49,7 +49,7 @@ public class KeyHoldersTests
     [Theory]
     [InlineData(1)]
     [InlineData(50)]
-    public void A_year_is_as_dangerous_in_one_tick_as_in_many(int ticks)
+    public void The_annual_compromise_probability_does_not_depend_on_the_tick_length(int ticks)
     {
         // 1 - exp(-1 / MTTC), five times the rates of (5, 2, .1, 4).
         var paths = ticks == 1 ? 16_384 : 2048;
@@ -64,7 +64,7 @@ public class KeyHoldersTests
     [Theory]
     [InlineData(4)]
     [InlineData(1)]
-    public void Keys_of_one_organisation_fall_together(int largest)
+    public void Keys_of_one_organisation_are_compromised_together(int largest)
     {
         // XC-3: one organisation holds 4 of 9 keys, 5 are needed; p = .2 for each organisation.
         var (keys, harness) = Run(Quiet with
@@ -73,9 +73,9 @@ public class KeyHoldersTests
             KeyCompromise = new(-365 * Math.Log(0.8)),
         }, 86_400, 16_384);
         int[] organisations = [largest, .. Enumerable.Repeat(1, 9 - largest)];
-        double[] chances = [.. organisations.Select(_ => 0.2)];
+        double[] probabilities = [.. organisations.Select(_ => 0.2)];
         harness.Step();
-        AssertShare(Quorum.TheftByOrganisation(organisations, chances, 5), keys.IsCompromised.Mean(), 16_384);
+        AssertShare(Quorum.TheftByOrganisation(organisations, probabilities, 5), keys.IsCompromised.Mean(), 16_384);
     }
 
     [Fact]
@@ -97,7 +97,7 @@ public class KeyHoldersTests
     }
 
     [Fact]
-    public void Parameters_that_contradict_each_other_are_named()
+    public void Inconsistent_parameters_are_reported_by_name()
     {
         Assert.Equal([("threshold", "threshold 9 exceeds signers 7")],
             new KeyParameters { Signers = new(7), Threshold = new(9) }.Check());

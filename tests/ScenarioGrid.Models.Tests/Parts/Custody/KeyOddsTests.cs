@@ -13,19 +13,20 @@ public class KeyOddsTests
         Signers = new(9), Threshold = new(5), KeyCompromise = new(0.1), KeyRotation = new(4), CommonCause = new(0),
     };
 
-    // XC-6: mean years from sound keys; what is lost at the start tells less the rarer a theft is.
+    // XC-6: mean years to compromise from uncompromised keys. The initial state matters less when thefts are rare.
     [Theory]
     [InlineData(5, 2, 4, 24.5, 0.1)]
     [InlineData(9, 5, 4, 52_420.3134921, 0.1)]
     [InlineData(19, 13, 1, 184_319_820.749, 0.25)]
-    public void Thefts_come_as_often_as_the_mean_time_says_XC_6(int n, int k, double renewed, double years, double near)
+    public void The_rate_is_the_inverse_of_the_mean_time_XC_6(
+        int n, int k, double renewed, double years, double tolerance)
     {
         var p = Single with { Signers = new(n), Threshold = new(k), KeyRotation = new(renewed) };
-        Assert.InRange(KeyOdds.TheftsPerYear(p) * years, 1 - near, 1 + near);
+        Assert.InRange(KeyOdds.TheftsPerYear(p) * years, 1 - tolerance, 1 + tolerance);
     }
 
     [Fact]
-    public void Of_single_keys_the_rate_is_that_of_the_last_one_missing()
+    public void With_one_key_per_organisation_the_rate_is_that_of_the_last_breach_needed()
     {
         // C(n, k-1) p^(k-1) (1-p)^(n-k+1) (n-k+1) breach, p = breach / (breach + renewal).
         var lost = 0.1 / 4.1;
@@ -34,7 +35,7 @@ public class KeyOddsTests
     }
 
     [Fact]
-    public void Keys_of_one_organisation_fall_together()
+    public void Concentrating_keys_in_one_organisation_raises_the_rate()
     {
         // Ronin: 4 of 9 keys in one place, 5 needed.
         var shared = Single with { LargestOrganisation = new(4), Correlation = new(1) };
@@ -43,7 +44,7 @@ public class KeyOddsTests
     }
 
     [Fact]
-    public void The_rate_is_that_of_the_paths()
+    public void The_analytical_rate_matches_the_simulation()
     {
         var p = new KeyParameters
         {
@@ -53,7 +54,7 @@ public class KeyOddsTests
         const int Paths = 512, Years = 20, Steps = 2000;
         var vault = new Vault(p);
         var harness = new Harness(vault, Paths, Years * Tick.YearSeconds / Steps).Start();
-        var (last, thefts, sound) = (new double[Paths], 0, 0.0);
+        var (last, thefts, safeSteps) = (new double[Paths], 0, 0.0);
         for (var step = 0; step < Steps; step++)
         {
             harness.Step();
@@ -61,17 +62,17 @@ public class KeyOddsTests
             {
                 var now = vault.KeyHolders.KeysCompromised.Span[path] >= p.Threshold ? 1 : 0;
                 thefts += now > last[path] ? 1 : 0;
-                sound += 1 - now;
+                safeSteps += 1 - now;
                 last[path] = now;
             }
         }
 
-        var expected = KeyOdds.TheftsPerYear(p) * sound * Years / Steps;
+        var expected = KeyOdds.TheftsPerYear(p) * safeSteps * Years / Steps;
         Assert.Equal(expected, thefts, tolerance: 4 * Math.Sqrt(expected) + 0.03 * expected);
     }
 
     [Fact]
-    public void Nine_eleven_and_thirteen_of_nineteen_differ_though_no_path_shows_a_theft()
+    public void Thresholds_are_distinguished_even_if_thefts_are_too_rare_to_simulate()
     {
         double Rate(int k) => KeyOdds.TheftsPerYear(new() { Threshold = new(k), CommonCause = new(0) });
         Assert.True(Rate(9) > 10 * Rate(11) && Rate(11) > 10 * Rate(13) && Rate(13) > 0);

@@ -6,7 +6,7 @@ namespace ScenarioGrid.Models.Tests.Parts.Custody;
 public class LootTests
 {
     [Fact]
-    public void What_is_taken_adds_up_and_nothing_is_no_theft()
+    public void Thefts_accumulate_and_a_zero_amount_is_not_a_theft()
     {
         var loot = new Loot();
         loot.Hold();

@@ -4,14 +4,14 @@ using ScenarioGrid.Models.Tests.Kernel;
 
 namespace ScenarioGrid.Models.Tests.Parts.Custody;
 
-/// <summary>What bridges and treasuries run, held against the published contracts.</summary>
+/// <summary>Compares the rate limits of bridges and treasuries with the published contracts.</summary>
 public class OutflowLimitTests
 {
     [Fact]
-    public void The_bucket_holds_what_that_of_the_contract_holds() =>
+    public void The_bucket_level_matches_the_published_contract() =>
         Gen.Select(Gen.Int[2, 1000], Gen.Int[1, 50], Gen.Int[0, 400].Array[1, 50]).Sample((capacity, rate, asked) =>
         {
-            // XC-7: semantics of smartcontractkit/ccip at dee09c7, asked at the beginning of every second.
+            // XC-7: semantics of smartcontractkit/ccip at dee09c7, with a request at the start of every second.
             var run = new Sender(new() { Limit = Limiter.TokenBucket, BucketCapacity = new(capacity), BucketRate =
                 new(rate) });
             var contract = TokenBucket.Full(capacity, rate);
@@ -27,23 +27,23 @@ public class OutflowLimitTests
         });
 
     [Fact]
-    public void No_day_lets_more_out_than_the_published_governor_does() =>
+    public void The_daily_limit_never_releases_more_than_the_published_governor() =>
         Gen.Int[0, 600].Array[24, 72].Sample(asked =>
         {
             // XC-8: rules of wormhole-foundation/wormhole at 640e184, a transfer at the beginning of every hour.
             var run = new Sender(new() { Limit = Limiter.Governor, DailyLimit = new(1000) });
             var governor = new Governor(1000, long.MaxValue);
             var harness = new Harness(run, seconds: 3600).Start();
-            var gone = new double[asked.Length];
+            var released = new double[asked.Length];
             for (var hour = 0; hour < asked.Length; hour++)
             {
                 run.Asked = asked[hour];
                 harness.Step();
-                gone[hour] = run.Gone;
-                Assert.InRange(gone[Math.Max(hour - 23, 0)..(hour + 1)].Sum(), 0, 1000);
+                released[hour] = run.Gone;
+                Assert.InRange(released[Math.Max(hour - 23, 0)..(hour + 1)].Sum(), 0, 1000);
 
-                // What the part lets through, the published one lets through at once.
-                Assert.True(gone[hour] == 0 || governor.Submit(hour * 60, (long)gone[hour]).IsReleased);
+                // Any transfer that the model releases is also released immediately by the published governor.
+                Assert.True(released[hour] == 0 || governor.Submit(hour * 60, (long)released[hour]).IsReleased);
             }
         });
 
@@ -60,10 +60,10 @@ public class OutflowLimitTests
         protected override void Step(in Tick tick, int i)
         {
             Limit.Refill(i);
-            var gone = Vec.Min(Asked, Vec.Min(Limit.Tokens[i], Limit.Today(i)));
-            Limit.Count(i, gone);
-            Limit.Take(i, gone);
-            Gone = gone[0];
+            var released = Vec.Min(Asked, Vec.Min(Limit.Tokens[i], Limit.Today(i)));
+            Limit.Count(i, released);
+            Limit.Take(i, released);
+            Gone = released[0];
         }
     }
 }

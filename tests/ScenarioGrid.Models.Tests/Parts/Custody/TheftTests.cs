@@ -7,8 +7,8 @@ namespace ScenarioGrid.Models.Tests.Parts.Custody;
 
 public class TheftTests
 {
-    /// <summary>Thieves who act at once.</summary>
-    private static readonly TheftParameters Bold = new() { LaunchRate = new(1e9), TheftCost = new(0) };
+    /// <summary>An attacker who acts immediately.</summary>
+    private static readonly TheftParameters Immediate = new() { LaunchRate = new(1e9), TheftCost = new(0) };
 
     // XC-9, both rows, and a vault so small that its value limits the loss.
     [Trait("Length", "Long")]
@@ -16,10 +16,10 @@ public class TheftTests
     [InlineData(1e8, 5e6, 1e7 / 86_400, 1800, 600, 5_277_777.77778)]
     [InlineData(1e8, 1e6, 50, 3600, 300, 1_195_000.0)]
     [InlineData(1.3e6, 1e6, 50, 3600, 300, 1_158_047.8616356163)]
-    public void A_limiter_bounds_what_is_stolen_until_somebody_stops_it(
+    public void A_rate_limit_caps_the_theft_until_it_is_stopped(
         double value, double capacity, double rate, double detection, double response, double expected)
     {
-        var vault = new Vault(Bold with { DetectionTime = new(detection), ResponseTime = new(response) },
+        var vault = new Vault(Immediate with { DetectionTime = new(detection), ResponseTime = new(response) },
             new() { Limit = Limiter.TokenBucket, BucketCapacity = new(capacity), BucketRate = new(rate) }, value);
         var harness = new Harness(vault, 2048, 600).Start().Step();
         while (vault.Theft.IsDraining.Span.ContainsAnyExcept(0.0))
@@ -37,11 +37,11 @@ public class TheftTests
     }
 
     [Fact]
-    public void A_governor_saves_what_is_noticed_within_a_day_and_no_more()
+    public void A_governor_limits_the_loss_only_if_the_theft_is_stopped_within_a_day()
     {
         double Stolen(double response, int ticks)
         {
-            var vault = new Vault(Bold with { DetectionTime = new(0), ResponseTime = new(response) },
+            var vault = new Vault(Immediate with { DetectionTime = new(0), ResponseTime = new(response) },
                 new() { Limit = Limiter.Governor, DailyLimit = new(1e7) }, 300e6);
             new Harness(vault, 8, 600).Start().Step(ticks);
             return vault.Theft.Loot.Stolen.Span[0];
@@ -52,7 +52,7 @@ public class TheftTests
     }
 
     [Fact]
-    public void A_thief_steals_when_the_value_is_worth_its_cost()
+    public void An_attacker_steals_if_the_value_justifies_the_cost()
     {
         // Hazard launchRate / (1 + (cost / V)^4); at cost = V half the rate.
         double Drained(double cost, double rationality, int paths)
@@ -68,8 +68,9 @@ public class TheftTests
         Assert.Equal(0, Drained(3e9, 32, 256));
     }
 
-    /// <summary>Value whose keys are in wrong hands in the first tick, and until a theft that began then is
-    /// stopped.</summary>
+    /// <summary>
+    /// A vault whose keys are compromised in the first tick, and stay so until a theft that starts then is stopped.
+    /// </summary>
     private sealed class Vault(TheftParameters p, OutflowLimitParameters limits, double value) : Component
     {
         public Theft Theft { get; } = new(p);

@@ -8,7 +8,7 @@ public class RespondersTests
 {
     private const double Hour = 3600;
 
-    // Scenarios begin at 0:00, guardians of one region at 8:00; the pause begins after an hour at work.
+    // Scenarios start at 0:00 and the first region starts work at 8:00. The pause starts after one working hour.
     [Theory]
     [InlineData(3, 1, 2)]
     [InlineData(1, 1, 8)]
@@ -16,7 +16,7 @@ public class RespondersTests
     [InlineData(1, 20, 32)]
     [InlineData(2, 20, 21)]
     [InlineData(2, 2, 8)]
-    public void An_alarm_waits_until_somebody_is_at_work(int regions, int alarm, int pause)
+    public void An_alarm_waits_for_working_hours(int regions, int alarm, int pause)
     {
         var guard = new Guard(new() { Reaction = new(Hour), Hold = new(Hour), Regions = new(regions) }, alarm);
         var harness = new Harness(guard, seconds: Hour).Start();
@@ -30,7 +30,7 @@ public class RespondersTests
     }
 
     [Fact]
-    public void Regions_and_pauses_cost()
+    public void The_cost_includes_regions_and_pauses()
     {
         var p = new ResponderParameters
         {
@@ -48,7 +48,7 @@ public class RespondersTests
         Assert.Equal(24 * 2 * Hour + 2 * 10 * Hour, cost, tolerance: 1e-6);
     }
 
-    /// <summary>One alarm in the given hour.</summary>
+    /// <summary>A guard that receives one alarm in the given hour.</summary>
     private sealed class Guard(ResponderParameters p, int alarm) : Component
     {
         public Responders Responders { get; } = new(p);
