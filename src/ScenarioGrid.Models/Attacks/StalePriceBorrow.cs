@@ -160,7 +160,7 @@ public sealed class StalePriceBorrow(StalePriceBorrow.Parameters p) : Attack
         var pays = UnpaidLoan.Worth(i) > FairPrice(i) * (1 + p.Margin);
 
         var taken = UnpaidLoan.Room(i);
-        var posted = UnpaidLoan.Post(i, Vec.Where(pays, Vec.Min(Inventory[i], taken)), lasts);
+        var posted = UnpaidLoan.Post(i, Vec.Where(pays, Vec.Min(Inventory[i], taken)), isActive);
         Inventory[i] -= posted;
         Engaged[i] = Vec.Select(posted > 0, 1, Engaged[i]);
         return taken - posted;

@@ -74,7 +74,7 @@ public sealed class OptimisticBridge(OptimisticBridge.Parameters p) : Component
         var isOpen = Escrow.Open(tick, i) & (Escrow.ChainIsUp[i] >= 0.5);
         var draws = tick.Words(ClaimDraw, i);
         var reach = Escrow.Reach(tick, i);
-        Disputes.Open(tick, i, draws.Uniform0, reach, forgery: 0);
+        Disputes.Open(tick, i, draws.Uniform0, reach, forgeryCost: 0);
         Disputes.Grief(i, draws.Uniform1, Vec.Where(isOpen, tick.Seconds));
         var stolen = Escrow.Rob(tick, i, Disputes.Play(tick, i, isOpen), Disputes.Claim[i]);
         Loot.Add(i, stolen);

@@ -119,5 +119,5 @@ public sealed class OptimisticRollup(OptimisticRollup.Parameters p) : Component
     private Mask EscapesFreeze(in Tick tick, int i, Mask won) =>
         won.None ? won : won & (tick.Uniform(FreezeDraw, i) <= ProbabilityNotFrozen(i));
 
-    private Vec ProbabilityNotFrozen(int i) => Trust.ProbabilityNotFrozen(i, p.Disputes.Window + p.Airgap);
+    private Vec ProbabilityNotFrozen(int i) => Trust.Unfrozen(i, p.Disputes.Window + p.Airgap);
 }

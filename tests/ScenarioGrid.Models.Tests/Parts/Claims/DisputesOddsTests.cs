@@ -92,7 +92,7 @@ public class DisputesOddsTests
         return prize * (1 / new Disputes(unwatched, rate).Tempted(prize, 0)[0] - 1);
     }
 
-    private static double FraudProbability(DisputesParameters p) => new Disputes(p, 0).FraudProbability;
+    private static double FraudProbability(DisputesParameters p) => new Disputes(p, 0).Odds;
 
     private static void AssertClose(double expected, double actual, double relative = 1e-9) =>
         Assert.True(

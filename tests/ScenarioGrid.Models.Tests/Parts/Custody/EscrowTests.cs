@@ -157,7 +157,7 @@ public class EscrowTests
             var isOpen = Escrow.Open(tick, i);
             Escrow.Rob(tick, i, isOpen & ((Vec)Falsehood > 0), Falsehood);
             Escrow.Transfer(tick, i, draw: 3, isServed: isOpen | !isOpen);
-            Escrow.Publish(tick, i, check: 0, isHidden: isOpen & !isOpen, stolen: 0);
+            Escrow.Publish(tick, i, verificationTime: 0, isHidden: isOpen & !isOpen, stolen: 0);
         }
     }
 }
