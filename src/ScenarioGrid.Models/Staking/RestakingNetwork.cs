@@ -175,7 +175,7 @@ public sealed class RestakingNetwork(RestakingNetwork.Parameters p) : Component
         int operators = (int)p.Operators, services = (int)p.Services;
         var stakes = Enumerable.Repeat(1.0 / operators, operators).ToArray();
         return new(stakes, [.. Enumerable.Range(0, services)
-            .Select(service => (1.0 / services, p.Threshold.Value, OperatorMask(service)))]);
+            .Select(service => new RestakedService(1.0 / services, p.Threshold.Value, OperatorMask(service)))]);
 
         // Returns one bit for each operator of the service.
         int OperatorMask(int service) => Enumerable.Range(0, (int)p.Breadth)

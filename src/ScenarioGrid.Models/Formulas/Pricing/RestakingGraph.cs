@@ -127,9 +127,4 @@ public sealed class RestakingGraph(double[] stakes, RestakedService[] services)
 /// <param name="Value">Value of the service, as a share of the total value of all services.</param>
 /// <param name="Threshold">Share of the service's stake that is needed to attack it.</param>
 /// <param name="Operators">Bit mask of the operators that secure the service.</param>
-public readonly record struct RestakedService(double Value, double Threshold, int Operators)
-{
-    /// <summary>Creates a service from a tuple of its value, threshold and operators.</summary>
-    public static implicit operator RestakedService((double, double, int) values) =>
-        new(values.Item1, values.Item2, values.Item3);
-}
+public readonly record struct RestakedService(double Value, double Threshold, int Operators);
