@@ -14,7 +14,7 @@ public class BoundedFileTests
     }
 
     [SkippableFact]
-    public void An_endless_device_is_not_read_for_ever()
+    public void Reading_an_endless_device_terminates()
     {
         Skip.IfNot(File.Exists("/dev/zero"));
 

@@ -5,18 +5,18 @@ using ScenarioGrid.Tests.Bands;
 
 namespace ScenarioGrid.Tests;
 
-/// <summary>Small campaigns that once got a wrong answer, each with the right one.</summary>
+/// <summary>Regression tests of small campaigns that once gave wrong results.</summary>
 public class CasesTests
 {
     [Fact]
-    public void A_window_that_is_robbed_in_a_thinner_pool_is_not_recommended()
+    public void An_oracle_window_that_can_be_exploited_in_a_thinner_pool_is_not_recommended()
     {
         var outcome = Run("cliff", paths: 64);
         Assert.Equal(15 * 60, outcome.Frontier.Recommendation!.Cell.Settings[0]);
     }
 
     [Fact]
-    public void Of_settings_that_miss_alike_the_one_that_loses_less_is_named()
+    public void The_smaller_loss_breaks_a_tie_between_equally_failing_configurations()
     {
         var choice = Run("nothing-passes", paths: 256).Frontier.Recommendation!;
         Assert.False(choice.Passes);
@@ -26,17 +26,18 @@ public class CasesTests
     [Theory]
     [InlineData("small.utilisation.mean", 0.5)]
     [InlineData("ten.utilisation.mean", 0.8)]
-    public void Servers_are_as_busy_as_the_load_asks_at_any_tick(string objective, double expected)
+    public void Server_utilisation_matches_the_offered_load_at_any_tick_length(string objective, double expected)
     {
         var outcome = Run("utilisation", paths: 64);
-        var place = outcome.Frontier.Objectives.ToList().FindIndex(o => o.Measure == objective);
-        Assert.Equal(expected, outcome.Frontier.Cells[0].Objectives[place].Value, 0.03);
+        var index = outcome.Frontier.Objectives.ToList().FindIndex(o => o.Measure == objective);
+        Assert.Equal(expected, outcome.Frontier.Cells[0].Objectives[index].Value, 0.03);
     }
 
     [Theory]
     [InlineData("severity", "nobody decides price-path.severity: put it under across")]
     [InlineData("never-struck", "HORIZON: it begins 14 d after")]
-    public void What_cannot_be_decided_or_never_happens_is_an_error(string name, string message)
+    public void Sweeping_an_uncertainty_or_scheduling_a_stress_after_the_horizon_is_an_error(
+        string name, string message)
     {
         var problems = new Problems();
         Assert.Null(CampaignFile.Read(Written.Case(name), ComponentCatalog.Default, problems));
@@ -44,7 +45,7 @@ public class CasesTests
     }
 
     [Fact]
-    public void Liquidations_wait_for_the_sequencer_of_the_rollup_that_they_live_on()
+    public void Liquidations_on_a_rollup_are_delayed_while_its_sequencer_is_down()
     {
         var cells = Run("life-on-a-rollup", paths: 64).Frontier.Cells;
         var (steady, halting) = (cells[0].Objectives[1].Value, cells[1].Objectives[1].Value);

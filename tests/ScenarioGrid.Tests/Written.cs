@@ -4,10 +4,10 @@ using ScenarioGrid.Tests.Campaigns;
 
 namespace ScenarioGrid.Tests;
 
-/// <summary>Campaigns that stand in a test, or beside the tests.</summary>
+/// <summary>Helpers that load campaigns from inline text or from the test cases folder.</summary>
 internal static class Written
 {
-    /// <summary>Reads a campaign in which nothing is wrong.</summary>
+    /// <summary>Reads a campaign and asserts that it is valid.</summary>
     public static Campaign Campaign(string text, ComponentCatalog? catalog = null)
     {
         var problems = new Problems();
@@ -16,7 +16,7 @@ internal static class Written
         return campaign!;
     }
 
-    /// <summary>The text of a small campaign that once got a wrong answer.</summary>
+    /// <summary>Returns the text of a regression campaign in tests/cases.</summary>
     public static string Case(string name) =>
         File.ReadAllText(Path.Combine(Corpus.Root, "tests", "cases", name + ".yaml"));
 }

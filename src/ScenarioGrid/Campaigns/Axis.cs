@@ -3,7 +3,7 @@ using ScenarioGrid.Models.Kernel;
 
 namespace ScenarioGrid.Campaigns;
 
-/// <summary>What an axis of the sweep sets.</summary>
+/// <summary>The kind of value that an axis varies.</summary>
 public enum AxisTarget
 {
     /// <summary>A parameter of an instance.</summary>
@@ -12,43 +12,46 @@ public enum AxisTarget
     /// <summary>A parameter of a shock.</summary>
     Shock,
 
-    /// <summary>A field of <see cref="StressTime"/> of a shock or crisis, or the onset of an attack.</summary>
+    /// <summary>A <see cref="StressTime"/> field of a shock, crisis or attack, such as its onset.</summary>
     Calendar,
 
     /// <summary>A correlation between two markets.</summary>
     Correlation,
 
-    /// <summary>Which instance takes the place of another.</summary>
+    /// <summary>The instance that substitutes for another instance.</summary>
     StandIn,
 
-    /// <summary>Which instance is in a slot of another: "vaults.oracle".</summary>
+    /// <summary>The instance that a slot refers to, as in "vaults.oracle".</summary>
     Slot,
 
-    /// <summary>A parameter of whoever is in that slot: "vaults.oracle.window".</summary>
+    /// <summary>A parameter of the instance that a slot refers to, as in "vaults.oracle.window".</summary>
     Occupant,
 }
 
-/// <summary>One swept setting: a list of levels, or a range whose levels are made by arithmetic.</summary>
+/// <summary>One varied setting, with either a list of levels or a range from which levels are computed.</summary>
 public sealed record Axis
 {
-    /// <summary>As in the campaign file: "twap.window".</summary>
+    /// <summary>The name used in the campaign file, such as "twap.window".</summary>
     public required string Name { get; init; }
 
-    /// <summary>The name without its owner: "window"; empty for a <see cref="AxisTarget.StandIn"/>.</summary>
+    /// <summary>The name without its owner, such as "window". Empty for <see cref="AxisTarget.StandIn"/>.</summary>
     public string Field => Name[Math.Min(Owner.Length + 1, Name.Length)..];
 
-    /// <summary>What is set.</summary>
+    /// <summary>The kind of value that the axis varies.</summary>
     public required AxisTarget Target { get; init; }
 
     /// <summary>Name of the instance or shock, or of the slot of an <see cref="AxisTarget.Occupant"/>.</summary>
     public required string Owner { get; init; }
 
-    /// <summary>Index of the parameter in its kind, of <see cref="StressTime.Fields"/>, or of the
-    /// correlation.</summary>
+    /// <summary>
+    /// Index of the varied value among the kind's parameters, the <see cref="StressTime.Fields"/> or the scenario's
+    /// correlations, depending on <see cref="Target"/>.
+    /// </summary>
     public required int Parameter { get; init; }
 
-    /// <summary>The setting as a parameter: its choices, and what it is called; null for who stands in for
-    /// another.</summary>
+    /// <summary>
+    /// Metadata of the varied parameter, such as its choices and display name. Null for substitutions and correlations.
+    /// </summary>
     public ParameterInfo? Setting { get; init; }
 
     /// <summary>Listed levels in base units, or null for a range.</summary>
@@ -57,9 +60,10 @@ public sealed record Axis
     /// <summary>Listed levels as they were written, or null for a range.</summary>
     public string[]? Written { get; init; }
 
-    /// <summary>Ends of a range in base units.</summary>
+    /// <summary>First level of a range, in base units.</summary>
     public double From { get; init; }
 
+    /// <summary>Last level of a range, in base units.</summary>
     public double To { get; init; }
 
     /// <summary>Number of levels.</summary>
@@ -70,22 +74,22 @@ public sealed record Axis
     /// <summary>Unit of the setting, null for choices and switches.</summary>
     public required UnitInfo? Unit { get; init; }
 
-    /// <summary>True when only whole numbers are settings.</summary>
+    /// <summary>True if the setting accepts only integers.</summary>
     public bool Whole { get; init; }
 
-    /// <summary>Suffix in which a range was written, with its factor, for labels.</summary>
+    /// <summary>The unit suffix that the campaign file uses, with its conversion factor. Labels use it too.</summary>
     public UnitSuffix Suffix { get; init; } = new("", 1);
 
-    /// <summary>False for a setting that only packages change: its one level is the scenario as written.</summary>
+    /// <summary>False for a setting that only presets change. Its single level is the base-case value.</summary>
     public bool IsSwept { get; init; } = true;
 
-    /// <summary>Names of settings that are no levels, but those of packages.</summary>
+    /// <summary>Labels of values that are not levels of the axis, such as those that presets use.</summary>
     public IReadOnlyDictionary<double, string> Beside { get; init; } = FrozenDictionary<double, string>.Empty;
 
-    /// <summary>True when one of the listed levels is <c>none</c>, so that nothing lies between the levels.</summary>
+    /// <summary>True if one of the listed levels is <c>none</c>, so the levels cannot be interpolated.</summary>
     public bool ListsNone => Listed is not null && Listed.Contains(Quantity.None);
 
-    /// <summary>Lowest and highest setting of any cell.</summary>
+    /// <summary>Lowest and highest value in any configuration.</summary>
     public (double Low, double High) Ends
     {
         get
@@ -95,45 +99,52 @@ public sealed record Axis
         }
     }
 
-    /// <summary>Setting of a level, in base units; both ends of a range are exact.</summary>
-    public double Value(int level) =>
-        Listed is not null ? Listed[level]
-        : level == 0 ? From
-        : level == Levels - 1 ? To
-        : Whole ? From + (To - From) / (Levels - 1) * level
-        : Between((double)level / (Levels - 1));
+    /// <summary>Returns the value of a level in base units. Both ends of a range are exact.</summary>
+    public double Value(int level) => level switch
+    {
+        _ when Listed is not null => Listed[level],
+        0 => From,
+        _ when level == Levels - 1 => To,
+        _ when Whole => From + (To - From) / (Levels - 1) * level,
+        _ => Between((double)level / (Levels - 1)),
+    };
 
-    /// <summary>The setting at a place in [0, 1) between the ends; choices are split evenly.</summary>
-    public double At(double place) => Unit is null || Listed is { Length: > 2 } || ListsNone
-        ? Value(Math.Min((int)(place * Levels), Levels - 1))
-        : Between(place);
+    /// <summary>Maps a position in [0, 1) to a value. Discrete levels get equal shares of the interval.</summary>
+    public double At(double position) => Unit is null || Listed is { Length: > 2 } || ListsNone
+        ? Value(Math.Min((int)(position * Levels), Levels - 1))
+        : Between(position);
 
-    /// <summary>A setting as people write it.</summary>
+    /// <summary>Formats a value of this axis for display.</summary>
     public string Label(double value)
     {
         var listed = Listed is null ? -1 : Array.IndexOf(Listed, value);
-        return listed >= 0 ? Written![listed]
-            : Beside.TryGetValue(value, out var name) ? name
-            : QuantityFormat.Setting(value, Unit, Suffix);
+        if (listed >= 0)
+        {
+            return Written![listed];
+        }
+
+        return Beside.TryGetValue(value, out var name) ? name : QuantityFormat.Setting(value, Unit, Suffix);
     }
 
-    /// <summary>Name and setting: "pool.liquidity 10M USD", "eth-storms in place of eth".</summary>
+    /// <summary>Formats the name and a value: "pool.liquidity 10M USD" or "eth-storms in place of eth".</summary>
     public string Text(double value) =>
         Target == AxisTarget.StandIn ? $"{Label(value)} in place of {Name}" : $"{Name} {Label(value)}";
 
-    /// <summary>The setting of a level where one is the same but for its last digits: 80 % of a range is 0.8 and a
-    /// little.</summary>
+    /// <summary>
+    /// Returns the nearest level if it differs from the value only by rounding, and otherwise the value. For example,
+    /// the computed level 80 % of a range may be slightly above 0.8.
+    /// </summary>
     public double Snap(double value)
     {
         var near = Value(Nearest(value));
         return IsSame(near, value) ? near : value;
     }
 
-    /// <summary>True for settings that differ by rounding at most.</summary>
+    /// <summary>Returns true if two values differ by no more than rounding error.</summary>
     public static bool IsSame(double a, double b) =>
         a == b || (double.IsFinite(a - b) && Math.Abs(a - b) <= 1e-9 * Math.Max(Math.Abs(a), Math.Abs(b)));
 
-    /// <summary>The level nearest to a setting.</summary>
+    /// <summary>Returns the index of the level nearest to a value.</summary>
     public int Nearest(double value)
     {
         if (value is Quantity.None)
@@ -156,19 +167,19 @@ public sealed record Axis
         return Math.Abs(Value(below) - value) <= Math.Abs(Value(above) - value) ? below : above;
     }
 
-    private double Between(double place)
+    private double Between(double position)
     {
         var (from, to) = Listed is null ? (From, To) : (Listed[0], Listed[^1]);
         if (Whole)
         {
-            // Every whole number between the ends gets an equal share of [0, 1].
+            // Every integer between the ends gets an equal share of [0, 1].
             (from, to) = (Math.Min(from, to), Math.Max(from, to));
-            return from + Math.Min(Math.Floor(place * (to - from + 1)), to - from);
+            return from + Math.Min(Math.Floor(position * (to - from + 1)), to - from);
         }
 
         return Scale == AxisScale.Log
-            ? from * LaneMath.Exp(place * LaneMath.Log(to / from))
-            : from + (to - from) * place;
+            ? from * LaneMath.Exp(position * LaneMath.Log(to / from))
+            : from + (to - from) * position;
     }
 }
 

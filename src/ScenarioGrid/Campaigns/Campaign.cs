@@ -5,30 +5,32 @@ using ScenarioGrid.Models.Kernel;
 namespace ScenarioGrid.Campaigns;
 
 /// <summary>
-/// A validated campaign: one coupled system, the stress it meets, the settings swept, and what counts.
+/// A validated campaign: the scenario, its stress schedule, the sweep, and the objectives and limits.
 /// </summary>
 public sealed record Campaign
 {
-    /// <summary>Name, letters, digits, dot, underscore and hyphen only, at most 64.</summary>
+    /// <summary>The name: at most 64 letters, digits, dots, underscores and hyphens.</summary>
     public required string Name { get; init; }
 
-    /// <summary>What a reader should learn from it, for the head of the report; may be empty.</summary>
+    /// <summary>The description shown at the top of the report. May be empty.</summary>
     public string About { get; init; } = "";
 
     public required ulong Seed { get; init; }
 
-    /// <summary>Monte Carlo paths of a cell at most, 1 to 10,000,000.</summary>
+    /// <summary>Maximum number of Monte Carlo paths per configuration, from 1 to 10,000,000.</summary>
     public required int Paths { get; init; }
 
-    /// <summary>Paths with which a cell begins; it gets more, up to <see cref="Paths"/>, while they do not decide on
-    /// it.</summary>
+    /// <summary>
+    /// Initial number of paths per configuration. Sequential sampling adds paths, up to <see cref="Paths"/>, while the
+    /// result is undecided.
+    /// </summary>
     public int PathsFirst
     {
         get => Math.Min(field == 0 ? Paths : field, Paths);
         init;
     }
 
-    /// <summary>"4,096", or "512 to 32,768".</summary>
+    /// <summary>The number of paths for display, such as "4,096" or "512 to 32,768".</summary>
     public string PathsText => string.Create(CultureInfo.InvariantCulture,
         $"{(PathsFirst < Paths ? $"{PathsFirst:N0} to " : "")}{Paths:N0}");
 
@@ -41,21 +43,21 @@ public sealed record Campaign
     /// <summary>Instances in tick order: by stage, then by name.</summary>
     public required IReadOnlyList<InstanceSpec> Instances { get; init; }
 
-    /// <summary>Entries of the stress calendar that turn a dial.</summary>
+    /// <summary>The shocks of the stress schedule, each of which changes a stress input.</summary>
     public required IReadOnlyList<ShockSpec> Shocks { get; init; }
 
-    /// <summary>Crises of the library that shocks and attacks are part of.</summary>
+    /// <summary>The library crises in the stress schedule. Each expands into shocks and attacks.</summary>
     public IReadOnlyList<CrisisSpec> Crises { get; init; } = [];
 
-    /// <summary>Correlations between the factors of markets; pairs not named are uncorrelated.</summary>
+    /// <summary>Correlations between the risk factors of markets. Unlisted pairs are uncorrelated.</summary>
     public IReadOnlyList<CorrelationSpec> Correlations { get; init; } = [];
 
     public required Sweep Sweep { get; init; }
 
-    /// <summary>The cell of the settings that are live today, or null where the campaign does not say.</summary>
+    /// <summary>Cell number of the current configuration, or null if the campaign declares none.</summary>
     public long? Current { get; init; }
 
-    /// <summary>What people call a cell: "package gauntlet-2024", "today", both, or null.</summary>
+    /// <summary>Returns the display name of a cell that is a preset or the current configuration, or null.</summary>
     public string? NameOf(long cell) => (Sweep.PackageOf(cell), Current == cell) switch
     {
         ({ } package, true) => $"{package}, today",
@@ -63,59 +65,66 @@ public sealed record Campaign
         _ => "today",
     };
 
-    /// <summary>What may come besides the scenario as written.</summary>
+    /// <summary>The stress cases, which exclude the base case.</summary>
     public Worlds Worlds { get; init; } = Worlds.None;
 
     public required IReadOnlyList<ObjectiveSpec> Objectives { get; init; }
 
     public required IReadOnlyList<ThresholdSpec> Thresholds { get; init; }
 
-    /// <summary>What a path costs, by cause; the measure after the last of them is their sum. Empty without a
-    /// ledger.</summary>
+    /// <summary>
+    /// Measure indices of the entries of the cost breakdown. The measure after the last entry is the total cost. Empty
+    /// if the campaign has no cost breakdown.
+    /// </summary>
     public IReadOnlyList<int> Ledger { get; init; } = [];
 
     /// <summary>Every measure that the instances publish, in tick order.</summary>
     public required IReadOnlyList<MeasureSpec> Measures { get; init; }
 
     /// <summary>
-    /// Statistics kept of every measure: the standard ones and those that objectives and thresholds name.
+    /// Statistics computed for every measure: the standard ones and those that objectives and limits use.
     /// </summary>
     public required IReadOnlyList<string> Statistics { get; init; }
 
-    /// <summary>What leads the paths to a rare event; null where each goes as chance has it.</summary>
+    /// <summary>The score measure for importance splitting, or null for crude Monte Carlo.</summary>
     public RareSpec? Rare { get; init; }
 
-    /// <summary>The campaign file as read, with the overrides of the command line applied.</summary>
+    /// <summary>The text of the campaign file, with command-line overrides applied.</summary>
     public required string Text { get; init; }
 
     /// <summary>The tables that <see cref="Text"/> refers to. They must be stored and sent together with it.</summary>
     public TableSet Tables { get; init; } = TableSet.Empty;
 
-    /// <summary>What can be run and is probably not meant, by place in the file.</summary>
+    /// <summary>Likely mistakes that do not prevent a run, ordered by their location in the file.</summary>
     public IReadOnlyList<Problem> Warnings { get; init; } = [];
 
-    /// <summary>Unit of a statistic of a measure: probabilities are fractions whatever the measure.</summary>
+    /// <summary>Returns the unit of a statistic of a measure. A probability is always a fraction.</summary>
     public UnitInfo UnitOf(int measure, string statistic) =>
         statistic == "prob" ? Fraction.Info : Measures[measure].Port.Unit;
 
-    /// <summary>What a measure cannot be above on any path; a chance not above 1.</summary>
+    /// <summary>Returns the upper bound of a statistic of a measure, which is 1 for a probability.</summary>
     public double HighestOf(int measure, string statistic) =>
         statistic == "prob" ? 1 : BoundsOf(measure).Highest;
 
-    /// <summary>What a measure cannot be below and above on any path: a total is made of all ticks.</summary>
+    /// <summary>Returns the bounds of a measure on any path. For a total, they cover all ticks.</summary>
     public (double Lowest, double Highest) BoundsOf(int measure)
     {
         var (port, times) = (Measures[measure].Port, Measures[measure].Port.Over == Over.Total ? Ticks : 1);
         return (port.Low * times, port.High * times);
     }
 
-    /// <summary>Positions of the measure and the statistic of every objective, then of every threshold: what is kept of
-    /// a cell in the worlds besides the expected one.</summary>
-    public IReadOnlyList<(int Measure, int Statistic)> Judged() =>
-        [.. Objectives.Select(o => (o.Measure, o.Statistic)).Concat(Thresholds.Select(t => (t.Measure, t.Statistic)))
-            .Select(j => (j.Measure, Statistics.ToList().IndexOf(j.Statistic)))];
+    /// <summary>
+    /// Returns the measure index and statistic index of every objective, followed by those of every limit. Only these
+    /// statistics are stored for stress cases.
+    /// </summary>
+    public IReadOnlyList<(int Measure, int Statistic)> Judged()
+    {
+        var criteria = Objectives.Select(o => (o.Measure, o.Statistic))
+            .Concat(Thresholds.Select(t => (t.Measure, t.Statistic)));
+        return [.. criteria.Select(c => (c.Measure, Statistics.ToList().IndexOf(c.Statistic)))];
+    }
 
-    /// <summary>Position of a measure in <see cref="Measures"/>, or -1.</summary>
+    /// <summary>Returns the index of a measure in <see cref="Measures"/>, or -1.</summary>
     public int IndexOfMeasure(string name)
     {
         for (var i = 0; i < Measures.Count; i++)
@@ -130,17 +139,17 @@ public sealed record Campaign
     }
 }
 
-/// <summary>One instance of the system.</summary>
+/// <summary>One component instance of the scenario.</summary>
 /// <param name="Name">Name in the campaign file.</param>
-/// <param name="Kind">What it is an instance of.</param>
+/// <param name="Kind">The component kind.</param>
 /// <param name="Values">Parameter values in the order of the kind.</param>
-/// <param name="Slots">Slot name to the names of the instances in it.</param>
-/// <param name="Time">When an attack begins; null for other components.</param>
+/// <param name="Slots">The names of the instances in each slot, by slot name.</param>
+/// <param name="Time">The schedule of an attack. Null for other components.</param>
 public sealed record InstanceSpec(
     string Name, ComponentKind Kind, double[] Values, IReadOnlyDictionary<string, IReadOnlyList<string>> Slots,
     StressTime? Time)
 {
-    /// <summary>The slots as written, where a name may follow another slot: "vaults.oracle".</summary>
+    /// <summary>The slots as declared, before slot references such as "vaults.oracle" are resolved.</summary>
     public IReadOnlyDictionary<string, IReadOnlyList<string>> Written
     {
         get => field ?? Slots;
@@ -150,82 +159,93 @@ public sealed record InstanceSpec(
     /// <summary>True for an attack whose budget the campaign file leaves at the default.</summary>
     public bool HasDefaultBudget { get; init; }
 
-    /// <summary>Recorded prices of an instance that moves by them; null for its default and for others.</summary>
+    /// <summary>Historical prices. Null if the instance uses the default series or reads no series.</summary>
     public PriceSeries? Series { get; init; }
 
     /// <summary>The Unix time of the series' first bar, or null if the series is not joined on its dates.</summary>
     public double? SeriesStart { get; init; }
 }
 
-/// <summary>One entry of the stress calendar that turns a dial.</summary>
-/// <param name="Name">Name for sweeps: given, or the kind with a number.</param>
-/// <param name="Kind">The shock.</param>
+/// <summary>An entry of the stress schedule that changes a stress input.</summary>
+/// <param name="Name">The name used in sweeps. It defaults to the kind, numbered if necessary.</param>
+/// <param name="Kind">The kind of shock.</param>
 /// <param name="Values">Parameter values in the order of the kind.</param>
-/// <param name="Target">Name of the instance struck, or of the slot that names it.</param>
-/// <param name="Time">When it acts and how hard.</param>
+/// <param name="Target">The name of the target instance, or a slot reference to it.</param>
+/// <param name="Time">The onset and severity.</param>
 public sealed record ShockSpec(string Name, ComponentKind Kind, double[] Values, string Target, StressTime Time);
 
-/// <summary>A crisis of the library in the stress calendar; its parts are shocks and attacks that follow it.</summary>
-/// <param name="Name">Name for sweeps.</param>
-/// <param name="Crisis">Name in the library.</param>
-/// <param name="Time">When it begins, and how hard and fast it is.</param>
+/// <summary>A library crisis in the stress schedule. Its shocks and attacks are timed relative to it.</summary>
+/// <param name="Name">The name used in sweeps.</param>
+/// <param name="Crisis">The name in the library.</param>
+/// <param name="Time">The onset, severity and time scale.</param>
 public sealed record CrisisSpec(string Name, string Crisis, StressTime Time);
 
 /// <summary>Correlation of the factors of two markets.</summary>
 public sealed record CorrelationSpec(string First, string Second, double Value);
 
-/// <summary>A measure of the scenario: a port over time, one number per path.</summary>
-/// <param name="Name">"instance.port".</param>
+/// <summary>A measure of the scenario: a port aggregated over time into one number per path.</summary>
+/// <param name="Name">The name, in the form "instance.port".</param>
 /// <param name="Instance">Position of the instance in tick order.</param>
-/// <param name="Port">Port of its kind.</param>
+/// <param name="Port">The measured port.</param>
 public sealed record MeasureSpec(string Name, int Instance, PortInfo Port)
 {
-    /// <summary>Which lane of the port is measured, where it has one for each instance in a list.</summary>
+    /// <summary>Index of the measured lane, for a port that has one lane per instance of a list slot.</summary>
     public int Item { get; init; }
 
-    /// <summary>The name at that place of the list, as written: a stand-in has it elsewhere.</summary>
+    /// <summary>The declared name of that list item. A substitute instance may list it at another index.</summary>
     public string? Listed { get; init; }
 
-    /// <summary>The slot whose instance is measured, where it may be another one from cell to cell.</summary>
+    /// <summary>The slot reference whose instance is measured. The instance may vary by configuration.</summary>
     public string? Slot { get; init; }
 
-    /// <summary>Measures that it is the sum of, path by path, none of them a sum; empty for one that is measured
-    /// itself.</summary>
+    /// <summary>
+    /// Indices of the measures that a sum adds up on each path. None of them is itself a sum. Empty for a measure that
+    /// is read directly from a port.
+    /// </summary>
     public IReadOnlyList<int> Terms { get; init; } = [];
 
-    /// <summary>What each term is multiplied by.</summary>
+    /// <summary>The coefficient of each term.</summary>
     public IReadOnlyList<double> Factors { get; init; } = [];
 
-    /// <summary>Settings that it is the sum of besides, each with its price: an insurance fund costs capital.</summary>
-    public IReadOnlyList<(int Instance, int Parameter, double Price)> Priced { get; init; } = [];
+    /// <summary>Parameters that a sum also adds, each times its price, such as the capital of a fund.</summary>
+    public IReadOnlyList<PricedParameter> Priced { get; init; } = [];
 
-    /// <summary>True for a sum: it has no lane of its own.</summary>
+    /// <summary>True for a sum, which has no lane of its own.</summary>
     public bool IsSum => Terms.Count + Priced.Count > 0;
 
-    /// <summary>What is measured for it: its terms, or itself.</summary>
-    /// <param name="own">Its own position.</param>
-    public IReadOnlyList<int> Parts(int own) => IsSum ? Terms : [own];
+    /// <summary>Returns the directly measured terms of a sum, or the measure itself if it is not a sum.</summary>
+    /// <param name="ownIndex">The index of this measure.</param>
+    public IReadOnlyList<int> Parts(int ownIndex) => IsSum ? Terms : [ownIndex];
 }
 
-/// <summary>An objective: one statistic of one measure, to be made small or large.</summary>
+/// <summary>A parameter that contributes to a sum, multiplied by a price.</summary>
+/// <param name="Instance">The index of the instance in tick order.</param>
+/// <param name="Parameter">The index of the parameter in the instance's kind.</param>
+/// <param name="Price">The factor by which the parameter's value is multiplied.</param>
+public readonly record struct PricedParameter(int Instance, int Parameter, double Price);
+
+/// <summary>An objective: one statistic of one measure, to be minimised or maximised.</summary>
 public sealed record ObjectiveSpec(string Axis, int Measure, string Statistic, bool Maximise)
 {
-    /// <summary>"minimise vaults.badDebt.es99" as in the campaign file, for a campaign's measures.</summary>
+    /// <summary>Formats the objective as in a campaign file, such as "minimise vaults.badDebt.es99".</summary>
     public string Text(Campaign campaign) =>
         $"{(Maximise ? "maximise" : "minimise")} {campaign.Measures[Measure].Name}.{Statistic}";
 }
 
-/// <summary>A measure that rises, or falls, on the way to a rare event.</summary>
+/// <summary>The score for importance splitting: a measure that rises or falls as a rare event approaches.</summary>
 public sealed record RareSpec(int Measure, bool Falls)
 {
-    /// <summary>Paths that exchange their histories, and the fewest groups of them that tell an interval.</summary>
-    public const int Group = 512, GroupsLeast = 8;
+    /// <summary>Number of paths that are resampled together.</summary>
+    public const int Group = 512;
+
+    /// <summary>Minimum number of groups needed to estimate a confidence interval.</summary>
+    public const int GroupsLeast = 8;
 }
 
-/// <summary>A limit that a cell must keep.</summary>
+/// <summary>A risk limit that a configuration must meet.</summary>
 /// <param name="Measure">Position of the measure.</param>
 /// <param name="Statistic">Statistic of the measure.</param>
 /// <param name="Sign">One of &lt;, &lt;=, &gt;, &gt;=.</param>
 /// <param name="Limit">Limit in base units.</param>
-/// <param name="Text">The threshold as written.</param>
+/// <param name="Text">The limit as written in the campaign file.</param>
 public sealed record ThresholdSpec(int Measure, string Statistic, string Sign, double Limit, string Text);

@@ -6,10 +6,10 @@ using ScenarioGrid.Models.Records;
 
 namespace ScenarioGrid.Campaigns;
 
-/// <summary>Reads campaign files: all problems in one pass, each with its place.</summary>
+/// <summary>The reader of campaign files. It reports all errors in one pass, each with its location.</summary>
 public static class CampaignFile
 {
-    /// <summary>The format this version reads.</summary>
+    /// <summary>The supported version of the file format.</summary>
     public const int Version = 1;
 
     /// <summary>Keys of the top level.</summary>
@@ -21,15 +21,15 @@ public static class CampaignFile
 
     private static readonly string[] ScenarioKeys = ["horizon", "tick", "instances", "correlations", "stress"];
 
-    /// <summary>The campaign, or null with at least one problem.</summary>
+    /// <summary>Reads a campaign from text. Returns null after reporting at least one error.</summary>
     public static Campaign? Read(string text, ComponentCatalog catalog, Problems problems, string file = "campaign") =>
         Read(file, Encoding.UTF8.GetBytes(text), catalog, problems);
 
-    /// <summary>The campaign, or null with at least one problem.</summary>
+    /// <summary>Reads a campaign from UTF-8 bytes. Returns null after reporting at least one error.</summary>
     /// <param name="file">Name of the file for messages.</param>
-    /// <param name="bytes">Its bytes.</param>
+    /// <param name="bytes">The file's content.</param>
     /// <param name="catalog">The kinds that instances may have.</param>
-    /// <param name="problems">Takes everything that is wrong.</param>
+    /// <param name="problems">The collector of errors and warnings.</param>
     /// <param name="tables">The tables that the campaign refers to, or null for none.</param>
     public static Campaign? Read(
         string file, ReadOnlySpan<byte> bytes, ComponentCatalog catalog, Problems problems, TableSet? tables = null)
@@ -38,13 +38,13 @@ public static class CampaignFile
         return root is null ? null : Bind(root, Encoding.UTF8.GetString(bytes), catalog, problems, tables);
     }
 
-    /// <summary>The campaign of a tree that was read before, perhaps with settings overridden.</summary>
+    /// <summary>Binds a parsed tree, which may include overrides. Returns null after reporting an error.</summary>
     public static Campaign? Bind(
         SpecNode root, string text, ComponentCatalog catalog, Problems problems, TableSet? tables = null)
     {
         if (root is not SpecMap map)
         {
-            problems.Add(root, "SHAPE", $"a campaign is a map with the keys {string.Join(", ", Keys)}");
+            problems.Add(root, "SHAPE", $"a campaign must be a map with the keys {string.Join(", ", Keys)}");
             return null;
         }
 
@@ -60,26 +60,26 @@ public static class CampaignFile
         var (tick, ticks) = ReadClock(scenario, keys, values);
         var system = new SystemBinder(catalog, keys, values, tables).Read(scenario);
         CheckBars(system, tick, values);
-        var recommends = map.TryGet("objectives", out var wanted) && wanted is not SpecMap { Entries.Count: 0 };
-        var (sweep, current) = ReadSweep(map, system, keys, values, recommends);
+        var hasObjectives = map.TryGet("objectives", out var section) && section is not SpecMap { Entries.Count: 0 };
+        var (sweep, current) = ReadSweep(map, system, keys, values, hasObjectives);
         var measures = new MeasureBinder(system, keys, values, tick * ticks);
         measures.Sums.Read(keys.OptionalMap(map, "measures"));
-        var ledger = measures.Sums.Ledger(keys.OptionalMap(map, "ledger"));
+        var costs = measures.Sums.Ledger(keys.OptionalMap(map, "ledger"));
         var objectives = measures.Objectives(keys.OptionalMap(map, "objectives"));
         var thresholds = measures.Thresholds(keys.OptionalList(map, "thresholds"));
-        var (pathsFirst, paths) = ReadPaths(map, keys);
-        var rare = measures.Rare(map.TryGet("rare", out var leads) ? leads : null, pathsFirst, paths);
-        var judged = measures.Measured(objectives.Select(o => o.Measure).Concat(thresholds.Select(t => t.Measure)));
-        var worlds = new WorldBinder(system, sweep, keys, values)
-            .Read(keys.OptionalMap(map, "across"), judged, thresholds.Count > 0);
-        new SlotChecks(system, measures.All, judged, catalog).Check(sweep, worlds, map, problems);
+        var (initialPaths, paths) = ReadPaths(map, keys);
+        var rare = measures.Rare(map.TryGet("rare", out var rareNode) ? rareNode : null, initialPaths, paths);
+        var criteria = measures.Measured(objectives.Select(o => o.Measure).Concat(thresholds.Select(t => t.Measure)));
+        var stressCases = new WorldBinder(system, sweep, keys, values)
+            .Read(keys.OptionalMap(map, "across"), criteria, thresholds.Count > 0);
+        new SlotChecks(system, measures.All, criteria, catalog).Check(sweep, stressCases, map, problems);
         if (!problems.Any)
         {
-            CheckTogether(system, sweep, worlds, (tick, tick * ticks), problems);
+            CheckTogether(system, sweep, stressCases, (tick, tick * ticks), problems);
         }
 
         var (name, seed) = (ReadName(map, keys, problems), keys.Integer(map, "seed", 0, long.MaxValue, 1));
-        var about = keys.OptionalText(map, "about") ?? "";
+        var description = keys.OptionalText(map, "about") ?? "";
         if (problems.Any)
         {
             return null;
@@ -89,10 +89,10 @@ public static class CampaignFile
         return new Campaign
         {
             Name = name,
-            About = about,
+            About = description,
             Seed = (ulong)seed,
             Paths = paths,
-            PathsFirst = pathsFirst,
+            PathsFirst = initialPaths,
             TickSeconds = tick,
             Ticks = ticks,
             Instances = system.Instances,
@@ -100,13 +100,13 @@ public static class CampaignFile
             Crises = system.Crises,
             Correlations = system.Correlations,
             Sweep = sweep,
-            Worlds = rare is null ? worlds : worlds with { Group = RareSpec.Group },
+            Worlds = rare is null ? stressCases : stressCases with { Group = RareSpec.Group },
             Rare = rare,
             Current = current,
             Objectives = objectives,
             Thresholds = thresholds,
             Measures = measures.All,
-            Ledger = ledger,
+            Ledger = costs,
             Statistics = measures.Statistics,
             Text = text,
             Tables = tables,
@@ -115,52 +115,52 @@ public static class CampaignFile
     }
 
     private static (Sweep Sweep, long? Current) ReadSweep(
-        SpecMap map, BoundSystem system, KeyReader keys, ValueReader values, bool recommends)
+        SpecMap map, BoundSystem system, KeyReader keys, ValueReader values, bool hasObjectives)
     {
         var (sweeps, given) = (new SweepBinder(system, keys, values), keys.OptionalMap(map, "sweep"));
         var (sweep, current) = new PackageBinder(system, keys, values).Read(
-            map, sweeps.Read(given, recommends), recommends);
+            map, sweeps.Read(given, hasObjectives), hasObjectives);
         return sweeps.Chosen(given, sweep, current);
     }
 
     private static void CheckTogether(
-        BoundSystem system, Sweep sweep, Worlds worlds, (double Tick, double Horizon) clock, Problems problems)
+        BoundSystem system, Sweep sweep, Worlds stressCases, (double Tick, double Horizon) clock, Problems problems)
     {
-        Axis[] axes = [.. sweep.Axes, .. worlds.Axes];
+        Axis[] axes = [.. sweep.Axes, .. stressCases.Axes];
         DistanceChecks.Warn(system, axes, problems);
         SeriesBinder.CheckAlignment(system, axes, problems);
         WarnOfIdleDials(system, axes, problems);
         WarnOfWindows(system, sweep, clock.Horizon, problems);
-        new OnsetChecks(system, worlds, problems).Check(clock.Tick, clock.Horizon);
+        new OnsetChecks(system, stressCases, problems).Check(clock.Tick, clock.Horizon);
     }
 
-    /// <summary>One number for every cell, or {from, to}: where a cell begins, and how many it may get.</summary>
-    private static (int First, int Most) ReadPaths(SpecMap map, KeyReader keys)
+    /// <summary>Reads the initial and maximum number of paths, given as one number or as {from, to}.</summary>
+    private static (int Initial, int Max) ReadPaths(SpecMap map, KeyReader keys)
     {
-        const int Most = 10_000_000;
+        const int MaxPaths = 10_000_000;
         if (!map.TryGet("paths", out var node) || node is not SpecMap range)
         {
-            var all = (int)keys.Integer(map, "paths", 1, Most, null);
+            var all = (int)keys.Integer(map, "paths", 1, MaxPaths, null);
             return (all, all);
         }
 
         keys.CheckKnown(range, ["from", "to"]);
-        var first = keys.Integer(range, "from", 1, Most, null);
-        var last = keys.Integer(range, "to", 1, Most, null);
+        var first = keys.Integer(range, "from", 1, MaxPaths, null);
+        var last = keys.Integer(range, "to", 1, MaxPaths, null);
         if (first > last)
         {
-            keys.Problems.Add(range, "RANGE", $"paths begin with {first}, more than the {last} they may come to");
+            keys.Problems.Add(range, "RANGE", $"paths.from ({first}) must not exceed paths.to ({last})");
         }
         else if (!map.TryGet("objectives", out _) && !map.TryGet("thresholds", out _))
         {
             keys.Problems.Add(range, "PATHS",
-                "without objectives or thresholds nothing tells how many paths a cell needs; give one number");
+                "a range of paths needs objectives or thresholds to decide when to stop; give a single number");
         }
 
         return ((int)first, (int)last);
     }
 
-    /// <summary>What needs a whole window never happens where the scenario ends before.</summary>
+    /// <summary>Warns about windows that are longer than the horizon and therefore never complete.</summary>
     private static void WarnOfWindows(BoundSystem system, Sweep sweep, double horizon, Problems problems)
     {
         foreach (var instance in system.Instances)
@@ -177,41 +177,44 @@ public static class CampaignFile
                     var place = system.Places[instance.Name];
                     problems.Warn(place.TryGet(parameter.Name, out var at) ? at : place, "WINDOW",
                         $"{instance.Name}.{parameter.Name} is {QuantityFormat.Text(longest, Second.Info)}, longer than "
-                        + $"the horizon of {QuantityFormat.Text(horizon, Second.Info)}: no such window ends in "
-                        + "the run");
+                        + $"the horizon of {QuantityFormat.Text(horizon, Second.Info)}, so the window never "
+                        + "completes during the run");
                 }
             }
         }
     }
 
-    /// <summary>Who only turns multiples of nothing changes nothing, whatever he is set to.</summary>
+    /// <summary>Warns about instances that only scale parameters that are 0 or none, and so have no effect.</summary>
     private static void WarnOfIdleDials(BoundSystem system, Axis[] axes, Problems problems)
     {
-        foreach (var (turner, target, scaled) in
-            from turner in system.Instances
-            from port in turner.Kind.Ports
+        var pushes =
+            from source in system.Instances
+            from port in source.Kind.Ports
             where port.Kind == LaneKind.Push && port.Route!.Slots.Count == 1
-            from named in turner.Slots.GetValueOrDefault(port.Route!.Slots[0], [])
-            let target = system.Instances.First(i => i.Name == named)
-            let scales = target.Kind.Port(port.Route!.Port)?.Scales
+            from targetName in source.Slots.GetValueOrDefault(port.Route!.Slots[0], [])
+            select (Source: source, Target: system.Instances.First(i => i.Name == targetName), port.Route!.Port);
+        var scalings =
+            from push in pushes
+            let scales = push.Target.Kind.Port(push.Port)?.Scales
             where scales is not null
-            group scales by (turner, target) into dials
-            select (dials.Key.turner, dials.Key.target, dials.ToArray()))
+            group scales by (push.Source, push.Target);
+        foreach (var scaled in scalings)
         {
+            var (source, target) = scaled.Key;
             var parameters = target.Kind.Parameters.Index().Where(p => scaled.Contains(p.Item.Name)).ToArray();
             if (parameters.All(p => target.Values[p.Index] is 0 or Quantity.None
                 && !axes.Any(a => a.Owner == target.Name && a.Setting == p.Item)))
             {
                 var names = string.Join(" or ", parameters.Select(p => $"{target.Name}.{p.Item.Name}"));
-                problems.Warn(system.Places[turner.Name], "IDLE",
-                    $"{turner.Name} changes nothing at {target.Name}, which has nothing to lower: set {names}");
+                problems.Warn(system.Places[source.Name], "IDLE",
+                    $"{source.Name} has no effect on {target.Name}, which has no limit to lower; set {names}");
             }
         }
     }
 
-    /// <summary>What too few paths can never show stays undecided, however good the setting.</summary>
+    /// <summary>Warns about limits that no configuration can pass because there are too few paths.</summary>
     private static void WarnOfPaths(
-        SpecList? places, IReadOnlyList<ThresholdSpec> thresholds, int paths, Problems problems)
+        SpecList? nodes, IReadOnlyList<ThresholdSpec> thresholds, int paths, Problems problems)
     {
         foreach (var (i, threshold) in thresholds.Index())
         {
@@ -220,13 +223,13 @@ public static class CampaignFile
                 paths);
             if (needed > paths)
             {
-                problems.Warn(places!.Items[i], "PATHS", FormattableString.Invariant(
-                    $"{threshold.Text} cannot pass on {paths} paths: undecided; set paths to {needed} or more"));
+                problems.Warn(nodes!.Items[i], "PATHS", FormattableString.Invariant(
+                    $"{threshold.Text} cannot be confirmed with only {paths} paths; set paths to {needed} or more"));
             }
         }
     }
 
-    /// <summary>Recorded bars and ticks must fit each other.</summary>
+    /// <summary>Checks that one of the bar length and the tick length is an integer multiple of the other.</summary>
     private static void CheckBars(BoundSystem system, double tick, ValueReader values)
     {
         foreach (var instance in system.Instances.Where(i => i.Kind.ReadsSeries))
@@ -236,7 +239,7 @@ public static class CampaignFile
             if (Math.Abs(ratio - Math.Round(ratio)) > 1e-9 * ratio)
             {
                 values.Problems.Add(system.Places[instance.Name], "SERIES", FormattableString.Invariant(
-                    $"bars of {bar} s and ticks of {tick} s do not fit; make one a whole number of the other"));
+                    $"bars of {bar} s and ticks of {tick} s do not align; make one a multiple of the other"));
             }
         }
     }
@@ -265,7 +268,7 @@ public static class CampaignFile
         var name = keys.Text(map, "campaign");
         if (name is not null && !PlainName.Is(name.Text))
         {
-            problems.Add(name, "OUTPUT_NAME", $"{Problem.Quote(name.Text)} is no plain name; {PlainName.Rule}");
+            problems.Add(name, "OUTPUT_NAME", $"{Problem.Quote(name.Text)} is not a valid name; {PlainName.Rule}");
         }
 
         return name?.Text ?? "";

@@ -4,19 +4,21 @@ using ScenarioGrid.Models.Kernel;
 
 namespace ScenarioGrid.Campaigns;
 
-/// <summary>Applies overrides of the command line to a campaign file: the tree is changed, and written out so that it
-/// can travel. What the file says keeps its place there, for messages; what an override says is at the override.
-/// </summary>
+/// <summary>The application of command-line overrides to a campaign file.</summary>
+/// <remarks>
+/// The changed tree is also written as text, so that it can be stored and sent to a cluster. Values from the file keep
+/// their location for diagnostics, and overridden values are located at their override.
+/// </remarks>
 public static class CampaignOverrides
 {
     private const string Option = "--set";
 
-    /// <summary>Reads a campaign with settings replaced, as if the file said so.</summary>
+    /// <summary>Binds a campaign with overrides applied. Returns null after reporting at least one error.</summary>
     /// <param name="file">Name of the file.</param>
-    /// <param name="root">Its tree.</param>
-    /// <param name="overrides">"paths=100", "vaults.cohorts=32", "crash.severity=1.5", "scenario.tick=5m".</param>
-    /// <param name="catalog">The kinds.</param>
-    /// <param name="problems">Takes everything that is wrong.</param>
+    /// <param name="root">The parsed tree of the file.</param>
+    /// <param name="overrides">Overrides such as "paths=100", "vaults.cohorts=32" or "scenario.tick=5m".</param>
+    /// <param name="catalog">The component kinds.</param>
+    /// <param name="problems">The collector of errors and warnings.</param>
     /// <param name="tables">The tables that the campaign refers to, or null for none.</param>
     public static Campaign? Read(
         string file, SpecMap root, IReadOnlyList<string> overrides, ComponentCatalog catalog, Problems problems,
@@ -33,12 +35,12 @@ public static class CampaignOverrides
             var equals = text.IndexOf('=', StringComparison.Ordinal);
             if (equals < 1)
             {
-                problems.Add(Option, 1, 1, "OVERRIDE", $"{Problem.Quote(text)} is no override; write name=value");
+                problems.Add(Option, 1, 1, "OVERRIDE", $"{Problem.Quote(text)} is not an override; write name=value");
             }
             else if (PathOf(root, text[..equals]) is not { } path)
             {
                 problems.Add(Option, 1, 1, "OVERRIDE",
-                    $"{Problem.Quote(text[..equals])} names no key, instance or stress entry of {file}");
+                    $"{Problem.Quote(text[..equals])} does not match any key, instance or stress entry in {file}");
             }
             else if (Value($"{Option} {text[..equals]}", text[(equals + 1)..], problems) is { } value)
             {
@@ -54,7 +56,7 @@ public static class CampaignOverrides
         var changed = Changed(root, null, "", "", changes);
         foreach (var (path, value) in changes)
         {
-            problems.Add(value, "OVERRIDE", $"{Problem.Quote(path)} cannot be set: its parent is no map");
+            problems.Add(value, "OVERRIDE", $"{Problem.Quote(path)} cannot be set: its parent is not a map");
         }
 
         return changes.Count > 0 ? null : (SpecMap)changed;
@@ -65,7 +67,7 @@ public static class CampaignOverrides
             ? new SpecScalar(null, "", place, 1, 1, "", isPlain: true, textColumn: 0)
             : SpecReader.Read(place, Encoding.UTF8.GetBytes(text), problems);
 
-    /// <summary>A copy of a tree with the changes below a path worked in; the dictionary loses them.</summary>
+    /// <summary>Copies a subtree with its changes applied, and removes those changes from the dictionary.</summary>
     private static SpecNode Changed(
         SpecNode node, SpecNode? parent, string segment, string path, Dictionary<string, SpecNode> changes)
     {
@@ -76,8 +78,9 @@ public static class CampaignOverrides
             var added = changes.Where(c => ParentOf(c.Key) == path && !map.TryGet(KeyOf(c.Key, path), out _)).ToList();
             foreach (var entry in map.Entries)
             {
-                var below = path.Length == 0 ? entry.Key : $"{path}.{entry.Key}";
-                ((SpecMap)copy).Append(entry with { Value = Changed(entry.Value, copy, entry.Key, below, changes) });
+                var childPath = path.Length == 0 ? entry.Key : $"{path}.{entry.Key}";
+                var child = Changed(entry.Value, copy, entry.Key, childPath, changes);
+                ((SpecMap)copy).Append(entry with { Value = child });
             }
 
             foreach (var (name, value) in added)
@@ -99,7 +102,7 @@ public static class CampaignOverrides
         return copy;
     }
 
-    /// <summary>The path in the tree that a short name stands for.</summary>
+    /// <summary>Expands a short name such as "vaults.cohorts" to its path in the tree, or returns null.</summary>
     private static string? PathOf(SpecMap root, string name)
     {
         var first = name.Split('.')[0];
@@ -134,7 +137,7 @@ public static class CampaignOverrides
         (entry.TryGet("name", out var node) || entry.TryGet("shock", out node) || entry.TryGet("attack", out node))
         && node is SpecScalar scalar ? scalar.Text : null;
 
-    /// <summary>A tree as text that is read as the same tree.</summary>
+    /// <summary>Writes a tree as YAML text that parses back to the same tree.</summary>
     private static string Text(SpecNode root)
     {
         var text = new StringBuilder();
@@ -142,52 +145,57 @@ public static class CampaignOverrides
         return text.ToString();
     }
 
-    private static void Write(StringBuilder to, SpecNode node, int indent)
+    private static void Write(StringBuilder output, SpecNode node, int indent)
     {
         foreach (var entry in (node as SpecMap)?.Entries ?? [])
         {
-            to.Append(' ', indent).Append(Quoted(entry.Key)).Append(':');
-            WriteValue(to, entry.Value, indent);
+            output.Append(' ', indent).Append(Quoted(entry.Key)).Append(':');
+            WriteValue(output, entry.Value, indent);
         }
 
         foreach (var item in (node as SpecList)?.Items ?? [])
         {
-            to.Append(' ', indent).Append('-');
-            WriteValue(to, item, indent);
+            output.Append(' ', indent).Append('-');
+            WriteValue(output, item, indent);
         }
     }
 
-    private static void WriteValue(StringBuilder to, SpecNode value, int indent)
+    private static void WriteValue(StringBuilder output, SpecNode value, int indent)
     {
         if (value is SpecScalar scalar)
         {
-            to.Append(' ').AppendLine(scalar.IsPlain ? scalar.Text : Quoted(scalar.Text, force: true));
+            output.Append(' ').AppendLine(scalar.IsPlain ? scalar.Text : Quoted(scalar.Text, force: true));
         }
         else if (value is SpecMap { Entries.Count: 0 })
         {
-            to.AppendLine(" {}");
+            output.AppendLine(" {}");
         }
         else if (value is SpecList list && list.Items.All(i => i is SpecScalar { Text.Length: > 0 }))
         {
-            to.Append(" [").AppendJoin(", ", list.Items.Cast<SpecScalar>().Select(InList)).AppendLine("]");
+            output.Append(" [").AppendJoin(", ", list.Items.Cast<SpecScalar>().Select(InList)).AppendLine("]");
         }
         else
         {
-            to.AppendLine();
-            Write(to, value, indent + 2);
+            output.AppendLine();
+            Write(output, value, indent + 2);
         }
     }
 
-    /// <summary>A value inside of brackets, where some letters end it.</summary>
+    /// <summary>Formats an item of a flow list, quoting it if it contains a comma, bracket or brace.</summary>
     private static string InList(SpecScalar item) =>
         item.IsPlain && !item.Text.AsSpan().ContainsAny(",[]{}") ? item.Text : Quoted(item.Text, force: true);
 
-    /// <summary>The path above; names of settings have a dot of their own.</summary>
+    /// <summary>Returns the path of the parent. Keys that name settings contain dots themselves.</summary>
     private static string ParentOf(string path)
     {
         string[] parts = path.Split('.');
-        var above = parts[0] is "sweep" or "across" or "current" ? 1 : parts[0] == "packages" ? 2 : parts.Length;
-        return string.Join('.', parts[..Math.Min(above, parts.Length - 1)]);
+        var maxDepth = parts[0] switch
+        {
+            "sweep" or "across" or "current" => 1,
+            "packages" => 2,
+            _ => parts.Length,
+        };
+        return string.Join('.', parts[..Math.Min(maxDepth, parts.Length - 1)]);
     }
 
     private static string KeyOf(string path, string parent) => path[(parent.Length == 0 ? 0 : parent.Length + 1)..];

@@ -3,45 +3,45 @@ using ScenarioGrid.Models.Kernel;
 
 namespace ScenarioGrid.Campaigns;
 
-/// <content>What differs from cell to cell and from world to world.</content>
+/// <content>The sections that vary settings between configurations and between stress cases.</content>
 public sealed partial class CampaignSchema
 {
     private static JsonObject Sweep() => Levels(
-        "Settings to choose, instance.parameter: a list or range of levels.",
-        ("sample", Sample(SweepBinder.Designs, SweepBinder.CellsMax, "Number of cells.")),
-        ("only", List(Whole(0, SweepBinder.CellsMax, "Number of a cell of the whole sweep."))));
+        "The decision variables. Each key is instance.parameter, with a list or range of levels.",
+        ("sample", Sample(SweepBinder.Designs, SweepBinder.CellsMax, "Number of configurations.")),
+        ("only", List(Whole(0, SweepBinder.CellsMax, "Cell number of a configuration in the full sweep."))));
 
-    private static JsonObject Sample(string[] designs, long most, string about)
+    private static JsonObject Sample(string[] designs, long maxPoints, string description)
     {
-        var sample = Map(("design", Choice(designs)), ("points", Whole(1, most, about)));
+        var sample = Map(("design", Choice(designs)), ("points", Whole(1, maxPoints, description)));
         return Needing(sample, "design", "points");
     }
 
     private static JsonObject Across()
     {
         var across = Levels(
-            "What may come and nobody decides: a list or range of levels. Every setting that holds in the scenario as "
-                + "written is tried there too.",
+            "The uncertainties, each with a list or range of levels. Every configuration that passes the base case "
+                + "is also evaluated in the stress cases that they define.",
             ("design", Choice(["one-by-one", "product"])),
-            ("sample", Sample(SweepBinder.Spreading, WorldBinder.WorldsMax, "Number of worlds.")),
-            ("worlds", List(Together("A world in which several of these come together.", least: 1))),
+            ("sample", Sample(SweepBinder.Spreading, WorldBinder.WorldsMax, "Number of stress cases.")),
+            ("worlds", List(Together("A stress case that combines several uncertainties.", minCount: 1))),
             ("share", Quantity(
-                Fraction.Info, "Share of the worlds in which the thresholds must hold; 100 % if left out.")));
+                Fraction.Info, "Share of the stress cases in which the limits must be met. The default is 100 %.")));
         across["patternProperties"]![$@"^correlation\.{Name}\.{Name}$"] = List(
             new JsonObject { ["type"] = "number", ["minimum"] = -1, ["maximum"] = 1 });
         across["patternProperties"]![$"^{Name}$"] = List(NameOf());
         return across;
     }
 
-    private static JsonObject Levels(string about, params (string Key, JsonObject Value)[] own)
+    private static JsonObject Levels(string description, params (string Key, JsonObject Value)[] fixedKeys)
     {
         var range = Map(
             ("from", Scalar()), ("to", Scalar()), ("steps", Whole(2, SweepBinder.CellsMax, "Number of levels.")),
             ("scale", Choice(["linear", "log"])));
         var levels = List(Scalar());
         levels["minItems"] = 1;
-        var map = Map(own);
-        map["description"] = about;
+        var map = Map(fixedKeys);
+        map["description"] = description;
         map["patternProperties"] = new JsonObject
         {
             [$@"^{Name}(\.[A-Za-z0-9]+)+$"] = new JsonObject { ["anyOf"] =
@@ -52,31 +52,31 @@ public sealed partial class CampaignSchema
 
     private static JsonObject Paths()
     {
-        JsonObject Count(string about) =>
-            new() { ["anyOf"] = new JsonArray(Whole(1, 10_000_000, about), Pattern("[0-9]+[kM]", about)) };
+        JsonObject Count(string description) =>
+            new() { ["anyOf"] = new JsonArray(Whole(1, 10_000_000, description), Pattern("[0-9]+[kM]", description)) };
         var range = Map(
-            ("from", Count("Paths with which a cell begins.")),
-            ("to", Count("Paths that it gets at most, while they do not decide on it.")));
+            ("from", Count("Initial number of paths per configuration.")),
+            ("to", Count("Maximum number of paths. Paths are added only while the result is undecided.")));
         return new JsonObject { ["anyOf"] =
-            new JsonArray(Count("Monte Carlo paths per cell."), Needing(range, "from", "to")) };
+            new JsonArray(Count("Number of Monte Carlo paths per configuration."), Needing(range, "from", "to")) };
     }
 
     private static JsonObject Packages() => new()
     {
         ["type"] = "object",
-        ["description"] = "Settings that make sense only together, by name: each package is a cell of its own.",
+        ["description"] = "Presets: named groups of settings. Each preset is evaluated as one configuration.",
         ["propertyNames"] = new JsonObject { ["pattern"] = $"^{Name}$" },
-        ["additionalProperties"] = Together("What it sets; the rest is as the scenario says.", least: 1),
+        ["additionalProperties"] = Together("The preset's settings. Others keep their scenario values.", minCount: 1),
     };
 
     private static JsonObject Current() =>
-        Together("Settings that are live today: a cell like any other; the rest is as the scenario says.", least: 0);
+        Together("The current configuration (baseline). Unlisted settings keep their scenario values.", minCount: 0);
 
-    private static JsonObject Together(string about, int least) => new()
+    private static JsonObject Together(string description, int minCount) => new()
     {
         ["type"] = "object",
-        ["description"] = about,
-        ["minProperties"] = least,
+        ["description"] = description,
+        ["minProperties"] = minCount,
         ["patternProperties"] = new JsonObject { [$@"^{Name}(\.[A-Za-z0-9]+)+$"] = Scalar() },
         ["additionalProperties"] = false,
     };

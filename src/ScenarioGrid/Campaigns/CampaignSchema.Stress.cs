@@ -3,7 +3,7 @@ using ScenarioGrid.Models.Kernel;
 
 namespace ScenarioGrid.Campaigns;
 
-/// <content>The stress calendar: shocks, attacks and crises.</content>
+/// <content>The stress schedule: shocks, attacks and crises.</content>
 public sealed partial class CampaignSchema
 {
     private static readonly string[] StressKeys = ["shock", "attack", "crisis"];
@@ -53,7 +53,7 @@ public sealed partial class CampaignSchema
 
     private static JsonObject Stress() => new() { ["$ref"] = "#/definitions/stress" };
 
-    /// <summary>What every entry of the stress calendar may say, and those of the fields of time it has.</summary>
+    /// <summary>Adds the keys that all entries of the stress schedule share, and the given timing fields.</summary>
     private static void AddTimes(JsonObject properties, IEnumerable<string> fields)
     {
         properties["name"] = NameOf();
@@ -65,14 +65,16 @@ public sealed partial class CampaignSchema
             properties[field] = field switch
             {
                 "at" => Quantity(
-                    Second.Info, "Onset, from the start of the scenario, or from the onset of what it is after."),
-                "severity" => Quantity(Models.Kernel.Number.Info, "1 is the shock as published, 0 none."),
+                    Second.Info, "Onset, measured from the start of the scenario or from the onset of the entry that "
+                    + "this entry follows."),
+                "severity" => Quantity(
+                    Models.Kernel.Number.Info, "Severity multiplier. 1 applies the stress as defined and 0 disables it."),
                 "wait" => Quantity(
-                    Second.Info, "The onset of each path is later by an exponential time with this mean: 20yr is a "
-                    + "crisis of 5 % a year, which most paths of a short scenario never meet."),
+                    Second.Info, "Mean of an exponentially distributed delay of the onset, drawn for each path. For "
+                    + "example, 20yr is a rate of 5 % per year, so most paths of a short scenario are unaffected."),
                 "jitter" => Quantity(
-                    Second.Info, "The onset of each path is later by a uniform share of so much."),
-                _ => Quantity(Models.Kernel.Number.Info, "Stretches its times: 2 is half as fast."),
+                    Second.Info, "Maximum of a uniformly distributed delay of the onset, drawn for each path."),
+                _ => Quantity(Models.Kernel.Number.Info, "Time scale. 2 makes the stress unfold at half the speed."),
             };
         }
     }

@@ -7,10 +7,11 @@ using MemberInfo = System.Reflection.MemberInfo;
 
 namespace ScenarioGrid.Campaigns;
 
-/// <summary>The JSON Schema (draft-07) of campaign files, made from the same catalog that reads them.</summary>
+/// <summary>The JSON Schema (draft-07) of campaign files, generated from the component catalogue.</summary>
 /// <remarks>
-/// It helps editors to complete and to underline. What JSON Schema cannot say (names that must exist, units of ports,
-/// rules between parameters, the number of cells) is left to <c>validate</c>, which says everything.
+/// Editors use the schema for completion and error highlighting. Rules that JSON Schema cannot express (references
+/// between instances, units of ports, constraints between parameters, the number of configurations) are checked only by
+/// <c>validate</c>.
 /// </remarks>
 public sealed partial class CampaignSchema
 {
@@ -34,9 +35,9 @@ public sealed partial class CampaignSchema
     private CampaignSchema(ComponentCatalog catalog, Func<MemberInfo, string> describe) =>
         (_catalog, _describe) = (catalog, describe);
 
-    /// <summary>The schema as text.</summary>
+    /// <summary>Generates the schema as JSON text.</summary>
     /// <param name="catalog">The kinds that a campaign may use.</param>
-    /// <param name="describe">What a kind or parameter is; shown by editors.</param>
+    /// <param name="describe">Returns the description of a kind or parameter, which editors display.</param>
     public static string Text(ComponentCatalog catalog, Func<MemberInfo, string> describe) =>
         new CampaignSchema(catalog, describe).Build().ToJsonString(Indented);
 
@@ -45,7 +46,7 @@ public sealed partial class CampaignSchema
         var root = Map(
             ("version", new JsonObject { ["const"] = CampaignFile.Version }),
             ("campaign", Pattern("[A-Za-z0-9_][A-Za-z0-9._-]{0,63}", "Name of the campaign and of its run folders.")),
-            ("about", new JsonObject { ["type"] = "string", ["description"] = "What a reader should learn from it." }),
+            ("about", new JsonObject { ["type"] = "string", ["description"] = "Description shown in the report." }),
             ("seed", Whole(0, long.MaxValue, "Seed of all random numbers.")),
             ("paths", Paths()),
             ("scenario", Scenario()),
@@ -54,11 +55,14 @@ public sealed partial class CampaignSchema
             ("across", Across()),
             ("current", Current()),
             ("measures", Named(Pattern(Sum, "Sum of measures on each path: vaults.badDebt + bridge.stolen"))),
-            ("ledger", Named(Pattern(Sum, "Dollars: vaults.badDebt, 8 %/yr * fund.capital; ledger is the sum of all"))),
+            ("ledger", Named(Pattern(Sum, "Cost in USD, such as vaults.badDebt or 8 %/yr * fund.capital. The measure "
+                + "'ledger' is the total of all entries."))),
             ("objectives", Named(
                 Pattern($"(minimi[sz]e|maximi[sz]e) +{Measure}", "minimise instance.measure.statistic"))),
             ("thresholds", List(Pattern($"{Measure} (<|<=|>|>=) .+", "instance.measure.statistic < limit"))),
-            ("rare", Pattern($"{NameOrSlot}( +(rises|falls))?", "Measure that rises on the way to a rare event.")));
+            ("rare", Pattern(
+                $"{NameOrSlot}( +(rises|falls))?",
+                "Enables importance splitting. Names a measure that rises (or falls) as the rare event approaches.")));
         root["required"] = Texts(["version", "campaign", "paths", "scenario"]);
         root["definitions"] = _definitions;
         root.Insert(0, "$schema", "http://json-schema.org/draft-07/schema#");
@@ -98,7 +102,7 @@ public sealed partial class CampaignSchema
         };
     }
 
-    /// <summary>If the key names this kind, the map is one of it: editors complete its parameters.</summary>
+    /// <summary>Creates an if/then rule for each kind, so that editors can complete that kind's parameters.</summary>
     private IEnumerable<JsonObject> Cases(string key, IEnumerable<ComponentKind> kinds)
     {
         foreach (var kind in kinds)
@@ -149,24 +153,25 @@ public sealed partial class CampaignSchema
 
     private JsonObject Parameter(ParameterInfo parameter)
     {
-        var about = _describe(parameter.Property);
+        var description = _describe(parameter.Property);
         if (parameter.Choices is { } choices)
         {
             var choice = Choice(choices);
-            choice["description"] = about;
+            choice["description"] = description;
             choice["default"] = choices[(int)parameter.Default];
             return choice;
         }
 
         if (parameter.IsSwitch)
         {
-            return new() { ["type"] = "boolean", ["description"] = about, ["default"] = parameter.Default != 0 };
+            return new() { ["type"] = "boolean", ["description"] = description, ["default"] = parameter.Default != 0 };
         }
 
-        var quantity = Quantity(
-            parameter.Unit!, $"{about} From {QuantityFormat.Text(parameter.Low, parameter.Unit)} to "
-            + $"{QuantityFormat.Text(parameter.High, parameter.Unit)}{(parameter.AllowsNone ? ", or none" : "")}; "
-            + $"default {QuantityFormat.Setting(parameter.Default, parameter.Unit, new UnitSuffix("", 1))}.");
+        var low = QuantityFormat.Text(parameter.Low, parameter.Unit);
+        var high = QuantityFormat.Text(parameter.High, parameter.Unit);
+        var orNone = parameter.AllowsNone ? ", or none" : "";
+        var defaultText = QuantityFormat.Setting(parameter.Default, parameter.Unit, new UnitSuffix("", 1));
+        var quantity = Quantity(parameter.Unit!, $"{description} From {low} to {high}{orNone}; default {defaultText}.");
         if (parameter.AllowsNone)
         {
             quantity["pattern"] = $"^none$|{quantity["pattern"]!.GetValue<string>()}";
@@ -181,16 +186,17 @@ public sealed partial class CampaignSchema
         return quantity;
     }
 
-    /// <summary>A number with one of the suffixes of its unit.</summary>
-    private static JsonObject Quantity(UnitInfo unit, string about = "")
+    /// <summary>Creates the schema of a number followed by one of the suffixes of its unit.</summary>
+    private static JsonObject Quantity(UnitInfo unit, string description = "")
     {
         var suffixes = string.Join('|', unit.Accepted.Select(a => Regex.Escape(a.Suffix)));
-        var suffix = suffixes.Length == 0 ? "" : unit.Bare ? $" *({suffixes})?" : $" *({suffixes})";
+        var optional = unit.Bare ? "?" : "";
+        var suffix = suffixes.Length == 0 ? "" : $" *({suffixes}){optional}";
         return new JsonObject
         {
             ["type"] = unit.Bare ? Texts(["number", "string"]) : "string",
             ["pattern"] = $"^{Number}{suffix}$",
-            ["description"] = about.Length > 0 ? about : $"{unit.Name}, such as {unit.Example}",
+            ["description"] = description.Length > 0 ? description : $"{unit.Name}, such as {unit.Example}",
             ["examples"] = Texts([unit.Example]),
         };
     }
@@ -199,11 +205,11 @@ public sealed partial class CampaignSchema
 
     private static JsonObject NameOf(string name = Name) => new() { ["type"] = "string", ["pattern"] = $"^{name}$" };
 
-    private static JsonObject Pattern(string pattern, string about) =>
-        new() { ["type"] = "string", ["pattern"] = $"^{pattern}$", ["description"] = about };
+    private static JsonObject Pattern(string pattern, string description) =>
+        new() { ["type"] = "string", ["pattern"] = $"^{pattern}$", ["description"] = description };
 
-    private static JsonObject Whole(long low, long high, string about) =>
-        new() { ["type"] = "integer", ["minimum"] = low, ["maximum"] = high, ["description"] = about };
+    private static JsonObject Whole(long low, long high, string description) =>
+        new() { ["type"] = "integer", ["minimum"] = low, ["maximum"] = high, ["description"] = description };
 
     private static JsonObject Choice(IEnumerable<string> names) => new() { ["enum"] = Texts(names) };
 

@@ -43,7 +43,7 @@ public sealed class CampaignSource
 
         if (problems.Any || root is not SpecMap map)
         {
-            // Errors of meaning are reported together with those of syntax.
+            // Binding reports semantic errors too, so that they appear together with the syntax errors.
             CampaignFile.Bind(root, text, catalog, problems);
             return null;
         }

@@ -4,13 +4,13 @@ using System.Text.Json;
 namespace ScenarioGrid.Campaigns;
 
 /// <summary>
-/// What a campaign file says, whatever its comments, blank lines, quotes and way of writing lists and maps: two files
-/// with equal canonical text are the same campaign.
+/// The canonical form of a campaign file, which ignores comments, blank lines, quoting and the style of lists and maps.
+/// Two files with equal canonical text define the same campaign.
 /// </summary>
-/// <remarks>The order of keys stays: that of the sweep numbers the cells.</remarks>
+/// <remarks>The order of keys is preserved, because the order of the sweep determines the cell numbers.</remarks>
 public static class CanonicalText
 {
-    /// <summary>The canonical text, or the text itself where it is no readable file.</summary>
+    /// <summary>Returns the canonical text, or the unchanged text if it cannot be parsed.</summary>
     public static string Of(string text)
     {
         var problems = new Problems();

@@ -3,16 +3,16 @@ using ScenarioGrid.Models.Kernel;
 
 namespace ScenarioGrid.Campaigns;
 
-/// <summary>Reads correlations between markets: a list of {between: [a, b], correlation: 0.8}.</summary>
+/// <summary>The binder of correlations between markets: a list of {between: [a, b], correlation: 0.8}.</summary>
 internal sealed class CorrelationBinder(KeyReader keys)
 {
-    /// <summary>What stands before the names of a pair under <c>across</c>.</summary>
+    /// <summary>The prefix of a key under <c>across</c> that names a pair of markets.</summary>
     public const string Prefix = "correlation.";
 
-    /// <summary>Most correlations that may be chance: twice as many combinations are checked for each.</summary>
+    /// <summary>Maximum number of uncertain correlations. Each one doubles the number of matrices to check.</summary>
     private const int ChancesMost = 10;
 
-    /// <summary>What a correlation takes.</summary>
+    /// <summary>The unit and range of a correlation.</summary>
     public static ParameterInfo Parameter { get; } =
         new("correlation", Number.Info, -1, 1, false, null, 0, null!);
 
@@ -30,7 +30,7 @@ internal sealed class CorrelationBinder(KeyReader keys)
                 {
                     keys.Problems.Add(
                         map, "DUPLICATE",
-                        $"{pair.First} and {pair.Second} have a correlation already; remove one of the two");
+                        $"{pair.First} and {pair.Second} already have a correlation; remove one of the two entries");
                 }
 
                 read.Add(pair);
@@ -45,11 +45,11 @@ internal sealed class CorrelationBinder(KeyReader keys)
         return read;
     }
 
-    /// <summary>Reads levels of a correlation that may come: <c>correlation.eth.btc: [0.4, 0.95]</c>.</summary>
-    /// <param name="map">What stands under <c>across</c>.</param>
-    /// <param name="entry">The entry.</param>
-    /// <param name="declared">Correlations of the scenario, of which it must be one.</param>
-    /// <param name="values">Reads a level.</param>
+    /// <summary>Reads the levels of an uncertain correlation, as in <c>correlation.eth.btc: [0.4, 0.95]</c>.</summary>
+    /// <param name="map">The <c>across</c> section.</param>
+    /// <param name="entry">The entry to read.</param>
+    /// <param name="declared">The scenario's correlations, which must include the pair.</param>
+    /// <param name="values">The reader of levels.</param>
     public Axis? ReadAxis(
         SpecMap map, SpecEntry entry, IReadOnlyList<CorrelationSpec> declared, ValueReader values)
     {
@@ -59,8 +59,8 @@ internal sealed class CorrelationBinder(KeyReader keys)
         if (pair < 0)
         {
             keys.Problems.Add(map.File, entry.Line, entry.Column, "UNKNOWN_REF",
-                $"the scenario has no {Problem.Quote(entry.Key)}; write correlation.FIRST.SECOND of a pair that it "
-                + "names under correlations, with 0 if need be");
+                $"the scenario does not declare {Problem.Quote(entry.Key)}; write correlation.FIRST.SECOND for a pair "
+                + "listed under correlations, and add the pair there with correlation 0 if necessary");
             return null;
         }
 
@@ -78,30 +78,32 @@ internal sealed class CorrelationBinder(KeyReader keys)
         };
     }
 
-    /// <summary>Correlations that may come must be ones that prices can have, in every combination.</summary>
-    /// <remarks>Matrices that prices can have are a convex set: where all combinations of the lowest and the highest
-    /// value are in it, so is all between.</remarks>
+    /// <summary>Checks that every combination of uncertain correlations is positive semidefinite.</summary>
+    /// <remarks>
+    /// Positive semidefinite matrices form a convex set, so it is enough to check all combinations of the lowest and
+    /// highest values.
+    /// </remarks>
     public void CheckWorlds(SpecMap at, IReadOnlyList<Axis> axes, BoundSystem system)
     {
-        Axis[] own = [.. axes.Where(a => a.Target == AxisTarget.Correlation)];
-        if (own.Length > ChancesMost)
+        Axis[] uncertain = [.. axes.Where(a => a.Target == AxisTarget.Correlation)];
+        if (uncertain.Length > ChancesMost)
         {
             keys.Problems.Add(at, "GRID_SIZE",
-                $"{own.Length} correlations may change, limit {ChancesMost}; leave some of them as written");
+                $"{uncertain.Length} correlations are uncertain, but the maximum is {ChancesMost}; remove some");
             return;
         }
 
         var markets = Markets(system.Instances);
-        for (var corner = 0; corner < 1 << own.Length && !keys.Problems.Any && own.Length > 0; corner++)
+        for (var corner = 0; corner < 1 << uncertain.Length && !keys.Problems.Any && uncertain.Length > 0; corner++)
         {
             var pairs = system.Correlations.ToList();
-            foreach (var (number, axis) in own.Index())
+            foreach (var (number, axis) in uncertain.Index())
             {
                 var (low, high) = axis.Ends;
-                var written = pairs[axis.Parameter].Value;
+                var baseValue = pairs[axis.Parameter].Value;
                 pairs[axis.Parameter] = pairs[axis.Parameter] with
                 {
-                    Value = (corner >> number & 1) == 0 ? Math.Min(low, written) : Math.Max(high, written),
+                    Value = (corner >> number & 1) == 0 ? Math.Min(low, baseValue) : Math.Max(high, baseValue),
                 };
             }
 

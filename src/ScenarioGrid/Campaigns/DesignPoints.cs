@@ -2,19 +2,19 @@ using ScenarioGrid.Models.Formulas.Probability;
 
 namespace ScenarioGrid.Campaigns;
 
-/// <summary>Coordinates of the points of a sampled design, each by its number alone.</summary>
+/// <summary>The points of a sampling design. Each point can be computed from its index alone.</summary>
 public sealed class DesignPoints
 {
     private readonly SobolSequence? _sobol;
     private readonly LatinHypercube? _hypercube;
-    private readonly int _paired;
+    private readonly int _saltelliAxes;
 
     public DesignPoints(Design design, ulong seed, long points, int axes)
     {
         if (design is Design.Sobol or Design.Saltelli)
         {
-            _paired = design == Design.Saltelli ? axes : 0;
-            _sobol = new SobolSequence(axes + _paired, seed);
+            _saltelliAxes = design == Design.Saltelli ? axes : 0;
+            _sobol = new SobolSequence(axes + _saltelliAxes, seed);
         }
         else
         {
@@ -22,16 +22,16 @@ public sealed class DesignPoints
         }
     }
 
-    /// <summary>Coordinate in [0, 1) of one point along one axis.</summary>
+    /// <summary>Returns the coordinate in [0, 1) of one point along one axis.</summary>
     public double Coordinate(long point, int axis)
     {
-        if (_paired == 0)
+        if (_saltelliAxes == 0)
         {
             return _sobol is not null ? _sobol.Coordinate(point, axis) : _hypercube!.Coordinate(point, axis);
         }
 
-        // A row is the first point, the second, and the first with one setting after the other of the second.
-        var (row, cell) = Math.DivRem(point, _paired + 2);
-        return _sobol!.Coordinate(row, cell == 1 || cell == axis + 2 ? _paired + axis : axis);
+        // A Saltelli row holds point A, point B, and then for each axis point A with that coordinate taken from B.
+        var (row, cell) = Math.DivRem(point, _saltelliAxes + 2);
+        return _sobol!.Coordinate(row, cell == 1 || cell == axis + 2 ? _saltelliAxes + axis : axis);
     }
 }

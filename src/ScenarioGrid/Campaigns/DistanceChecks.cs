@@ -2,34 +2,47 @@ using ScenarioGrid.Models.Kernel;
 
 namespace ScenarioGrid.Campaigns;
 
-/// <summary>Warns of who lives on one chain and trades on another as if no bridge lay between them. Routers may: they
-/// know the chain of each of their venues.</summary>
+/// <summary>The check for instances that are on one chain but trade directly at a venue on another.</summary>
+/// <remarks>Routers are exempt, because they account for the chain of each of their venues.</remarks>
 internal static class DistanceChecks
 {
     private const string Chain = "chain";
 
-    /// <summary>Looks at the scenario as written, and at whoever a cell or world puts into a slot.</summary>
+    /// <summary>Checks the base case and every instance that a configuration or stress case puts in a slot.</summary>
     public static void Warn(BoundSystem system, IEnumerable<Axis> axes, Problems problems)
     {
-        var scenarios = axes.Where(a => a.Target == AxisTarget.Slot).SelectMany(a => Enumerable.Range(0, a.Levels)
-            .Select(level => SlotNames.Resolved(system.Instances,
-                (a.Owner, a.Field, system.Instances[(int)a.Value(level)].Name)))).Prepend(system.Instances);
-        foreach (var (trader, home, venue, there) in scenarios.SelectMany(Apart).Distinct())
+        var variants =
+            from axis in axes
+            where axis.Target == AxisTarget.Slot
+            from level in Enumerable.Range(0, axis.Levels)
+            let name = system.Instances[(int)axis.Value(level)].Name
+            select SlotNames.Resolved(system.Instances, new SlotAssignment(axis.Owner, axis.Field, name));
+        foreach (var (trader, home, venue, there) in variants.Prepend(system.Instances).SelectMany(Apart).Distinct())
         {
-            problems.Warn(system.Places[trader], "CHAIN", $"{trader} is on {home}, but trades at {venue} on {there} as "
-                + $"if both were one chain: let the chain of one follow the other, '{Chain}: {trader}.{Chain}'");
+            problems.Warn(system.Places[trader], "CHAIN", $"{trader} is on {home} but trades at {venue} on {there}, "
+                + $"with no bridge between them; put both on one chain, for example '{Chain}: {trader}.{Chain}'");
         }
     }
 
-    private static IEnumerable<(string Trader, string Home, string Venue, string There)> Apart(
-        IReadOnlyList<InstanceSpec> instances) =>
-        from trader in instances
-        where trader.Slots.ContainsKey(Chain)
-        from slot in trader.Kind.Slots
-        where !slot.IsList && slot.Ports.Any(
-            p => p is { Kind: LaneKind.Push, Route.Port: "sell" or "buy", Route.Slots.Count: 1 })
-        from venue in trader.Slots.GetValueOrDefault(slot.Name, [])
-        let there = instances.First(i => i.Name == venue).Slots.GetValueOrDefault(Chain, trader.Slots[Chain])
-        where there[0] != trader.Slots[Chain][0]
-        select (trader.Name, trader.Slots[Chain][0], venue, there[0]);
+    private static IEnumerable<CrossChainTrade> Apart(IReadOnlyList<InstanceSpec> instances)
+    {
+        foreach (var trader in instances.Where(i => i.Slots.ContainsKey(Chain)))
+        {
+            var traderChain = trader.Slots[Chain];
+            var venueSlots = trader.Kind.Slots.Where(slot => !slot.IsList && slot.Ports.Any(SendsOrders));
+            foreach (var venue in venueSlots.SelectMany(slot => trader.Slots.GetValueOrDefault(slot.Name, [])))
+            {
+                var venueChain = instances.First(i => i.Name == venue).Slots.GetValueOrDefault(Chain, traderChain);
+                if (venueChain[0] != traderChain[0])
+                {
+                    yield return new CrossChainTrade(trader.Name, traderChain[0], venue, venueChain[0]);
+                }
+            }
+        }
+    }
+
+    private static bool SendsOrders(PortInfo port) =>
+        port is { Kind: LaneKind.Push, Route.Port: "sell" or "buy", Route.Slots.Count: 1 };
+
+    private sealed record CrossChainTrade(string Trader, string TraderChain, string Venue, string VenueChain);
 }

@@ -3,10 +3,10 @@ using System.Text;
 
 namespace ScenarioGrid.Campaigns;
 
-/// <summary>Checks keys and ids: letters that look alike must not name two things, so only ASCII is allowed.</summary>
+/// <summary>The check that keys and identifiers are ASCII, which rules out look-alike characters.</summary>
 public static class IdText
 {
-    /// <summary>The fault <c>ID_CHARS</c> at the first character that is not printable ASCII, or null.</summary>
+    /// <summary>Returns an <c>ID_CHARS</c> error at the first character outside printable ASCII, or null.</summary>
     public static Fault? Check(string id)
     {
         var offset = 0;
@@ -14,9 +14,9 @@ public static class IdText
         {
             if (!rune.IsAscii || Rune.IsControl(rune))
             {
-                var kind = rune.IsAscii ? "control character" : "non-ASCII";
+                var kind = rune.IsAscii ? "control" : "non-ASCII";
                 var code = rune.Value.ToString("X4", CultureInfo.InvariantCulture);
-                return new Fault("ID_CHARS", $"{Problem.Quote(id)} has {kind} U+{code}", offset);
+                return new Fault("ID_CHARS", $"{Problem.Quote(id)} contains the {kind} character U+{code}", offset);
             }
 
             offset += rune.Utf16SequenceLength;

@@ -1,6 +1,6 @@
 namespace ScenarioGrid.Campaigns;
 
-/// <summary>Finds the keys of a map, and says which are missing, unknown or of the wrong shape.</summary>
+/// <summary>The reader of map keys. It reports keys that are missing, unknown or of the wrong type.</summary>
 internal sealed class KeyReader(Problems problems)
 {
     public Problems Problems => problems;
@@ -22,10 +22,11 @@ internal sealed class KeyReader(Problems problems)
     {
         var text = Suggestion.Text(entry.Key, known);
         var allowed = text.Length > 0 ? text : $" (known here: {string.Join(", ", known.Take(40))})";
-        problems.Add(map.File, entry.Line, entry.Column, "UNKNOWN_KEY", Problem.Quote(entry.Key) + allowed);
+        var message = $"unknown key {Problem.Quote(entry.Key)}{allowed}";
+        problems.Add(map.File, entry.Line, entry.Column, "UNKNOWN_KEY", message);
     }
 
-    /// <summary>The value of a key, or null with a problem.</summary>
+    /// <summary>Returns the value of a required key, or null after reporting an error.</summary>
     public SpecNode? Required(SpecMap map, string key)
     {
         if (map.TryGet(key, out var node) && node is not SpecScalar { Text: "", IsPlain: true })
@@ -50,14 +51,14 @@ internal sealed class KeyReader(Problems problems)
         Required(map, key) is { } node ? As<SpecScalar>(node, key, "one value") : null;
 
     public string? OptionalText(SpecMap map, string key) =>
-        map.TryGet(key, out var node) ? As<SpecScalar>(node, key, "a text")?.Text : null;
+        map.TryGet(key, out var node) ? As<SpecScalar>(node, key, "text")?.Text : null;
 
     /// <summary>
-    /// A whole number; <paramref name="otherwise"/> when the key is left out, null when it must be there.
+    /// Reads an integer. A missing key yields <paramref name="defaultValue"/>, or is an error if that is null.
     /// </summary>
-    public long Integer(SpecMap map, string key, long min, long max, long? otherwise)
+    public long Integer(SpecMap map, string key, long min, long max, long? defaultValue)
     {
-        if (!map.TryGet(key, out _) && otherwise is { } value)
+        if (!map.TryGet(key, out _) && defaultValue is { } value)
         {
             return value;
         }
@@ -68,7 +69,7 @@ internal sealed class KeyReader(Problems problems)
             : min;
     }
 
-    /// <summary>The node as a map, list or value, or null with a problem.</summary>
+    /// <summary>Casts a node to a map, list or scalar. Returns null after reporting an error.</summary>
     public T? As<T>(SpecNode node, string key, string shape)
         where T : SpecNode
     {
@@ -81,12 +82,12 @@ internal sealed class KeyReader(Problems problems)
         return null;
     }
 
-    /// <summary>A name of the campaign's own: letters, digits, _ and -, beginning with a letter.</summary>
+    /// <summary>Validates a user-defined name, which has letters, digits, _ and - and starts with a letter.</summary>
     public bool IsName(string file, int line, int column, string name)
     {
-        if (IdText.Check(name) is { } fault)
+        if (IdText.Check(name) is { } error)
         {
-            problems.Settle(file, line, column, fault.Code, fault.Message);
+            problems.Settle(file, line, column, error.Code, error.Message);
             return false;
         }
 
@@ -97,7 +98,8 @@ internal sealed class KeyReader(Problems problems)
         }
 
         problems.Add(file, line, column, "NAME",
-            $"{Problem.Quote(name)} is no name; use letters, digits, _ and -, a letter first (max 64)");
+            $"{Problem.Quote(name)} is not a valid name; use at most 64 letters, digits, _ and -, "
+            + "starting with a letter");
         return false;
     }
 }

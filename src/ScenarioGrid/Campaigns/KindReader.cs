@@ -3,10 +3,10 @@ using ScenarioGrid.Models.Kernel;
 
 namespace ScenarioGrid.Campaigns;
 
-/// <summary>Reads what instances, shocks and attacks have in common: their kind, parameters and slots.</summary>
+/// <summary>The reader of the keys that instances, shocks and attacks share: kind, parameters and slots.</summary>
 internal sealed class KindReader(KeyReader keys, ValueReader values)
 {
-    /// <summary>The kind that a key names, or null with a problem.</summary>
+    /// <summary>Returns the kind that a key names, or null after reporting an error.</summary>
     public ComponentKind? Kind(
         SpecMap map, string key, IReadOnlyDictionary<string, ComponentKind> kinds, List<string> allowed)
     {
@@ -28,13 +28,13 @@ internal sealed class KindReader(KeyReader keys, ValueReader values)
         return null;
     }
 
-    /// <summary>The parameters that are given, the defaults of all others.</summary>
-    public double[] Values(SpecMap map, ComponentKind kind, IReadOnlyCollection<string> own)
+    /// <summary>Reads the parameter values, using the default for each parameter that is omitted.</summary>
+    public double[] Values(SpecMap map, ComponentKind kind, IReadOnlyCollection<string> otherKeys)
     {
         var read = kind.Parameters.Select(p => p.Default).ToArray();
-        var known = own.Concat(kind.Parameters.Select(p => p.Name)).Concat(kind.Slots.Select(s => s.Name)).ToList();
+        List<string> known = [.. otherKeys, .. kind.Parameters.Select(p => p.Name), .. kind.Slots.Select(s => s.Name)];
         keys.CheckKnown(map, known);
-        var faults = keys.Problems.Count;
+        var errorsBefore = keys.Problems.Count;
         for (var i = 0; i < read.Length; i++)
         {
             if (map.TryGet(kind.Parameters[i].Name, out var node))
@@ -43,7 +43,7 @@ internal sealed class KindReader(KeyReader keys, ValueReader values)
             }
         }
 
-        if (keys.Problems.Count == faults)
+        if (keys.Problems.Count == errorsBefore)
         {
             foreach (var (parameter, message) in kind.Check(read))
             {
@@ -54,7 +54,7 @@ internal sealed class KindReader(KeyReader keys, ValueReader values)
         return read;
     }
 
-    /// <summary>Who is named in the slots.</summary>
+    /// <summary>Reads the instance names in each slot.</summary>
     public ReadOnlyDictionary<string, IReadOnlyList<string>> Slots(SpecMap map, ComponentKind kind)
     {
         var slots = new Dictionary<string, IReadOnlyList<string>>(StringComparer.Ordinal);
@@ -79,14 +79,14 @@ internal sealed class KindReader(KeyReader keys, ValueReader values)
 
             if (names.Count == 0)
             {
-                keys.Problems.Add(node, "EMPTY", $"{slot.Name} names nobody; name at least one instance"
+                keys.Problems.Add(node, "EMPTY", $"{slot.Name} is empty; name at least one instance"
                     + (slot.Required ? "" : ", or leave it out"));
             }
 
-            if (kind.Most.TryGetValue(slot.Name, out var most) && names.Count > most)
+            if (kind.Most.TryGetValue(slot.Name, out var maxCount) && names.Count > maxCount)
             {
                 keys.Problems.Add(node, "TOO_MANY",
-                    $"{slot.Name} names {names.Count} instances; {kind.AName} takes at most {most}");
+                    $"{slot.Name} names {names.Count} instances; {kind.AName} takes at most {maxCount}");
             }
 
             slots[slot.Name] = Names(slot.Name, names);

@@ -3,10 +3,10 @@ using ScenarioGrid.Models.Kernel;
 
 namespace ScenarioGrid.Campaigns;
 
-/// <summary>Reads objectives and thresholds: expressions over the measures that the instances publish.</summary>
+/// <summary>The binder of objectives and limits, which are expressions over the scenario's measures.</summary>
 internal sealed class MeasureBinder
 {
-    /// <summary>Statistics kept of every measure, whether named or not.</summary>
+    /// <summary>Statistics that are computed for every measure, even if the campaign does not use them.</summary>
     public static readonly string[] Standard = ["mean", "p50", "p95", "p99", "es99"];
 
     private static readonly string[] Signs = ["<=", ">=", "<", ">"];
@@ -17,10 +17,10 @@ internal sealed class MeasureBinder
     private readonly List<string> _statistics = [.. Standard];
     private readonly List<MeasureSpec> _all;
 
-    /// <param name="system">What is measured.</param>
-    /// <param name="keys">Reads keys.</param>
-    /// <param name="values">Reads limits and prices.</param>
-    /// <param name="horizon">Seconds of a path.</param>
+    /// <param name="system">The bound scenario.</param>
+    /// <param name="keys">The reader of keys.</param>
+    /// <param name="values">The reader of limit values and prices.</param>
+    /// <param name="horizon">The length of a path in seconds.</param>
     public MeasureBinder(BoundSystem system, KeyReader keys, ValueReader values, double horizon)
     {
         (_system, _keys, _values) = (system, keys, values);
@@ -29,59 +29,62 @@ internal sealed class MeasureBinder
         CheckApart();
     }
 
-    /// <summary>Reads sums of measures, which are measures themselves.</summary>
+    /// <summary>The binder of sums of measures, which are measures themselves.</summary>
     public SumBinder Sums { get; }
 
-    /// <summary>Every measure of the system, in tick order, then those that follow a slot, then sums.</summary>
+    /// <summary>All measures: those of instances in tick order, then those of slot references and sums.</summary>
     public IReadOnlyList<MeasureSpec> All => _all;
 
-    /// <summary>The standard statistics and those named.</summary>
+    /// <summary>The standard statistics and those that objectives and limits use.</summary>
     public IReadOnlyList<string> Statistics => _statistics;
 
-    /// <summary>What is measured for some of them: for a sum its terms.</summary>
+    /// <summary>Returns the given measures, with each sum replaced by its terms.</summary>
     public IReadOnlyList<MeasureSpec> Measured(IEnumerable<int> measures) =>
         [.. measures.SelectMany(m => _all[m].Parts(m)).Distinct().Select(m => _all[m])];
 
-    /// <summary>What an instance publishes.</summary>
+    /// <summary>Returns the measures that an instance publishes.</summary>
     /// <param name="spec">The instance.</param>
     /// <param name="instance">Its position in tick order.</param>
     public static IEnumerable<MeasureSpec> MeasuresOf(InstanceSpec spec, int instance) => spec.Kind.Ports
         .Where(p => p.Over != Over.None).SelectMany(p => p.IsList
             ? Each(spec, instance, p) : [new MeasureSpec($"{spec.Name}.{p.Name}", instance, p)]);
 
-    /// <summary>Measures of two instances may be one column where the names of the instances are not.</summary>
+    /// <summary>Reports measures of different instances whose names map to the same result column.</summary>
     private void CheckApart()
     {
-        foreach (var alike in _all.GroupBy(m => PlainName.Column(m.Name), StringComparer.OrdinalIgnoreCase)
-            .Select(g => g.DistinctBy(m => m.Instance).ToArray()).Where(g => g.Length > 1)
-            .DistinctBy(g => (g[0].Instance, g[1].Instance)))
+        var columns = _all.GroupBy(m => PlainName.Column(m.Name), StringComparer.OrdinalIgnoreCase);
+        var collisions = columns.Select(g => g.DistinctBy(m => m.Instance).ToArray()).Where(g => g.Length > 1);
+        foreach (var colliding in collisions.DistinctBy(g => (g[0].Instance, g[1].Instance)))
         {
-            var second = _system.Instances[alike[1].Instance].Name;
-            if (!PlainName.AreAlike(_system.Instances[alike[0].Instance].Name, second))
+            var second = _system.Instances[colliding[1].Instance].Name;
+            if (!PlainName.AreAlike(_system.Instances[colliding[0].Instance].Name, second))
             {
-                _keys.Problems.Add(_system.Places[second], "DUPLICATE", OneColumn(alike[1], alike[0].Name));
+                _keys.Problems.Add(_system.Places[second], "DUPLICATE", OneColumn(colliding[1], colliding[0].Name));
             }
         }
     }
 
-    /// <summary>Tells of two measures that are one column, of which the first has an instance to rename.</summary>
-    private string OneColumn(MeasureSpec one, string other) => $"{one.Name} and {other} would be one column of the "
-        + $"results; give {(one.IsSum ? one.Name : _system.Instances[one.Instance].Name)} another name";
+    /// <summary>Describes a column collision, and suggests renaming the first measure or its instance.</summary>
+    private string OneColumn(MeasureSpec one, string other) => $"{one.Name} and {other} would have the same column "
+        + $"name in the results; rename {(one.IsSum ? one.Name : _system.Instances[one.Instance].Name)}";
 
-    /// <summary>What is told of each instance in a list: <c>router.cost.pool</c>. Who is there by a slot has the name
-    /// of the slot, <c>router.cost.twap.venue</c>, since it is another one from cell to cell.</summary>
+    /// <summary>
+    /// Returns one measure for each instance in a list slot, such as <c>router.cost.pool</c>. An item that is a slot
+    /// reference keeps that name, as in <c>router.cost.twap.venue</c>, because its instance may vary between
+    /// configurations.
+    /// </summary>
     private static IEnumerable<MeasureSpec> Each(InstanceSpec spec, int instance, PortInfo port) =>
         spec.Written.GetValueOrDefault(port.Route!.Slots[0], []).Select((named, item) => new MeasureSpec(
             $"{spec.Name}.{port.Name}.{named}", instance, port with { Words = $"{port.Words} of {named}" })
             { Item = item, Listed = named });
 
-    /// <summary>Reads what leads to a rare event: "bridge.keysCompromised", or "eth.price falls".</summary>
-    /// <param name="node">What the campaign says, or null.</param>
-    /// <param name="first">Paths with which a cell begins.</param>
-    /// <param name="most">Paths that it may get.</param>
-    public RareSpec? Rare(SpecNode? node, int first, int most)
+    /// <summary>Reads the score for importance splitting: "bridge.keysCompromised" or "eth.price falls".</summary>
+    /// <param name="node">The value of the key <c>rare</c>, or null.</param>
+    /// <param name="initialPaths">The initial number of paths per configuration.</param>
+    /// <param name="maxPaths">The maximum number of paths per configuration.</param>
+    public RareSpec? Rare(SpecNode? node, int initialPaths, int maxPaths)
     {
-        const int Least = RareSpec.Group * RareSpec.GroupsLeast;
+        const int MinPaths = RareSpec.Group * RareSpec.GroupsLeast;
         if (node is null
             || _keys.As<SpecScalar>(node, "rare", "a measure like 'bridge.keysCompromised'") is not { } scalar)
         {
@@ -92,20 +95,20 @@ internal sealed class MeasureBinder
         if (words.Length is 0 or > 2 || (words.Length == 2 && words[1] is not ("rises" or "falls")))
         {
             _keys.Problems.Add(scalar, "EXPRESSION",
-                "write the measure that rises on the way to the rare event, or 'instance.measure falls'");
+                "write a measure that rises as the rare event approaches, or 'instance.measure falls'");
             return null;
         }
 
-        if (first < Least || first % RareSpec.Group != 0 || most % RareSpec.Group != 0)
+        if (initialPaths < MinPaths || initialPaths % RareSpec.Group != 0 || maxPaths % RareSpec.Group != 0)
         {
             _keys.Problems.Add(scalar, "PATHS", FormattableString.Invariant(
-                $"with 'rare', paths must be a multiple of {RareSpec.Group} and at least {Least}"));
+                $"with 'rare', paths must be a multiple of {RareSpec.Group} and at least {MinPaths}"));
         }
 
-        foreach (var unfit in _statistics.Where(s => Measures.Statistics.Find(s) is not ILedStatistic))
+        foreach (var unsupported in _statistics.Where(s => Measures.Statistics.Find(s) is not ILedStatistic))
         {
-            _keys.Problems.Add(scalar, "RARE", $"{unfit} cannot be told of paths that are led to a rare event; "
-                + "leave out 'rare', or ask for mean, prob, p99 or es99");
+            _keys.Problems.Add(scalar, "RARE", $"{unsupported} cannot be estimated with importance splitting; "
+                + "remove 'rare', or use mean, prob, p99 or es99");
         }
 
         return FindMeasure(scalar, words[0], words[0]) is { } measure
@@ -117,7 +120,7 @@ internal sealed class MeasureBinder
         var read = new List<ObjectiveSpec>();
         foreach (var entry in map?.Entries ?? [])
         {
-            if (_keys.As<SpecScalar>(entry.Value, entry.Key, "a text like 'minimise vaults.badDebt.es99'") is { } scalar
+            if (_keys.As<SpecScalar>(entry.Value, entry.Key, "text like 'minimise vaults.badDebt.es99'") is { } scalar
                 && ReadObjective(entry.Key, scalar) is { } objective)
             {
                 read.Add(objective);
@@ -126,7 +129,7 @@ internal sealed class MeasureBinder
 
         if (read.Count > 6)
         {
-            _keys.Problems.Add(map!, "RANGE", $"at most 6 objectives; there are {read.Count}");
+            _keys.Problems.Add(map!, "RANGE", $"at most 6 objectives are allowed, but there are {read.Count}");
         }
 
         return read;
@@ -137,7 +140,7 @@ internal sealed class MeasureBinder
         var read = new List<ThresholdSpec>();
         foreach (var item in list?.Items ?? [])
         {
-            if (_keys.As<SpecScalar>(item, "a threshold", "a text like 'vaults.badDebt.p99 < 2.5M USD'") is { } scalar
+            if (_keys.As<SpecScalar>(item, "a limit", "text like 'vaults.badDebt.p99 < 2.5M USD'") is { } scalar
                 && ReadThreshold(scalar) is { } threshold)
             {
                 read.Add(threshold);
@@ -168,7 +171,7 @@ internal sealed class MeasureBinder
         if (sign is null)
         {
             _keys.Problems.Add(scalar, "EXPRESSION",
-                "write a threshold as 'instance.measure.statistic < limit' (or <=, >, >=)");
+                "write a limit as 'instance.measure.statistic < value' (or with <=, >, >=)");
             return null;
         }
 
@@ -214,7 +217,7 @@ internal sealed class MeasureBinder
         return (measure, statistic);
     }
 
-    /// <summary>Position of a measure: of an instance, of whoever is in a slot, or of a sum.</summary>
+    /// <summary>Returns the index of a measure of an instance, of a slot reference or of a sum.</summary>
     private int? FindMeasure(SpecScalar at, string name, string text)
     {
         if (_all.FindIndex(m => m.Name == name) is >= 0 and var known)
@@ -227,7 +230,7 @@ internal sealed class MeasureBinder
         {
             if (!Sums.Broken.Contains(name))
             {
-                Report(at, "EXPRESSION", $"{Problem.Quote(text)} is no measure; write instance.measure.statistic, or "
+                Report(at, "EXPRESSION", $"{Problem.Quote(text)} is not a measure; write instance.measure.statistic or "
                     + "the name of a sum from 'measures'", "", []);
             }
 
@@ -248,7 +251,7 @@ internal sealed class MeasureBinder
             }
             else if (!_system.Places.ContainsKey(owner))
             {
-                Report(at, "UNKNOWN_REF", $"{Problem.Quote(owner)} is no instance",
+                Report(at, "UNKNOWN_REF", $"{Problem.Quote(owner)} is not an instance",
                     owner, SlotNames.Like(owner, _system.Instances));
             }
         }
@@ -266,9 +269,9 @@ internal sealed class MeasureBinder
         }
         else
         {
-            if (_all.Find(m => PlainName.AreAlike(m.Name, name)) is { } alike)
+            if (_all.Find(m => PlainName.AreAlike(m.Name, name)) is { } colliding)
             {
-                Report(at, "DUPLICATE_NAME", OneColumn(alike, name), "", []);
+                Report(at, "DUPLICATE_NAME", OneColumn(colliding, name), "", []);
             }
 
             _all.Add(new MeasureSpec(name, _system.Instances.ToList().IndexOf(instance), found) { Slot = owner });
@@ -282,7 +285,7 @@ internal sealed class MeasureBinder
     {
         var suggestion = Suggestion.Text(typed, known);
         var list = known.Take(30).ToList();
-        _keys.Problems.Add(at, code, message
-            + (suggestion.Length > 0 ? suggestion : list.Count > 0 ? $" (known: {string.Join(", ", list)})" : ""));
+        var knownNames = list.Count > 0 ? $" (known: {string.Join(", ", list)})" : "";
+        _keys.Problems.Add(at, code, message + (suggestion.Length > 0 ? suggestion : knownNames));
     }
 }

@@ -1,22 +1,23 @@
 namespace ScenarioGrid.Campaigns;
 
-/// <summary>What people call the numbers of a campaign: "bad debt in the worst 1 % of cases" for
-/// <c>vaults.badDebt.es99</c>.</summary>
+/// <summary>The labels that reports use for measures and for statistics such as <c>vaults.badDebt.es99</c>.</summary>
 public static class MeasureWords
 {
-    /// <summary>A statistic of a measure. Where the campaign speaks of the same of several instances, the instance is
-    /// named in brackets.</summary>
+    /// <summary>
+    /// Returns the label of a statistic of a measure. If several instances have a measure with that label, the instance
+    /// name is added in parentheses.
+    /// </summary>
     public static string Of(Campaign campaign, int measure, string statistic)
     {
         ArgumentNullException.ThrowIfNull(campaign);
         var spec = campaign.Measures[measure];
 
-        // The chance of an event is the mean of its measure.
+        // The mean of an event indicator is the probability of the event.
         var name = spec.Port.IsEvent && statistic == "mean" ? "prob" : statistic;
         return Measures.Statistics.Find(name)!.Words(spec.Port.Words) + Owner(campaign, measure);
     }
 
-    /// <summary>A measure by itself: "bad debt".</summary>
+    /// <summary>Returns the label of a measure, such as "bad debt".</summary>
     public static string Of(Campaign campaign, int measure)
     {
         ArgumentNullException.ThrowIfNull(campaign);
@@ -25,10 +26,10 @@ public static class MeasureWords
 
     private static string Owner(Campaign campaign, int measure)
     {
-        var judged = campaign.Objectives.Select(o => o.Measure).Concat(campaign.Thresholds.Select(t => t.Measure))
+        var criteria = campaign.Objectives.Select(o => o.Measure).Concat(campaign.Thresholds.Select(t => t.Measure))
             .Distinct().ToList();
         var spec = campaign.Measures[measure];
-        var isShared = (judged.Contains(measure) ? judged : Enumerable.Range(0, campaign.Measures.Count))
+        var isShared = (criteria.Contains(measure) ? criteria : Enumerable.Range(0, campaign.Measures.Count))
             .Any(m => m != measure && campaign.Measures[m].Port.Words == spec.Port.Words);
         return isShared && !spec.IsSum ? $" ({spec.Slot ?? campaign.Instances[spec.Instance].Name})" : "";
     }

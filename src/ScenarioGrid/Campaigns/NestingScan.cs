@@ -1,26 +1,26 @@
 namespace ScenarioGrid.Campaigns;
 
 /// <summary>
-/// Bounds the nesting of a text before the YAML parser sees it, in one pass over the characters, and finds tabs in
-/// the indentation.
+/// A single-pass scan that limits the nesting depth of a text before the YAML parser runs. It also reports tabs in
+/// indentation.
 /// </summary>
 /// <remarks>
-/// The scan knows where quoted texts, comments, block texts and plain texts end, because brackets and dashes in them
-/// do not nest. Where it is wrong about an odd text, <see cref="SpecReader"/> still counts the depth of what the
-/// parser reports: the scan keeps hostile files away from the parser, the reader holds the limit exactly.
+/// The scan tracks where comments and quoted, block and plain scalars end, because brackets and dashes inside them do
+/// not nest. Its purpose is to keep hostile files away from the parser, and it may miscount in unusual text.
+/// <see cref="SpecReader"/> enforces the exact limit on the parser's events.
 /// </remarks>
 internal sealed class NestingScan(string file, string text, Problems problems)
 {
-    /// <summary>Most lists and maps around a value.</summary>
+    /// <summary>Maximum number of lists and maps that may enclose a value.</summary>
     public const int DepthMax = 32;
 
     /// <summary>The message of code <c>YAML_DEPTH</c>.</summary>
-    public const string DepthMessage = "nesting deeper than 32";
+    public const string DepthMessage = "lists and maps are nested more than 32 levels deep";
 
-    // Open block lists and maps by column, innermost last; a list may start in the column of the map around it.
+    // The open block lists and maps, innermost last. A list may start in the same column as its enclosing map.
     private readonly List<(int Column, bool IsList)> _blocks = [];
-    private int _flow;
-    private int _at;
+    private int _flowDepth;
+    private int _position;
     private int _line = 1;
     private int _lineStart;
     private bool _isNodeStart = true;
@@ -30,14 +30,14 @@ internal sealed class NestingScan(string file, string text, Problems problems)
     private bool _isTooDeep;
     private bool _hasTabs;
 
-    private int Column => _at - _lineStart;
+    private int Column => _position - _lineStart;
 
     private int ParentColumn => _blocks.Count > 0 ? _blocks[^1].Column : -1;
 
-    /// <summary>Scans the whole text; false when a problem was reported.</summary>
+    /// <summary>Scans the whole text. Returns false if an error was reported.</summary>
     public bool Passes()
     {
-        while (_at < text.Length && !_isTooDeep)
+        while (_position < text.Length && !_isTooDeep)
         {
             Line();
         }
@@ -47,9 +47,9 @@ internal sealed class NestingScan(string file, string text, Problems problems)
 
     private void Line()
     {
-        _at = After(_at, " ");
+        _position = After(_position, " ");
         var indent = Column;
-        var content = After(_at, " \t");
+        var content = After(_position, " \t");
         var first = Peek(content);
         var isText = _blockTextParent is { } parent && (indent > parent || first == '\n');
         _blockTextParent = isText ? _blockTextParent : null;
@@ -60,18 +60,18 @@ internal sealed class NestingScan(string file, string text, Problems problems)
             return;
         }
 
-        if (content > _at)
+        if (content > _position)
         {
-            problems.Add(file, _line, Column + 1, "YAML", "tab used for indentation");
+            problems.Add(file, _line, Column + 1, "YAML", "tab used for indentation; use spaces");
             _hasTabs = true;
-            _at = content;
+            _position = content;
         }
 
         if (indent == 0 && (first == '%' || IsDocumentMark()))
         {
             DocumentMark(first);
         }
-        else if (_flow == 0 && !(_isPlain && indent > ParentColumn))
+        else if (_flowDepth == 0 && !(_isPlain && indent > ParentColumn))
         {
             _isNodeStart = true;
             _isPlain = false;
@@ -85,26 +85,26 @@ internal sealed class NestingScan(string file, string text, Problems problems)
     private void DocumentMark(char first)
     {
         _blocks.Clear();
-        _flow = 0;
+        _flowDepth = 0;
         _isNodeStart = true;
         _isPlain = false;
         _nodeColumn = -1;
-        _at = first == '%' ? EndOfLine() : _at + 3;
+        _position = first == '%' ? EndOfLine() : _position + 3;
     }
 
     private void Content()
     {
-        while (_at < text.Length && text[_at] != '\n' && !_isTooDeep)
+        while (_position < text.Length && text[_position] != '\n' && !_isTooDeep)
         {
-            var c = text[_at];
+            var c = text[_position];
             if (c is ' ' or '\t')
             {
-                _at++;
+                _position++;
             }
-            else if (c == '#' && (!_isPlain || Column == 0 || text[_at - 1] is ' ' or '\t'))
+            else if (c == '#' && (!_isPlain || Column == 0 || text[_position - 1] is ' ' or '\t'))
             {
                 _isPlain = false;
-                _at = EndOfLine();
+                _position = EndOfLine();
             }
             else if (_isNodeStart)
             {
@@ -122,61 +122,61 @@ internal sealed class NestingScan(string file, string text, Problems problems)
     private void NodeStart(char c)
     {
         _nodeColumn = _nodeColumn < 0 ? Column : _nodeColumn;
-        if (c is '-' or '?' or ':' && IsBlank(_at + 1))
+        if (c is '-' or '?' or ':' && IsBlank(_position + 1))
         {
-            if (_flow == 0)
+            if (_flowDepth == 0)
             {
                 Enter(Column, isList: c == '-');
                 _nodeColumn = -1;
             }
 
-            _at++;
+            _position++;
         }
         else if (c is '"' or '\'')
         {
             Quoted(c);
             _isNodeStart = false;
         }
-        else if (c is '|' or '>' && _flow == 0)
+        else if (c is '|' or '>' && _flowDepth == 0)
         {
             _blockTextParent = ParentColumn;
-            _at = EndOfLine();
+            _position = EndOfLine();
         }
         else if (c is '&' or '!' or '*')
         {
-            // Properties of a node stand before it, so the node still starts behind them.
-            _at++;
-            while (!IsBlank(_at) && !(_flow > 0 && text[_at] is ',' or '[' or ']' or '{' or '}'))
+            // Anchors and tags precede their node, so the scan is still at the start of the node afterwards.
+            _position++;
+            while (!IsBlank(_position) && !(_flowDepth > 0 && text[_position] is ',' or '[' or ']' or '{' or '}'))
             {
-                _at++;
+                _position++;
             }
         }
         else if (!Bracket(c))
         {
-            _isNodeStart = _flow > 0 && c == ',';
+            _isNodeStart = _flowDepth > 0 && c == ',';
             _isPlain = !_isNodeStart;
-            _at++;
+            _position++;
         }
     }
 
     private void AfterNodeStart(char c)
     {
-        if (_flow > 0)
+        if (_flowDepth > 0)
         {
             if (Bracket(c))
             {
                 return;
             }
 
-            var endsKey = c == ':' && (IsBlank(_at + 1) || text[_at + 1] is ',' or '[' or ']' or '{' or '}'
-                || text[_at - 1] is '"' or '\'' or ']' or '}');
+            var endsKey = c == ':' && (IsBlank(_position + 1) || text[_position + 1] is ',' or '[' or ']' or '{' or '}'
+                || text[_position - 1] is '"' or '\'' or ']' or '}');
             if (c == ',' || endsKey)
             {
                 _isNodeStart = true;
                 _isPlain = false;
             }
         }
-        else if (c == ':' && IsBlank(_at + 1))
+        else if (c == ':' && IsBlank(_position + 1))
         {
             Enter(_nodeColumn < 0 ? Column : _nodeColumn, isList: false);
             _isNodeStart = true;
@@ -184,20 +184,20 @@ internal sealed class NestingScan(string file, string text, Problems problems)
             _nodeColumn = -1;
         }
 
-        _at++;
+        _position++;
     }
 
     private bool Bracket(char c)
     {
         if (c is '[' or '{')
         {
-            _flow++;
+            _flowDepth++;
             _isNodeStart = true;
             CheckDepth(Column);
         }
-        else if (c is ']' or '}' && _flow > 0)
+        else if (c is ']' or '}' && _flowDepth > 0)
         {
-            _flow--;
+            _flowDepth--;
             _isNodeStart = false;
         }
         else
@@ -206,33 +206,35 @@ internal sealed class NestingScan(string file, string text, Problems problems)
         }
 
         _isPlain = false;
-        _at++;
+        _position++;
         return true;
     }
 
     private void Quoted(char quote)
     {
-        _at++;
-        while (_at < text.Length)
+        _position++;
+        while (_position < text.Length)
         {
-            // A doubled single quote and a backslash between double quotes take the next character with them.
-            var isPair = quote == '"' ? text[_at] == '\\' : text[_at] == quote && Peek(_at + 1) == quote;
-            if (text[_at] == quote && !isPair)
+            // A doubled single quote, or a backslash inside double quotes, is a two-character escape.
+            var isPair = quote == '"'
+                ? text[_position] == '\\'
+                : text[_position] == quote && Peek(_position + 1) == quote;
+            if (text[_position] == quote && !isPair)
             {
                 break;
             }
 
-            _at += isPair && _at + 1 < text.Length ? 1 : 0;
-            if (text[_at] == '\n')
+            _position += isPair && _position + 1 < text.Length ? 1 : 0;
+            if (text[_position] == '\n')
             {
                 _line++;
-                _lineStart = _at + 1;
+                _lineStart = _position + 1;
             }
 
-            _at++;
+            _position++;
         }
 
-        _at = Math.Min(_at + 1, text.Length);
+        _position = Math.Min(_position + 1, text.Length);
     }
 
     private void Enter(int column, bool isList)
@@ -261,7 +263,7 @@ internal sealed class NestingScan(string file, string text, Problems problems)
 
     private void CheckDepth(int column)
     {
-        if (_blocks.Count + _flow > DepthMax)
+        if (_blocks.Count + _flowDepth > DepthMax)
         {
             problems.Add(file, _line, column + 1, "YAML_DEPTH", DepthMessage);
             _isTooDeep = true;
@@ -269,7 +271,7 @@ internal sealed class NestingScan(string file, string text, Problems problems)
     }
 
     private bool IsDocumentMark() =>
-        text.AsSpan(_at) is ['-', '-', '-', ..] or ['.', '.', '.', ..] && IsBlank(_at + 3);
+        text.AsSpan(_position) is ['-', '-', '-', ..] or ['.', '.', '.', ..] && IsBlank(_position + 3);
 
     private char Peek(int index) => index < text.Length ? text[index] : '\n';
 
@@ -283,14 +285,14 @@ internal sealed class NestingScan(string file, string text, Problems problems)
 
     private int EndOfLine()
     {
-        var length = text.AsSpan(_at).IndexOf('\n');
-        return length < 0 ? text.Length : _at + length;
+        var length = text.AsSpan(_position).IndexOf('\n');
+        return length < 0 ? text.Length : _position + length;
     }
 
     private void NextLine()
     {
-        _at = Math.Min(EndOfLine() + 1, text.Length);
+        _position = Math.Min(EndOfLine() + 1, text.Length);
         _line++;
-        _lineStart = _at;
+        _lineStart = _position;
     }
 }

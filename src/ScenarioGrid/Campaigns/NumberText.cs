@@ -2,7 +2,7 @@ using System.Globalization;
 
 namespace ScenarioGrid.Campaigns;
 
-/// <summary>Numbers and truth values of a campaign file, in one strict spelling.</summary>
+/// <summary>The strict parser of numbers and Boolean values in campaign files.</summary>
 /// <remarks>
 /// A number is <c>-?digits[.digits][(e|E)[+-]digits]</c> with ASCII digits and no needless leading zero. YAML readers
 /// disagree about <c>010</c>, <c>0x10</c>, <c>1_000</c>, <c>1:30</c> and <c>yes</c>, so none of these is accepted.
@@ -16,7 +16,10 @@ public static class NumberText
     /// <summary>Reads a finite number.</summary>
     /// <param name="key">Name of the key, for messages.</param>
     /// <param name="text">The text of the value.</param>
-    /// <returns>The number, or a fault: <c>NUMBER_FORMAT</c>, <c>NOT_FINITE</c>, <c>RANGE</c> below 5e-324.</returns>
+    /// <returns>
+    /// The number, or an error: <c>NUMBER_FORMAT</c>, <c>NOT_FINITE</c>, or <c>RANGE</c> if a non-zero number is
+    /// smaller in magnitude than 5e-324.
+    /// </returns>
     public static Parsed<double> Real(string key, string text)
     {
         if (IsNotFinite(text))
@@ -30,12 +33,12 @@ public static class NumberText
             : BadFormat with { Offset = FaultOffset(text, length) };
     }
 
-    /// <summary>Reads a whole number within bounds; <c>32k</c> is 32,000 and <c>1M</c> a million.</summary>
+    /// <summary>Reads an integer within bounds. <c>32k</c> means 32,000 and <c>1M</c> means one million.</summary>
     /// <param name="key">Name of the key, for messages.</param>
     /// <param name="text">The text of the value.</param>
     /// <param name="min">Smallest allowed number.</param>
     /// <param name="max">Largest allowed number.</param>
-    /// <returns>The number, or a fault: <c>NUMBER_FORMAT</c>, <c>NOT_FINITE</c> or <c>INT_RANGE</c>.</returns>
+    /// <returns>The number, or an error: <c>NUMBER_FORMAT</c>, <c>NOT_FINITE</c> or <c>INT_RANGE</c>.</returns>
     public static Parsed<long> Integer(string key, string text, long min, long max)
     {
         if (IsNotFinite(text))
@@ -43,26 +46,26 @@ public static class NumberText
             return NotFinite(key);
         }
 
-        var length = Scan(text, out var wholeLength);
+        var length = Scan(text, out var integerLength);
         var factor = text[length..] switch
         {
             "k" => 1000,
             "M" => 1_000_000,
             _ => 1,
         };
-        if (length == 0 || length + (factor > 1 ? 1 : 0) != text.Length || wholeLength != length)
+        if (length == 0 || length + (factor > 1 ? 1 : 0) != text.Length || integerLength != length)
         {
-            return BadFormat with { Offset = FaultOffset(text, Math.Min(length, wholeLength)) };
+            return BadFormat with { Offset = FaultOffset(text, Math.Min(length, integerLength)) };
         }
 
         var isLong = long.TryParse(
             text.AsSpan(0, length), NumberStyles.AllowLeadingSign, CultureInfo.InvariantCulture, out var value);
-        return isLong && Math.BigMul(value, factor) is var whole && whole >= min && whole <= max
-            ? (long)whole
-            : new Fault("INT_RANGE", string.Create(CultureInfo.InvariantCulture, $"{key} must be {min}..{max}"));
+        return isLong && Math.BigMul(value, factor) is var scaled && scaled >= min && scaled <= max
+            ? (long)scaled
+            : new Fault("INT_RANGE", FormattableString.Invariant($"{key} must be between {min} and {max}"));
     }
 
-    /// <summary>Reads <c>true</c> or <c>false</c>; anything else is the fault <c>BOOL_FORMAT</c>.</summary>
+    /// <summary>Reads <c>true</c> or <c>false</c>. Anything else is a <c>BOOL_FORMAT</c> error.</summary>
     public static Parsed<bool> Boolean(string text) => text switch
     {
         "true" => true,
@@ -70,18 +73,18 @@ public static class NumberText
         _ => new Fault("BOOL_FORMAT", "write true or false"),
     };
 
-    /// <summary>Length of the longest number at the start of a text; 0 when there is none.</summary>
+    /// <summary>Returns the length of the longest number at the start of a text, or 0 if there is none.</summary>
     /// <param name="text">The text.</param>
-    /// <param name="wholeLength">Length of sign and digits in front of a point or exponent.</param>
-    internal static int Scan(ReadOnlySpan<char> text, out int wholeLength)
+    /// <param name="integerLength">The length of the sign and digits before any decimal point or exponent.</param>
+    internal static int Scan(ReadOnlySpan<char> text, out int integerLength)
     {
         var sign = text is ['-', ..] ? 1 : 0;
         var end = sign + Digits(text[sign..]);
-        wholeLength = end;
+        integerLength = end;
         var hasNeedlessZero = end > sign + 1 && text[sign] == '0';
         if (end == sign || hasNeedlessZero)
         {
-            wholeLength = 0;
+            integerLength = 0;
             return 0;
         }
 
@@ -100,7 +103,7 @@ public static class NumberText
         return end;
     }
 
-    /// <summary>The value of a text that <see cref="Scan"/> accepts.</summary>
+    /// <summary>Converts text that <see cref="Scan"/> accepts to a finite number.</summary>
     internal static Parsed<double> Finite(string key, string number)
     {
         var value = double.Parse(number, NumberStyles.Float, CultureInfo.InvariantCulture);
@@ -117,7 +120,7 @@ public static class NumberText
             return new Fault("RANGE", $"{key} is too close to 0");
         }
 
-        // Zero has one sign only: -0 would give other bits than 0 further down.
+        // Normalise -0 to 0, because the sign would change the bits of later results.
         return value == 0 ? 0.0 : value;
     }
 

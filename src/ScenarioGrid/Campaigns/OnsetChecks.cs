@@ -2,38 +2,39 @@ using ScenarioGrid.Models.Kernel;
 
 namespace ScenarioGrid.Campaigns;
 
-/// <summary>Checks that every stress can strike within the horizon, in every world, and that attacks begin at one
-/// time.</summary>
-/// <param name="system">The whole scenario.</param>
-/// <param name="worlds">What may come: it can set times and jitters.</param>
-/// <param name="problems">Takes what is wrong.</param>
-internal sealed class OnsetChecks(BoundSystem system, Worlds worlds, Problems problems)
+/// <summary>
+/// The checks that every stress starts within the horizon in every stress case, and that each attack starts at the same
+/// time on all paths.
+/// </summary>
+/// <param name="system">The bound scenario.</param>
+/// <param name="stressCases">The stress cases, which may change onsets and jitter.</param>
+/// <param name="problems">The collector of errors and warnings.</param>
+internal sealed class OnsetChecks(BoundSystem system, Worlds stressCases, Problems problems)
 {
-    /// <summary>The calendar with every time at its latest and every jitter at its longest.</summary>
-    private readonly StressTimes _latest = StressTimes.Of(system.Shocks, system.Crises, system.Instances)
-        .With(worlds.Axes.Select((a, i) => (Axis: a, Written: worlds.Expected[i]))
-            .Where(a => worlds.IsAsked && a.Axis.Target == AxisTarget.Calendar)
-            .Select(a => (a.Axis.Owner, a.Axis.Parameter, Math.Max(a.Written,
-                Enumerable.Range(0, a.Axis.Levels).Max(a.Axis.Value)))));
+    /// <summary>The schedule with every onset at its latest and every jitter at its longest.</summary>
+    private readonly StressTimes _latest = StressTimes.Of(system.Shocks, system.Crises, system.Instances).With(
+        stressCases.Axes.Index()
+            .Where(a => stressCases.IsAsked && a.Item.Target == AxisTarget.Calendar)
+            .Select(a => ToLatest(a.Item, stressCases.Expected[a.Index])));
 
-    /// <summary>Reports what never happens, and attacks without one onset.</summary>
-    /// <param name="tick">Length of a tick in seconds: what begins after the start of the last one never acts.</param>
+    /// <summary>Reports stresses that never start, and attacks whose onset varies between paths.</summary>
+    /// <param name="tick">The tick length in seconds. An onset after the start of the last tick has no effect.</param>
     /// <param name="horizon">Length of the scenario in seconds.</param>
     public void Check(double tick, double horizon)
     {
-        // A crisis strikes where one of its parts does; the rest of it may lie beyond the end.
+        // It is enough for one event of a crisis to start in time. Later events only cause a warning.
         foreach (var entry in system.Stress.GroupBy(e => e.Value, e => _latest.Of(e.Key).Onset))
         {
             var place = entry.Key.TryGet("at", out var at) ? at : entry.Key;
             if (entry.Min() > horizon - tick)
             {
-                problems.Add(place, "HORIZON", $"it begins {Text(entry.Min())} after the start, and the scenario ends "
-                    + $"after {Text(horizon)}: it would never strike; let it begin earlier, or set a longer horizon");
+                problems.Add(place, "HORIZON", $"this stress starts after {Text(entry.Min())}, too late for the "
+                    + $"horizon of {Text(horizon)}; start it earlier or set a longer horizon");
             }
             else if (entry.Max() > horizon - tick)
             {
-                problems.Warn(place, "HORIZON", $"the scenario ends after {Text(horizon)}, before the part of it "
-                    + $"that begins after {Text(entry.Max())}");
+                problems.Warn(place, "HORIZON", $"part of this crisis starts after {Text(entry.Max())}, too late for "
+                    + $"the horizon of {Text(horizon)}");
             }
         }
 
@@ -42,11 +43,14 @@ internal sealed class OnsetChecks(BoundSystem system, Worlds worlds, Problems pr
             foreach (var (leader, _, _) in _latest.Of(attack.Name).Jitters)
             {
                 problems.Add(system.Places[attack.Name], "RANGE",
-                    $"the attack {attack.Name} follows {leader}, whose jitter differs from path to path; "
-                    + "an attack begins at one time, so leave the jitter out or give the attack its own time");
+                    $"the attack {attack.Name} follows {leader}, whose onset is random, but an attack must start at "
+                    + "the same time on all paths; remove the jitter or wait, or give the attack its own onset");
             }
         }
     }
 
+
+    private static ScheduleChange ToLatest(Axis axis, double baseValue) =>
+        new(axis.Owner, axis.Parameter, Math.Max(baseValue, Enumerable.Range(0, axis.Levels).Max(axis.Value)));
     private static string Text(double seconds) => QuantityFormat.Text(seconds, Second.Info);
 }

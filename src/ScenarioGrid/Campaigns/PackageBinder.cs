@@ -3,23 +3,24 @@ using System.Runtime.InteropServices;
 
 namespace ScenarioGrid.Campaigns;
 
-/// <summary>Reads settings that make sense only together, each a cell: packages, and what is live today.</summary>
+/// <summary>The binder of presets and of the current configuration. Each of them defines one cell.</summary>
 /// <remarks>
-/// What a package leaves out is as the scenario says. A package whose settings are a cell of the grid is that cell; the
-/// others stand behind the cells of the sweep. A setting that only packages name becomes an axis with one level.
+/// Settings that a preset omits keep their scenario values. A preset that matches a cell of the grid reuses that cell.
+/// Other presets are appended after the cells of the sweep. A setting that only presets use becomes an axis with one
+/// level.
 /// </remarks>
 internal sealed class PackageBinder(BoundSystem system, KeyReader keys, ValueReader values)
 {
     private readonly SettingFinder _settings = new(system, keys.Problems);
-    private readonly Dictionary<(string Axis, double Value), string> _written = [];
+    private readonly Dictionary<(string Axis, double Value), string> _labels = [];
 
     private Problems Problems => keys.Problems;
 
-    /// <summary>The sweep with its packages, and the cell of today.</summary>
-    /// <param name="root">The campaign.</param>
-    /// <param name="sweep">What is swept.</param>
-    /// <param name="recommends">True when a setting will be recommended: then none may be chance.</param>
-    public (Sweep Sweep, long? Current) Read(SpecMap root, Sweep sweep, bool recommends)
+    /// <summary>Returns the sweep with its presets added, and the cell of the current configuration.</summary>
+    /// <param name="root">The campaign's tree.</param>
+    /// <param name="sweep">The sweep without presets.</param>
+    /// <param name="hasObjectives">True if the campaign has objectives, so presets may not set uncertainties.</param>
+    public (Sweep Sweep, long? Current) Read(SpecMap root, Sweep sweep, bool hasObjectives)
     {
         var given = Packages(Section(root, "packages")).ToList();
         var current = Section(root, "current");
@@ -36,7 +37,7 @@ internal sealed class PackageBinder(BoundSystem system, KeyReader keys, ValueRea
         var axes = sweep.Axes.ToList();
         foreach (var (_, map) in given)
         {
-            axes.AddRange(New(root, map, axes, recommends));
+            axes.AddRange(New(root, map, axes, hasObjectives));
         }
 
         List<double[]> cells = [.. given.Select(p => Settings(p.Map, axes))];
@@ -53,7 +54,7 @@ internal sealed class PackageBinder(BoundSystem system, KeyReader keys, ValueRea
         return Placed(sweep, axes, given, cells);
     }
 
-    /// <summary>What stands under a key; nothing where everything under it is a comment.</summary>
+    /// <summary>Returns a section, or null if it is missing or contains only comments.</summary>
     private SpecMap? Section(SpecMap root, string key) =>
         root.TryGet(key, out var node) && node is SpecScalar { Text: "", IsPlain: true }
             ? null : keys.OptionalMap(root, key);
@@ -75,8 +76,8 @@ internal sealed class PackageBinder(BoundSystem system, KeyReader keys, ValueRea
         }
     }
 
-    /// <summary>Settings of a package that are no axis yet.</summary>
-    private List<Axis> New(SpecMap root, SpecMap map, List<Axis> axes, bool recommends)
+    /// <summary>Creates axes for the settings of a preset that do not have one yet.</summary>
+    private List<Axis> New(SpecMap root, SpecMap map, List<Axis> axes, bool hasObjectives)
     {
         var found = new List<Axis>();
         foreach (var entry in map.Entries.Where(e => !axes.Exists(a => a.Name == e.Key)))
@@ -86,20 +87,21 @@ internal sealed class PackageBinder(BoundSystem system, KeyReader keys, ValueRea
                 continue;
             }
 
-            if (recommends)
+            if (hasObjectives)
             {
                 _settings.CheckChoice(map, axis);
             }
 
-            if (root.TryGet("across", out var across) && across is SpecMap chance && chance.TryGet(axis.Name, out _))
+            if (root.TryGet("across", out var across) && across is SpecMap uncertainties
+                && uncertainties.TryGet(axis.Name, out _))
             {
                 Problems.Add(map.File, entry.Line, entry.Column, "CHOICE_OR_CHANCE",
-                    $"{axis.Name} stands under across too; what is decided cannot be chance");
+                    $"{axis.Name} is also listed under across; it cannot be both a decision and an uncertainty");
                 continue;
             }
 
-            var written = system.Written(axis);
-            found.Add(axis with { IsSwept = false, Listed = [written], Written = [NameOf(axis, written)] });
+            var baseValue = system.Written(axis);
+            found.Add(axis with { IsSwept = false, Listed = [baseValue], Written = [NameOf(axis, baseValue)] });
         }
 
         return found;
@@ -113,7 +115,7 @@ internal sealed class PackageBinder(BoundSystem system, KeyReader keys, ValueRea
         }
 
         var value = axis.Snap(values.Read(node, system.ParameterOf(axis)) ?? 0);
-        _written.TryAdd((axis.Name, value), (node as SpecScalar)?.Text ?? "");
+        _labels.TryAdd((axis.Name, value), (node as SpecScalar)?.Text ?? "");
         return value;
     })];
 
@@ -136,24 +138,24 @@ internal sealed class PackageBinder(BoundSystem system, KeyReader keys, ValueRea
         }
     }
 
-    /// <summary>Gives every package its cell: one of the grid with the same settings, or one behind.</summary>
+    /// <summary>Assigns each preset the grid cell with the same settings, or else an extra cell.</summary>
     private (Sweep, long?) Placed(
         Sweep sweep, List<Axis> axes, List<(string Name, SpecMap Map)> given, List<double[]> cells)
     {
         var swept = (sweep with { Axes = axes }).Cells;
-        var (beside, numbers) = (new List<double[]>(), new Dictionary<string, long>(StringComparer.Ordinal));
-        var packages = new List<Package>();
+        var (extraCells, numbers) = (new List<double[]>(), new Dictionary<string, long>(StringComparer.Ordinal));
+        var presets = new List<Package>();
         long? current = null;
         for (var i = 0; i < cells.Count; i++)
         {
             var key = Convert.ToHexString(MemoryMarshal.AsBytes(cells[i].AsSpan()));
             if (!numbers.TryGetValue(key, out var cell))
             {
-                cell = (sweep.Design == Design.Grid ? OnGrid(axes, cells[i]) : null) ?? swept + beside.Count;
+                cell = (sweep.Design == Design.Grid ? OnGrid(axes, cells[i]) : null) ?? swept + extraCells.Count;
                 numbers.Add(key, cell);
                 if (cell >= swept)
                 {
-                    beside.Add(cells[i]);
+                    extraCells.Add(cells[i]);
                 }
             }
 
@@ -163,21 +165,21 @@ internal sealed class PackageBinder(BoundSystem system, KeyReader keys, ValueRea
             }
             else
             {
-                packages.Add(new Package(given[i].Name, cell));
+                presets.Add(new Package(given[i].Name, cell));
             }
         }
 
-        if (swept + beside.Count > SweepBinder.CellsMax)
+        if (swept + extraCells.Count > SweepBinder.CellsMax)
         {
             Problems.Add(given[0].Map, "GRID_SIZE", string.Create(CultureInfo.InvariantCulture,
-                $"{swept + beside.Count:N0} cells with those of packages, limit {SweepBinder.CellsMax:N0}"));
+                $"{swept + extraCells.Count:N0} configurations with presets; the limit is {SweepBinder.CellsMax:N0}"));
         }
 
-        return (sweep with { Axes = [.. axes.Select((a, i) => Named(a, beside.Select(c => c[i])))], Beside = beside,
-            Packages = packages }, current);
+        Axis[] labelled = [.. axes.Select((axis, i) => Named(axis, extraCells.Select(cell => cell[i])))];
+        return (sweep with { Axes = labelled, Beside = extraCells, Packages = presets }, current);
     }
 
-    /// <summary>The cell of the grid with these settings, or null.</summary>
+    /// <summary>Returns the grid cell with these settings, or null.</summary>
     private static long? OnGrid(List<Axis> axes, double[] settings)
     {
         var cell = 0L;
@@ -195,14 +197,14 @@ internal sealed class PackageBinder(BoundSystem system, KeyReader keys, ValueRea
         return cell;
     }
 
-    /// <summary>An axis that knows the names of settings which are none of its levels.</summary>
+    /// <summary>Returns a copy of an axis with labels for the given values that are not among its levels.</summary>
     private Axis Named(Axis axis, IEnumerable<double> settings) => axis with
     {
         Beside = settings.Distinct().Where(v => axis.Value(axis.Nearest(v)) != v).ToDictionary(v => v, v =>
-            _written.GetValueOrDefault((axis.Name, v)) ?? NameOf(axis, v)),
+            _labels.GetValueOrDefault((axis.Name, v)) ?? NameOf(axis, v)),
     };
 
-    /// <summary>A setting of the scenario as a file would have it.</summary>
+    /// <summary>Formats a value as it would be written in a campaign file.</summary>
     private string NameOf(Axis axis, double value) => system.ParameterOf(axis) switch
     {
         { Choices: { } choices } => choices[(int)value],

@@ -1,38 +1,38 @@
 namespace ScenarioGrid.Campaigns;
 
-/// <summary>Why a text is not a value.</summary>
+/// <summary>The reason why text could not be parsed as a value.</summary>
 /// <param name="Code">Stable name of the rule, such as <c>NUMBER_FORMAT</c>.</param>
-/// <param name="Message">What is wrong or what to write.</param>
-/// <param name="Offset">Index of the first wrong character in the text; see <see cref="SpecScalar.ColumnOf"/>.</param>
+/// <param name="Message">A description of the error or of the expected input.</param>
+/// <param name="Offset">Index of the first invalid character. See <see cref="SpecScalar.ColumnOf"/>.</param>
 public sealed record Fault(string Code, string Message, int Offset = 0);
 
-/// <summary>A value read from a text, or the fault that prevents it.</summary>
+/// <summary>The result of parsing: either a value or an error.</summary>
 /// <typeparam name="T">Type of the value.</typeparam>
 public readonly record struct Parsed<T>
     where T : struct
 {
-    private Parsed(T value, Fault? fault) => (Value, Fault) = (value, fault);
+    private Parsed(T value, Fault? error) => (Value, Fault) = (value, error);
 
-    /// <summary>The value; the default of its type when there is a fault.</summary>
+    /// <summary>The value, or the default of its type if parsing failed.</summary>
     public T Value { get; }
 
-    /// <summary>The fault, or null when the value is good.</summary>
+    /// <summary>The error, or null if parsing succeeded.</summary>
     public Fault? Fault { get; }
 
     public static implicit operator Parsed<T>(T value) => new(value, null);
 
-    public static implicit operator Parsed<T>(Fault fault) => new(default, fault);
+    public static implicit operator Parsed<T>(Fault error) => new(default, error);
 
-    /// <summary>Gives the value, or reports the fault at its column of the scalar.</summary>
+    /// <summary>Gets the value, or reports the error at the offending column of the scalar.</summary>
     /// <param name="at">The scalar the text came from.</param>
-    /// <param name="problems">Takes the problem.</param>
-    /// <param name="value">The value; the default of its type when the result is false.</param>
+    /// <param name="problems">The collector of errors.</param>
+    /// <param name="value">The value, or the default of its type if the method returns false.</param>
     public bool TryGet(SpecScalar at, Problems problems, out T value)
     {
         value = Value;
-        if (Fault is { } fault)
+        if (Fault is { } error)
         {
-            problems.Add(at.File, at.Line, at.ColumnOf(fault.Offset), fault.Code, fault.Message);
+            problems.Add(at.File, at.Line, at.ColumnOf(error.Offset), error.Code, error.Message);
         }
 
         return Fault is null;

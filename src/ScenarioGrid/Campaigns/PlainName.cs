@@ -2,32 +2,35 @@ using System.Globalization;
 
 namespace ScenarioGrid.Campaigns;
 
-/// <summary>Names that people give: of campaigns, runs, owners and clusters. Each is safe as the name of a file, as
-/// part of a key and in an address.</summary>
+/// <summary>
+/// The rules for user-defined names of campaigns, runs, owners and clusters. A valid name is safe to use as a file
+/// name, in a storage key and in a URL.
+/// </summary>
 public static class PlainName
 {
-    /// <summary>What a name may be, for whoever gave another.</summary>
-    public const string Rule = "use letters, digits, . _ - (at most 64, the first no . or -)";
+    /// <summary>The naming rule, for use in error messages.</summary>
+    public const string Rule = "use at most 64 letters, digits, '.', '_' and '-', not starting with '.' or '-'";
 
     private const int LengthMax = 64;
 
-    /// <summary>Whether a text may be a name.</summary>
+    /// <summary>Returns true if a text is a valid name.</summary>
     public static bool Is(string text) =>
         text.Length is > 0 and <= LengthMax && text[0] is not ('.' or '-')
         && text.All(c => char.IsAsciiLetterOrDigit(c) || c is '.' or '_' or '-');
 
-    /// <summary>A name as the column of a table: "vaults.badDebt" as vaults_badDebt.</summary>
+    /// <summary>Converts a name to a column name. For example, "vaults.badDebt" becomes vaults_badDebt.</summary>
     public static string Column(string name) => name.Replace('.', '_').Replace('-', '_');
 
-    /// <summary>True where two names are one column: queries do not tell capitals apart.</summary>
+    /// <summary>Returns true if two names map to the same column. Column names are case-insensitive.</summary>
     public static bool AreAlike(string one, string other) =>
         Column(one).Equals(Column(other), StringComparison.OrdinalIgnoreCase);
 
-    /// <summary>The name of a run or campaign made of another name: <c>crisis-03</c>. It is a plain name too, so a long
-    /// one is cut.</summary>
+    /// <summary>
+    /// Appends a number to a name, as in <c>crisis-03</c>. A long name is truncated so that the result is still valid.
+    /// </summary>
     public static string Numbered(string name, long number)
     {
-        var end = string.Create(CultureInfo.InvariantCulture, $"-{number:00}");
-        return name[..Math.Min(name.Length, LengthMax - end.Length)] + end;
+        var suffix = string.Create(CultureInfo.InvariantCulture, $"-{number:00}");
+        return name[..Math.Min(name.Length, LengthMax - suffix.Length)] + suffix;
     }
 }

@@ -3,22 +3,22 @@ using System.Text;
 
 namespace ScenarioGrid.Campaigns;
 
-/// <summary>One thing that is wrong in a campaign file, with its place and a stable code.</summary>
+/// <summary>An error or warning about a campaign file, with its location and a stable code.</summary>
 /// <param name="File">Name of the file as the user gave it.</param>
 /// <param name="Line">Line, counted from 1.</param>
 /// <param name="Column">Column in UTF-16 units, counted from 1.</param>
 /// <param name="Code">Stable name of the rule, such as <c>DUPLICATE_KEY</c>.</param>
-/// <param name="Message">What is wrong, what is allowed; quoted input is escaped by <see cref="ToString"/>.</param>
+/// <param name="Message">The description. <see cref="ToString"/> escapes any input that it quotes.</param>
 public sealed record Problem(string File, int Line, int Column, string Code, string Message)
 {
-    /// <summary>Longest quotation of input in a message, in UTF-16 units.</summary>
+    /// <summary>Maximum length of input quoted in a message, in UTF-16 units.</summary>
     public const int QuoteLengthMax = 48;
 
-    /// <summary>The problem as exactly one line: <c>FILE:LINE:COL: CODE: message</c>.</summary>
+    /// <summary>Formats the diagnostic as exactly one line: <c>FILE:LINE:COL: CODE: message</c>.</summary>
     public override string ToString() =>
         string.Create(CultureInfo.InvariantCulture, $"{OneLine(File)}:{Line}:{Column}: {Code}: {OneLine(Message)}");
 
-    /// <summary>Input between single quotes, shortened to <see cref="QuoteLengthMax"/>.</summary>
+    /// <summary>Puts input in single quotes, truncating it to <see cref="QuoteLengthMax"/>.</summary>
     public static string Quote(string text)
     {
         if (text.Length <= QuoteLengthMax)
@@ -31,8 +31,8 @@ public sealed record Problem(string File, int Line, int Column, string Code, str
     }
 
     /// <summary>
-    /// Replaces every character that could break the line, move the cursor or reorder the text of a terminal by its
-    /// code, so that input can neither add a line nor hide one.
+    /// Escapes every character that could break the line, move the cursor or reorder text in a terminal, so that input
+    /// cannot add or hide a line of output.
     /// </summary>
     private static string OneLine(string text)
     {

@@ -1,61 +1,61 @@
 namespace ScenarioGrid.Campaigns;
 
-/// <summary>Collects every problem of a file, so that one run of the tool shows all of them.</summary>
+/// <summary>The collector of a file's errors and warnings, so that all of them are reported in one run.</summary>
 public sealed class Problems
 {
-    /// <summary>Most problems that are shown; one more line says how many are not.</summary>
+    /// <summary>Maximum number of errors shown. One more line reports how many are omitted.</summary>
     public const int ShownMax = 20;
 
-    private readonly HashSet<Problem> _all = [];
-    private readonly HashSet<(string File, int Line, int Column)> _settled = [];
+    private readonly HashSet<Problem> _errors = [];
+    private readonly HashSet<(string File, int Line, int Column)> _suppressed = [];
 
     private readonly HashSet<Problem> _warnings = [];
 
-    /// <summary>What can be run and is probably not meant, by place.</summary>
+    /// <summary>Likely mistakes that do not prevent a run, ordered by location.</summary>
     public IReadOnlyList<Problem> Warnings => [.. _warnings.Order(Comparer<Problem>.Create(Order))];
 
-    /// <summary>Number of distinct problems, shown or not.</summary>
-    public int Count => _all.Count;
+    /// <summary>Number of distinct errors, including those that are not shown.</summary>
+    public int Count => _errors.Count;
 
-    /// <summary>True when at least one problem was found.</summary>
-    public bool Any => _all.Count > 0;
+    /// <summary>True if at least one error was reported.</summary>
+    public bool Any => _errors.Count > 0;
 
-    /// <summary>True where a node has a problem already, which explains those that follow from it.</summary>
-    public bool IsKnownAt(SpecNode at) => _all.Any(p => (p.File, p.Line, p.Column) == (at.File, at.Line, at.Column));
+    /// <summary>Returns true if a node already has an error, so that follow-on errors can be skipped.</summary>
+    public bool IsKnownAt(SpecNode at) => _errors.Any(p => (p.File, p.Line, p.Column) == (at.File, at.Line, at.Column));
 
-    /// <summary>Adds a problem at the place of a node.</summary>
+    /// <summary>Adds an error at the location of a node.</summary>
     public void Add(SpecNode at, string code, string message) => Add(at.File, at.Line, at.Column, code, message);
 
-    /// <summary>Adds a problem, unless the same one is there already or its place was settled.</summary>
+    /// <summary>Adds an error, unless it is a duplicate or further errors at its location are suppressed.</summary>
     public void Add(string file, int line, int column, string code, string message)
     {
-        if (!_settled.Contains((file, line, column)))
+        if (!_suppressed.Contains((file, line, column)))
         {
-            _all.Add(new Problem(file, line, column, code, message));
+            _errors.Add(new Problem(file, line, column, code, message));
         }
     }
 
-    /// <summary>Adds what does not keep the campaign from running, but should be seen.</summary>
+    /// <summary>Adds a warning, which does not prevent the campaign from running.</summary>
     public void Warn(SpecNode at, string code, string message) =>
         _warnings.Add(new Problem(at.File, at.Line, at.Column, code, message));
 
     /// <summary>
-    /// Adds a problem that explains all later ones of the same place: a key with a forbidden character is not
-    /// reported a second time as an unknown key.
+    /// Adds an error and suppresses later errors at the same location. For example, a key with a forbidden character is
+    /// not reported again as an unknown key.
     /// </summary>
     public void Settle(string file, int line, int column, string code, string message)
     {
         Add(file, line, column, code, message);
-        _settled.Add((file, line, column));
+        _suppressed.Add((file, line, column));
     }
 
     /// <summary>
-    /// The problems by file, line and column, at most <see cref="ShownMax"/> of them; a last one with code
-    /// <c>MORE</c> counts the rest.
+    /// Returns at most <see cref="ShownMax"/> errors, ordered by file, line and column. If there are more, a final
+    /// entry with the code <c>MORE</c> gives their number.
     /// </summary>
     public IReadOnlyList<Problem> Sorted()
     {
-        var sorted = _all.ToList();
+        var sorted = _errors.ToList();
         sorted.Sort(Order);
         if (sorted.Count > ShownMax)
         {
@@ -69,7 +69,7 @@ public sealed class Problems
         return sorted;
     }
 
-    /// <summary>All lines of <see cref="Sorted"/> joined by line feeds; empty without problems.</summary>
+    /// <summary>Formats the result of <see cref="Sorted"/> with one error per line.</summary>
     public override string ToString() => string.Join('\n', Sorted());
 
     private static int Order(Problem a, Problem b)

@@ -3,18 +3,18 @@ using ScenarioGrid.Models.Kernel;
 
 namespace ScenarioGrid.Campaigns;
 
-/// <summary>Numbers with units as people write them.</summary>
+/// <summary>The formatting of numbers with units for display.</summary>
 public static class QuantityFormat
 {
-    /// <summary>What is said of a value that does not exist, as nothing happened that it could measure.</summary>
+    /// <summary>The text for an undefined value, such as a measure of an event that never occurred.</summary>
     public const string NoData = "no data";
 
-    /// <summary>Digits without an exponent: nobody reads 8.172E+04 aloud.</summary>
+    /// <summary>A format without an exponent, because 81720 is easier to read than 8.172E+04.</summary>
     private const string Plain = "0.##########";
 
     /// <summary>
-    /// A value in the suffix it was written in: 0.83 as "83 %"; without a suffix, or where the number would be long, in
-    /// the unit that suits it.
+    /// Formats a value with the given suffix, such as 0.83 as "83 %". If there is no suffix or the number would be
+    /// long, a suitable unit is chosen instead.
     /// </summary>
     public static string Text(double value, UnitInfo? unit, UnitSuffix suffix)
     {
@@ -28,7 +28,7 @@ public static class QuantityFormat
     }
 
     /// <summary>
-    /// A value in the unit that suits it: seconds as "30 m", fractions as "83 %", large amounts with k, M or B.
+    /// Formats a value in a suitable unit: seconds as "30 min", fractions as "83 %", large amounts with k, M or B.
     /// </summary>
     public static string Text(double value, UnitInfo? unit)
     {
@@ -63,7 +63,7 @@ public static class QuantityFormat
     public static string Setting(double value, UnitInfo? unit, UnitSuffix suffix) =>
         value is Quantity.None ? Quantity.NoneText : Text(value, unit, suffix);
 
-    /// <summary>Formats the value of a parameter so that it is read back to the last bit.</summary>
+    /// <summary>Formats the value of a parameter so that it parses back to exactly the same number.</summary>
     public static string Exact(double value, UnitInfo unit)
     {
         ArgumentNullException.ThrowIfNull(unit);
@@ -76,7 +76,7 @@ public static class QuantityFormat
         return $"{value.ToString("R", CultureInfo.InvariantCulture)} {suffix}".TrimEnd();
     }
 
-    /// <summary>A number with at most four significant digits, more only where it is whole and short.</summary>
+    /// <summary>Formats a number with at most four significant digits. Integers below 1e7 are shown in full.</summary>
     public static string Number(double value)
     {
         if (!double.IsFinite(value))
@@ -84,19 +84,25 @@ public static class QuantityFormat
             return value.ToString(CultureInfo.InvariantCulture);
         }
 
-        return value == Math.Round(value) && Math.Abs(value) < 1e7
-            ? value.ToString("0", CultureInfo.InvariantCulture)
-            : Math.Abs(value) is >= 1e-6 and < 1e15
+        if (value == Math.Round(value) && Math.Abs(value) < 1e7)
+        {
+            return value.ToString("0", CultureInfo.InvariantCulture);
+        }
+
+        return Math.Abs(value) is >= 1e-6 and < 1e15
             ? Rounded(value, 4).ToString(Plain, CultureInfo.InvariantCulture)
             : value.ToString("G4", CultureInfo.InvariantCulture);
     }
 
-    /// <summary>A value with so many significant digits.</summary>
+    /// <summary>Rounds a value to the given number of significant digits.</summary>
     internal static double Rounded(double value, int digits) => double.IsFinite(value)
         ? double.Parse(value.ToString($"G{digits}", CultureInfo.InvariantCulture), CultureInfo.InvariantCulture)
         : value;
 
-    /// <summary>value / factor without the rounding of 0.01 and its like: dividing by 0.01 multiplies by 100.</summary>
+    /// <summary>
+    /// Computes value / factor. To avoid the rounding error of a factor such as 0.01, it multiplies by the integer
+    /// inverse instead.
+    /// </summary>
     public static double Divide(double value, double factor)
     {
         var inverse = Math.Round(1 / factor);

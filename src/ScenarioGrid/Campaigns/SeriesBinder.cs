@@ -75,7 +75,7 @@ internal sealed class SeriesBinder(KeyReader keys, TableSet tables)
             return;
         }
 
-        if (Timeline(first) != Timeline(other))
+        if (GetTimeline(first) != GetTimeline(other))
         {
             problems.Add(place, "SERIES_JOIN", $"the tables of {first.Name} and {other.Name} cover different times; "
                 + "name the price files of both, so that they are joined on their dates");
@@ -95,8 +95,8 @@ internal sealed class SeriesBinder(KeyReader keys, TableSet tables)
         }
     }
 
-    private static (double? Start, double BarSeconds, int Bars) Timeline(InstanceSpec market) =>
-        (market.SeriesStart, market.Series!.BarSeconds, market.Series.Count);
+    private static BarTimeline GetTimeline(InstanceSpec market) =>
+        new(market.SeriesStart, market.Series!.BarSeconds, market.Series.Count);
 
     private SeriesTable? Decode(SpecScalar at, string hash)
     {
@@ -131,4 +131,6 @@ internal sealed class SeriesBinder(KeyReader keys, TableSet tables)
             return null;
         }
     }
+
+    private readonly record struct BarTimeline(double? Start, double BarSeconds, int Bars);
 }

@@ -32,7 +32,7 @@ internal static class SeriesSchema
         return new JsonObject
         {
             ["anyOf"] = new JsonArray(new JsonObject { ["type"] = "string" }, file),
-            ["description"] = "Recorded prices: a file, or one of " + string.Join(", ", RecordedSeries.Names),
+            ["description"] = "Historical prices: a file, or one of " + string.Join(", ", RecordedSeries.Names),
         };
     }
 

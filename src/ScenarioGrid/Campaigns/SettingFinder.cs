@@ -2,11 +2,13 @@ using ScenarioGrid.Models.Kernel;
 
 namespace ScenarioGrid.Campaigns;
 
-/// <summary>Finds what a name like "twap.window" sets, wherever settings are named: sweep, across, packages,
-/// current.</summary>
+/// <summary>
+/// The resolver of setting names such as "twap.window" in the sections <c>sweep</c>, <c>across</c>, <c>packages</c> and
+/// <c>current</c>.
+/// </summary>
 internal sealed class SettingFinder(BoundSystem system, Problems problems)
 {
-    /// <summary>The setting without levels, or null with a problem.</summary>
+    /// <summary>Returns an axis for the setting, without levels, or null after reporting an error.</summary>
     public Axis? Find(SpecMap map, SpecEntry entry) =>
         Place(map, entry) is not var (target, owner, index, parameter) || parameter is null ? null : new Axis
         {
@@ -19,21 +21,22 @@ internal sealed class SettingFinder(BoundSystem system, Problems problems)
             Setting = parameter,
         };
 
-    /// <summary>Reports a setting that the market, the weather or an attacker decide.</summary>
+    /// <summary>Reports a decision variable that users cannot control, such as a market or attack setting.</summary>
     public void CheckChoice(SpecMap map, Axis axis)
     {
-        // What stands behind a token, such as its bridge, is decided; its price is not.
+        // The slots of a market, such as the bridge that backs a token, are decisions. Its parameters are not.
         var kind = SlotNames.Find(system.Instances, axis.Owner)?.Kind;
         if (axis.Target is not (AxisTarget.Instance or AxisTarget.Slot or AxisTarget.Occupant)
             || kind is { IsAttack: true } || (axis.Target != AxisTarget.Slot && kind is { Stage: Stage.Market }))
         {
             map.TryGetEntry(axis.Name, out var at);
             problems.Add(map.File, at!.Line, at.Column, "CHOICE_OR_CHANCE",
-                $"nobody decides {axis.Name}: put it under across, and every setting is tried at all its levels");
+                $"{axis.Name} is an uncertainty, not a decision; move it under across to evaluate every configuration "
+                + "at each of its levels");
         }
     }
 
-    private (AxisTarget Target, string Owner, int Index, ParameterInfo? Parameter)? Place(SpecMap map, SpecEntry entry)
+    private ResolvedSetting? Place(SpecMap map, SpecEntry entry)
     {
         var dot = entry.Key.IndexOf('.', StringComparison.Ordinal);
         var owner = dot < 0 ? entry.Key : entry.Key[..dot];
@@ -58,8 +61,8 @@ internal sealed class SettingFinder(BoundSystem system, Problems problems)
             }
 
             problems.Add(map.File, entry.Line, entry.Column, "UNKNOWN_PARAMETER",
-                $"a crisis has no {Problem.Quote(name)}"
-                + $" (known: {string.Join(", ", StressTime.Fields)}); its parts are swept by their own names");
+                $"a crisis has no setting {Problem.Quote(name)} (known: {string.Join(", ", StressTime.Fields)}); "
+                + "to vary one of its shocks or attacks, use the name of that shock or attack");
             return null;
         }
 
@@ -68,41 +71,43 @@ internal sealed class SettingFinder(BoundSystem system, Problems problems)
             var names = system.Instances.Select(i => i.Name).Concat(system.Shocks.Select(s => s.Name))
                 .Concat(system.Crises.Select(c => c.Name));
             problems.Add(map.File, entry.Line, entry.Column, "UNKNOWN_REF",
-                $"{Problem.Quote(owner)} is no instance or stress{Suggestion.Text(owner, names)}");
+                $"{Problem.Quote(owner)} is not an instance or a stress entry{Suggestion.Text(owner, names)}");
         }
 
         return null;
     }
 
-    private (AxisTarget, string, int, ParameterInfo?)? Slot(SpecMap map, SpecEntry entry, SlotInfo slot, string owner)
+    private ResolvedSetting? Slot(SpecMap map, SpecEntry entry, SlotInfo slot, string owner)
     {
         var written = system.Instances.First(i => i.Name == owner).Written.GetValueOrDefault(slot.Name, []);
         var followed = written.FirstOrDefault(n => n.Contains('.', StringComparison.Ordinal));
         if (!slot.IsList && written.Count > 0 && followed is null)
         {
-            return (AxisTarget.Slot, owner, 0, system.SlotOf(slot.Name));
+            return new ResolvedSetting(AxisTarget.Slot, owner, 0, system.SlotOf(slot.Name));
         }
 
-        problems.Add(map.File, entry.Line, entry.Column, "SLOT", slot.IsList
-            ? $"{entry.Key} takes a list of names; sweep a slot that takes one"
-            : followed is not null
-            ? $"{entry.Key} follows {followed} in the scenario; name an instance there to set it apart"
-            : $"{entry.Key} names nobody in the scenario; name one of the levels there");
+        var message = (slot.IsList, followed) switch
+        {
+            (true, _) => $"{entry.Key} takes a list of names; only a slot that takes one name can be varied",
+            (_, not null) => $"{entry.Key} refers to {followed} in the scenario; to vary it, name an instance there",
+            _ => $"{entry.Key} is not set in the scenario; set it to one of the levels there",
+        };
+        problems.Add(map.File, entry.Line, entry.Column, "SLOT", message);
         return null;
     }
 
-    private static (AxisTarget, string, int, ParameterInfo?)? Field(
-        IReadOnlyList<string> fields, string owner, string name) => fields.ToList().IndexOf(name) is >= 0 and var field
-            ? (AxisTarget.Calendar, owner, field, StressBinder.Field(field))
+    private static ResolvedSetting? Field(IReadOnlyList<string> fields, string owner, string name) =>
+        fields.ToList().IndexOf(name) is >= 0 and var field
+            ? new ResolvedSetting(AxisTarget.Calendar, owner, field, StressBinder.Field(field))
             : null;
 
-    private (AxisTarget, string, int, ParameterInfo?)? Parameter(
+    private ResolvedSetting? Parameter(
         SpecMap map, SpecEntry entry, ComponentKind kind, AxisTarget target, string owner, string name)
     {
         var index = kind.IndexOf(name);
         if (index >= 0)
         {
-            return (target, owner, index, kind.Parameters[index]);
+            return new ResolvedSetting(target, owner, index, kind.Parameters[index]);
         }
 
         var dot = name.LastIndexOf('.');
@@ -124,4 +129,6 @@ internal sealed class SettingFinder(BoundSystem system, Problems problems)
             + (suggestion.Length > 0 ? suggestion : $" (known: {string.Join(", ", known)})"));
         return null;
     }
+
+    private sealed record ResolvedSetting(AxisTarget Target, string Owner, int Index, ParameterInfo? Parameter);
 }

@@ -1,48 +1,58 @@
 namespace ScenarioGrid.Campaigns;
 
-/// <summary>Names that follow a slot: <c>vaults.oracle</c> is whoever the slot <c>oracle</c> of <c>vaults</c> names,
-/// and another one in the cells that put another one there.</summary>
+/// <summary>The instance that a configuration or stress case puts in a slot of another instance.</summary>
+/// <param name="Owner">The name of the instance that has the slot.</param>
+/// <param name="Slot">The name of the slot.</param>
+/// <param name="Instance">The name of the instance that is put in the slot.</param>
+public sealed record SlotAssignment(string Owner, string Slot, string Instance);
+
+/// <summary>
+/// The resolver of slot references. <c>vaults.oracle</c> refers to the instance in the slot <c>oracle</c> of
+/// <c>vaults</c>, which may vary between configurations.
+/// </summary>
 public static class SlotNames
 {
     private const int StepsMost = 8;
 
-    /// <summary>The instance that a name stands for: itself, or the one in the slot; null where nobody is, or several.
+    /// <summary>
+    /// Resolves an instance name or slot reference. Returns null unless it refers to exactly one instance.
     /// </summary>
     public static InstanceSpec? Find(IReadOnlyList<InstanceSpec> instances, string name) => Find(instances, name, 0);
 
-    /// <summary>What is wrong with a name that follows a slot with several names, or null.</summary>
+    /// <summary>Returns an error message if a slot reference leads to several instances, or else null.</summary>
     public static string? Several(IReadOnlyList<InstanceSpec> instances, string name) => Several(instances, name, 0);
 
-    /// <summary>Names that one may have been meant to be: instances, or slots where it looks like one.</summary>
+    /// <summary>Returns candidates for a mistyped name: slot references if it has a dot, or else instances.</summary>
     public static IEnumerable<string> Like(string typed, IReadOnlyList<InstanceSpec> instances) =>
         typed.Contains('.', StringComparison.Ordinal)
             ? instances.SelectMany(i => i.Slots.Keys.Select(slot => $"{i.Name}.{slot}"))
             : instances.Select(i => i.Name);
 
-    /// <summary>The instances with every slot naming instances themselves. A name that leads nowhere stays.</summary>
+    /// <summary>Replaces slot references with instance names. Unresolved references are left unchanged.</summary>
     /// <param name="instances">The instances.</param>
-    /// <param name="swept">Who is in a slot, where a cell says so.</param>
+    /// <param name="swept">Slot assignments that override the declared ones.</param>
     public static IReadOnlyList<InstanceSpec> Resolved(
-        IReadOnlyList<InstanceSpec> instances, params IReadOnlyList<(string Owner, string Slot, string Named)> swept)
+        IReadOnlyList<InstanceSpec> instances, params IReadOnlyList<SlotAssignment> swept)
     {
-        InstanceSpec[] written = [.. instances.Select(i => i with { Slots = i.Written })];
+        InstanceSpec[] declared = [.. instances.Select(i => i with { Slots = i.Written })];
         foreach (var (owner, slot, named) in swept)
         {
-            var at = Array.FindIndex(written, i => i.Name == owner);
-            written[at] = written[at] with
+            var at = Array.FindIndex(declared, i => i.Name == owner);
+            declared[at] = declared[at] with
             {
-                Slots = new Dictionary<string, IReadOnlyList<string>>(written[at].Slots, StringComparer.Ordinal)
+                Slots = new Dictionary<string, IReadOnlyList<string>>(declared[at].Slots, StringComparer.Ordinal)
                 {
                     [slot] = [named],
                 },
             };
         }
 
-        return [.. instances.Zip(written, (plain, own) => plain with
+        IReadOnlyList<string> ResolveAll(IReadOnlyList<string> names) =>
+            [.. names.Select(name => Find(declared, name)?.Name ?? name)];
+        return [.. instances.Zip(declared, (original, assigned) => original with
         {
-            Slots = own.Slots.ToDictionary(s => s.Key, s => (IReadOnlyList<string>)
-                [.. s.Value.Select(n => Find(written, n)?.Name ?? n)], StringComparer.Ordinal),
-            Written = own.Slots,
+            Slots = assigned.Slots.ToDictionary(s => s.Key, s => ResolveAll(s.Value), StringComparer.Ordinal),
+            Written = assigned.Slots,
         })];
     }
 
@@ -62,14 +72,21 @@ public static class SlotNames
     private static string? Several(IReadOnlyList<InstanceSpec> instances, string name, int steps)
     {
         var dot = name.LastIndexOf('.');
-        return dot < 0 || steps > StepsMost ? null
-            : Find(instances, name[..dot]) is not { } owner ? Several(instances, name[..dot], steps + 1)
-            : owner.Slots.GetValueOrDefault(name[(dot + 1)..]) switch
-            {
-                [var one] => Several(instances, one, steps + 1),
-                [_, ..] all => $"{name} names {all.Count} instances; write them by their own names: "
-                    + string.Join(", ", all),
-                _ => null,
-            };
+        if (dot < 0 || steps > StepsMost)
+        {
+            return null;
+        }
+
+        if (Find(instances, name[..dot]) is not { } owner)
+        {
+            return Several(instances, name[..dot], steps + 1);
+        }
+
+        return owner.Slots.GetValueOrDefault(name[(dot + 1)..]) switch
+        {
+            [var one] => Several(instances, one, steps + 1),
+            [_, ..] all => $"{name} refers to {all.Count} instances; name them directly: {string.Join(", ", all)}",
+            _ => null,
+        };
     }
 }

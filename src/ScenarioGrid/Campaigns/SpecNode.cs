@@ -3,7 +3,7 @@ using System.Globalization;
 
 namespace ScenarioGrid.Campaigns;
 
-/// <summary>A value of a campaign file with its place. The tree cannot be changed once it was read.</summary>
+/// <summary>A node of a parsed campaign file, with its location. The tree is immutable after parsing.</summary>
 public abstract class SpecNode
 {
     private readonly SpecNode? _parent;
@@ -28,26 +28,26 @@ public abstract class SpecNode
     public int Column { get; }
 
     /// <summary>
-    /// Keys from the root to this value, such as <c>scenario.stress[2].shock</c>; empty for the root. It is put
-    /// together on demand: stored paths of a deep file would need far more memory than the file.
+    /// The keys from the root to this node, such as <c>scenario.stress[2].shock</c>. Empty for the root. It is computed
+    /// on demand, because storing the paths of a deeply nested file would need far more memory than the file.
     /// </summary>
     public string Path
     {
         get
         {
-            var above = _parent?.Path ?? "";
-            return above.Length == 0 || _parent is SpecList ? above + _segment : $"{above}.{_segment}";
+            var parentPath = _parent?.Path ?? "";
+            return parentPath.Length == 0 || _parent is SpecList ? parentPath + _segment : $"{parentPath}.{_segment}";
         }
     }
 
     /// <summary>The words <c>a value</c>, <c>a list</c> or <c>a map</c>, for messages.</summary>
     public abstract string Shape { get; }
 
-    /// <summary>The same value at its old place, below another parent; a list or map is empty.</summary>
+    /// <summary>Copies the node under another parent, keeping its location but not its children.</summary>
     internal abstract SpecNode Under(SpecNode? parent, string segment);
 }
 
-/// <summary>A single text, number or truth value; its type is not known here.</summary>
+/// <summary>A scalar: a string, number or Boolean value whose type is determined during binding.</summary>
 public sealed class SpecScalar : SpecNode
 {
     private readonly int _textColumn;
@@ -61,7 +61,7 @@ public sealed class SpecScalar : SpecNode
         _textColumn = textColumn;
     }
 
-    /// <summary>The text after removal of quotes and escapes; empty for <c>key:</c> without a value.</summary>
+    /// <summary>The text without quotes and escapes. Empty for <c>key:</c> without a value.</summary>
     public string Text { get; }
 
     /// <summary>True when the text was written without quotes and not as a block.</summary>
@@ -71,8 +71,8 @@ public sealed class SpecScalar : SpecNode
     public override string Shape => "a value";
 
     /// <summary>
-    /// Column of a character of <see cref="Text"/>. Where escapes or line breaks make the text differ from what is
-    /// written, it is the column of the value.
+    /// Returns the column of a character of <see cref="Text"/>. If escapes or line breaks make the text differ from the
+    /// source, returns the column of the whole value.
     /// </summary>
     /// <param name="offset">Index into <see cref="Text"/>.</param>
     public int ColumnOf(int offset) => _textColumn > 0 ? _textColumn + offset : Column;
@@ -104,7 +104,7 @@ public sealed class SpecList : SpecNode
     internal override SpecList Under(SpecNode? parent, string segment) => new(parent, segment, File, Line, Column);
 }
 
-/// <summary>One key of a map with its place and its value.</summary>
+/// <summary>One key of a map, with its location and its value.</summary>
 /// <param name="Key">Text of the key, never empty.</param>
 /// <param name="Line">Line of the key, counted from 1.</param>
 /// <param name="Column">Column of the key, counted from 1.</param>
@@ -122,20 +122,20 @@ public sealed class SpecMap : SpecNode
     {
     }
 
-    /// <summary>The keys with their values in the order of the file; each key occurs once.</summary>
+    /// <summary>The entries in the order of the file. Each key occurs once.</summary>
     public IReadOnlyList<SpecEntry> Entries => _entries;
 
     /// <inheritdoc/>
     public override string Shape => "a map";
 
-    /// <summary>Finds the value of a key; keys are compared letter by letter.</summary>
+    /// <summary>Gets the value of a key, using ordinal comparison.</summary>
     public bool TryGet(string key, [NotNullWhen(true)] out SpecNode? value)
     {
         value = _byKey.GetValueOrDefault(key)?.Value;
         return value is not null;
     }
 
-    /// <summary>Finds a key with its place.</summary>
+    /// <summary>Gets the entry of a key, which includes the key's location.</summary>
     public bool TryGetEntry(string key, [NotNullWhen(true)] out SpecEntry? entry) => _byKey.TryGetValue(key, out entry);
 
     internal void Append(SpecEntry entry)

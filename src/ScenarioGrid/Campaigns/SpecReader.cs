@@ -5,15 +5,15 @@ using YamlDotNet.Core.Events;
 
 namespace ScenarioGrid.Campaigns;
 
-/// <summary>Reads the bytes of a campaign file into a tree of nodes with places.</summary>
+/// <summary>The parser that turns the bytes of a campaign file into a tree of nodes with locations.</summary>
 /// <remarks>
-/// Only the plain part of YAML is accepted: maps, lists and texts. Size, encoding and nesting are checked before the
-/// parser sees a character. Anchors, aliases, tags, merge keys, directives and further documents are refused, as are
-/// keys that occur twice. The parser's events are read one at a time; no object is built from a name in the file.
+/// Only a subset of YAML is accepted: maps, lists and scalars. Size, encoding and nesting are checked before the YAML
+/// parser runs. Anchors, aliases, tags, merge keys, directives, additional documents and duplicate keys are rejected.
+/// The parser's events are read one at a time, and no type named in the file is ever instantiated.
 /// </remarks>
 public sealed class SpecReader
 {
-    /// <summary>Most values in a file, counting lists and maps.</summary>
+    /// <summary>Maximum number of nodes in a file, including lists and maps.</summary>
     public const int NodesMax = 20_000;
 
     private readonly string _file;
@@ -32,13 +32,13 @@ public sealed class SpecReader
         _parser = new Parser(new StringReader(text));
     }
 
-    /// <summary>Reads a file; see the class for what is accepted.</summary>
+    /// <summary>Parses a file in the supported subset of YAML.</summary>
     /// <param name="fileName">Name for messages.</param>
     /// <param name="bytes">UTF-8 text of at most 256 KiB.</param>
-    /// <param name="problems">Takes everything that is wrong.</param>
+    /// <param name="problems">The collector of errors.</param>
     /// <returns>
-    /// The root, or null when the text has no usable tree. A tree may come with problems (duplicate keys, tags): then
-    /// its first values count, and a later stage can find more problems in it.
+    /// The root, or null if no usable tree could be built. A tree may be returned despite errors such as duplicate keys
+    /// (the first value is kept) or tags, so that binding can report further errors.
     /// </returns>
     public static SpecNode? Read(string fileName, ReadOnlySpan<byte> bytes, Problems problems)
     {
@@ -92,7 +92,7 @@ public sealed class SpecReader
 
         if (root is null or SpecScalar { IsPlain: true, Text: "" })
         {
-            _problems.Add(_file, 1, 1, "EMPTY", "no scenario in file");
+            _problems.Add(_file, 1, 1, "EMPTY", "the file contains no campaign");
             return null;
         }
 
@@ -150,7 +150,7 @@ public sealed class SpecReader
         SpecMap? map = null;
         while (Next() is not MappingEnd)
         {
-            // The parser puts the pair in [a: b] at 1:1; such a map starts where its key starts.
+            // The parser locates the implicit map in [a: b] at 1:1, so the location of its key is used instead.
             var key = _parser.Current!;
             (line, column) = parent is not null && (line, column) == (1, 1) ? Place(key.Start) : (line, column);
             map ??= new SpecMap(parent, segment, _file, line, column);
@@ -169,7 +169,7 @@ public sealed class SpecReader
         return map ?? new SpecMap(parent, segment, _file, line, column);
     }
 
-    /// <summary>The text of a key, or null when the entry is to be left out; its value still has to be read.</summary>
+    /// <summary>Returns the text of a key, or null to omit the entry. The caller must still read the value.</summary>
     private string? ReadKey(ParsingEvent key, SpecMap map)
     {
         if (key is not Scalar scalar)
@@ -196,9 +196,9 @@ public sealed class SpecReader
             return null;
         }
 
-        if (IdText.Check(scalar.Value) is { } fault)
+        if (IdText.Check(scalar.Value) is { } error)
         {
-            Add(key, fault.Code, fault.Message);
+            Add(key, error.Code, error.Message);
         }
 
         return scalar.Value;
@@ -208,7 +208,7 @@ public sealed class SpecReader
     {
         if (map.TryGetEntry(entry.Key, out var first))
         {
-            var message = $"{Problem.Quote(entry.Key)} first set at line {first.Line}";
+            var message = $"{Problem.Quote(entry.Key)} is already set at line {first.Line}";
             _problems.Settle(_file, entry.Line, entry.Column, "DUPLICATE_KEY", message);
         }
         else
@@ -267,6 +267,6 @@ public sealed class SpecReader
         return message.Length == 0 ? "unreadable text" : char.ToLowerInvariant(message[0]) + message[1..];
     }
 
-    /// <summary>Leaves the recursion after a problem that was reported already.</summary>
+    /// <summary>An exception that unwinds the recursion after an error has been reported.</summary>
     private sealed class GaveUpException : Exception;
 }

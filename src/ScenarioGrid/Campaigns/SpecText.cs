@@ -5,23 +5,25 @@ using System.Text.Unicode;
 
 namespace ScenarioGrid.Campaigns;
 
-/// <summary>Turns the bytes of a file into text that is safe to show and has line feeds only.</summary>
+/// <summary>The decoder of file bytes into text that is safe to display and has LF line endings.</summary>
 public static class SpecText
 {
-    /// <summary>Largest file, in bytes.</summary>
+    /// <summary>Maximum file size in bytes.</summary>
     public const int BytesMax = 256 * 1024;
 
-    // Line feed and tab stay. U+2028, U+2029 and U+FEFF would give editors and parsers different line numbers.
+    // LF and tab are allowed. U+2028, U+2029 and U+FEFF would make editors and parsers disagree on line numbers.
     private static readonly SearchValues<char> s_controls = SearchValues.Create(
         [.. Enumerable.Range(0, 0xa0).Where(c => c is (< ' ' or >= 0x7f) and not ('\n' or '\t')).Select(c => (char)c),
             '\u2028', '\u2029', '\ufeff']);
 
-    /// <summary>The text, or null after a problem was reported; <c>\r\n</c> and <c>\r</c> become <c>\n</c>.</summary>
+    /// <summary>
+    /// Decodes UTF-8 and converts <c>\r\n</c> and <c>\r</c> to <c>\n</c>. Returns null after reporting an error.
+    /// </summary>
     public static string? Decode(string file, ReadOnlySpan<byte> bytes, Problems problems)
     {
         if (bytes.Length > BytesMax)
         {
-            problems.Add(file, 1, 1, "SPEC_SIZE", $"{bytes.Length} bytes, limit {BytesMax}");
+            problems.Add(file, 1, 1, "SPEC_SIZE", $"the file has {bytes.Length} bytes; the maximum is {BytesMax}");
             return null;
         }
 
@@ -46,10 +48,13 @@ public static class SpecText
         return text;
     }
 
-    /// <summary>The first control character of a text that escapes such as <c>\0</c> may have made, or -1.</summary>
+    /// <summary>
+    /// Returns the index of the first control character, or -1. Escapes such as <c>\0</c> can produce one even after
+    /// the file was decoded.
+    /// </summary>
     public static int IndexOfControl(string text) => text.AsSpan().IndexOfAny(s_controls);
 
-    /// <summary>The message of code <c>CONTROL_CHAR</c>.</summary>
+    /// <summary>Creates the message for the code <c>CONTROL_CHAR</c>.</summary>
     public static string ControlMessage(char control) =>
         string.Create(CultureInfo.InvariantCulture, $"character U+{(int)control:X4} is not allowed");
 

@@ -1,21 +1,23 @@
 namespace ScenarioGrid.Campaigns;
 
-/// <summary>Reads who may come in the place of an instance: <c>eth: [eth-storms]</c> under <c>across</c>.</summary>
-/// <remarks>All are instances of the scenario. Who stands in is read, sold to, struck by shocks and correlated like the
-/// one whose place it takes.</remarks>
+/// <summary>The binder of substitute instances, such as <c>eth: [eth-storms]</c> under <c>across</c>.</summary>
+/// <remarks>
+/// A substitute is another instance of the scenario. It inherits the wiring, shocks and correlations of the instance
+/// that it replaces.
+/// </remarks>
 internal sealed class StandInBinder(BoundSystem system, Sweep sweep, KeyReader keys)
 {
     private readonly List<string> _names = [.. system.Instances.Select(i => i.Name)];
 
-    /// <summary>True where a key names an instance and no setting of one.</summary>
+    /// <summary>Returns true if the key names an instance rather than a setting.</summary>
     public bool Reads(SpecEntry entry) => _names.Contains(entry.Key);
 
-    /// <summary>The uncertainty: its values are positions in tick order.</summary>
-    /// <param name="entry">The entry.</param>
-    /// <param name="judged">Measures of objectives and thresholds.</param>
-    public Axis? ReadAxis(SpecEntry entry, IReadOnlyList<MeasureSpec> judged)
+    /// <summary>Reads a substitution as an axis whose values are instance indices in tick order.</summary>
+    /// <param name="entry">The entry to read.</param>
+    /// <param name="criteria">The measures that objectives and limits use.</param>
+    public Axis? ReadAxis(SpecEntry entry, IReadOnlyList<MeasureSpec> criteria)
     {
-        if (keys.As<SpecList>(entry.Value, entry.Key, "a list of instances that may take its place") is not { } list)
+        if (keys.As<SpecList>(entry.Value, entry.Key, "a list of substitute instances") is not { } list)
         {
             return null;
         }
@@ -23,49 +25,52 @@ internal sealed class StandInBinder(BoundSystem system, Sweep sweep, KeyReader k
         if (sweep.Axes.FirstOrDefault(a => a.Target == AxisTarget.Instance && a.Owner == entry.Key) is { } decided)
         {
             keys.Problems.Add(list, "CHOICE_OR_CHANCE",
-                $"{decided.Name} is decided, and would decide nothing with another in the place of {entry.Key}");
+                $"{decided.Name} is a decision variable, but it would have no effect when {entry.Key} is replaced");
         }
 
-        var place = _names.IndexOf(entry.Key);
+        var index = _names.IndexOf(entry.Key);
         var found = list.Items.Select(item => keys.As<SpecScalar>(item, entry.Key, "names of instances"))
-            .OfType<SpecScalar>().Where(item => Fits(item, system.Instances[place], judged))
+            .OfType<SpecScalar>().Where(item => Fits(item, system.Instances[index], criteria))
             .Select(item => item.Text).ToArray();
         if (list.Items.Count == 0)
         {
-            keys.Problems.Add(list, "EMPTY", $"nobody is named who may take the place of {entry.Key}");
+            keys.Problems.Add(list, "EMPTY", $"the list of substitutes for {entry.Key} is empty");
         }
 
         return found.Length == 0 ? null : new Axis
         {
-            Name = entry.Key, Owner = entry.Key, Target = AxisTarget.StandIn, Parameter = place, Unit = null,
+            Name = entry.Key, Owner = entry.Key, Target = AxisTarget.StandIn, Parameter = index, Unit = null,
             Listed = [.. found.Select(n => (double)_names.IndexOf(n))], Written = found, Levels = found.Length,
-            Beside = new Dictionary<double, string> { [place] = entry.Key },
+            Beside = new Dictionary<double, string> { [index] = entry.Key },
         };
     }
 
-    /// <summary>All may come together, so nobody can be in two places, or stand in and be replaced; and who is replaced
-    /// has no uncertainties where every combination is a world.</summary>
-    /// <param name="map">What stands under <c>across</c>.</param>
+    /// <summary>
+    /// Checks that all substitutions can apply at once. No instance may substitute for two others, or be both a
+    /// substitute and replaced. If stress cases are combinations, a replaced instance may not have uncertain
+    /// parameters.
+    /// </summary>
+    /// <param name="map">The <c>across</c> section.</param>
     /// <param name="axes">All uncertainties.</param>
-    /// <param name="isCombined">True where worlds are made of combinations.</param>
+    /// <param name="isCombined">True if the stress cases are combinations of levels.</param>
     public void CheckTogether(SpecMap map, IReadOnlyList<Axis> axes, bool isCombined)
     {
-        Axis[] places = [.. axes.Where(a => a.Target == AxisTarget.StandIn)];
+        Axis[] substitutions = [.. axes.Where(a => a.Target == AxisTarget.StandIn)];
         foreach (var idle in axes.Where(a => isCombined && a.Target == AxisTarget.Instance
-            && places.Any(p => p.Owner == a.Owner)))
+            && substitutions.Any(p => p.Owner == a.Owner)))
         {
-            keys.Problems.Add(map, "CHOICE", $"{idle.Name} says nothing with another in the place of {idle.Owner}; "
-                + "leave design and sample out, so that each comes alone");
+            keys.Problems.Add(map, "CHOICE", $"{idle.Name} has no effect when {idle.Owner} is replaced; "
+                + "remove design and sample, so that uncertainties are varied one at a time");
         }
 
-        foreach (var name in places.SelectMany(a => a.Written!.Append(a.Name)).GroupBy(n => n)
+        foreach (var name in substitutions.SelectMany(a => a.Written!.Append(a.Name)).GroupBy(n => n)
             .Where(n => n.Count() > 1).Select(n => n.Key))
         {
-            keys.Problems.Add(map, "DUPLICATE", $"{name} would be in two places at once; add another instance like it");
+            keys.Problems.Add(map, "DUPLICATE", $"{name} is used in two substitutions; add a copy of the instance");
         }
     }
 
-    private bool Fits(SpecScalar item, InstanceSpec replaced, IReadOnlyList<MeasureSpec> judged)
+    private bool Fits(SpecScalar item, InstanceSpec replaced, IReadOnlyList<MeasureSpec> criteria)
     {
         if (system.Instances.FirstOrDefault(i => i.Name == item.Text) is not { } other)
         {
@@ -73,40 +78,47 @@ internal sealed class StandInBinder(BoundSystem system, Sweep sweep, KeyReader k
             return false;
         }
 
-        var fault = other == replaced ? "it is there already"
-            : other.Kind.IsAttack ? "an attack strikes by itself; put its means under across"
-            : other.Kind.Stage != replaced.Kind.Stage
-                ? $"{other.Kind.AName} is no {replaced.Kind.Stage.ToString().ToLowerInvariant()}"
-            : Fault(system, system.Instances, judged, replaced.Name, other.Name);
-        if (fault is not null)
+        var reason = other switch
         {
-            keys.Problems.Add(
-                item, "WRONG_KIND", $"{other.Name} cannot take the place of {replaced.Name}: {fault}");
+            _ when other == replaced => "they are the same instance",
+            { Kind.IsAttack: true } => "an attack cannot be a substitute; list its resources under across instead",
+            _ when other.Kind.Stage != replaced.Kind.Stage =>
+                $"{other.Kind.AName} is not in the {replaced.Kind.Stage.ToString().ToLowerInvariant()} stage",
+            _ => Fault(system, system.Instances, criteria, replaced.Name, other.Name),
+        };
+        if (reason is not null)
+        {
+            keys.Problems.Add(item, "WRONG_KIND", $"{other.Name} cannot replace {replaced.Name}: {reason}");
         }
 
-        return fault is null;
+        return reason is null;
     }
 
-    /// <summary>Why one cannot take the place of another in a cell, or null.</summary>
+    /// <summary>Returns the reason why one instance cannot replace another in a configuration, or null.</summary>
     /// <param name="system">The scenario.</param>
-    /// <param name="wired">Its instances with whoever the cell puts into their slots.</param>
-    /// <param name="judged">Measures of objectives and thresholds.</param>
-    /// <param name="replaced">Name of the one whose place is taken.</param>
-    /// <param name="by">Name of the other.</param>
+    /// <param name="wired">The instances, with the configuration's slot assignments applied.</param>
+    /// <param name="criteria">The measures that objectives and limits use.</param>
+    /// <param name="replaced">The name of the replaced instance.</param>
+    /// <param name="by">The name of the substitute.</param>
     public static string? Fault(BoundSystem system, IReadOnlyList<InstanceSpec> wired,
-        IReadOnlyList<MeasureSpec> judged, string replaced, string by)
+        IReadOnlyList<MeasureSpec> criteria, string replaced, string by)
     {
         var other = wired.First(i => i.Name == by);
         bool IsReplaced(string name) => SlotNames.Find(wired, name)?.Name == replaced;
-        return wired.Any(i => i.Slots.Values.Any(s => s.Contains(replaced) && s.Contains(by))) ? "somebody has both"
-            : new Wiring(Wiring.Exchanged(wired, replaced, by)).Faults.Select(f => f.Message).FirstOrDefault()
-            ?? system.Shocks.Where(s => IsReplaced(s.Target) && other.Kind.Port(s.Kind.Shock!.Dial) is null)
-                .Select(s => $"{s.Name} does not strike {other.Kind.AName}").FirstOrDefault()
-            ?? judged.Where(m => IsReplaced(m.Slot ?? wired[m.Instance].Name) && !Tells(wired, other, m))
-                .Select(m => $"{m.Name} is judged, and {by} has none").FirstOrDefault();
+        if (wired.Any(i => i.Slots.Values.Any(s => s.Contains(replaced) && s.Contains(by))))
+        {
+            return "a slot already lists both";
+        }
+
+        var wiringErrors = new Wiring(Wiring.Exchanged(wired, replaced, by)).Faults.Select(f => f.Message);
+        var shockErrors = system.Shocks.Where(s => IsReplaced(s.Target) && other.Kind.Port(s.Kind.Shock!.Dial) is null)
+            .Select(s => $"{s.Name} cannot be applied to {other.Kind.AName}");
+        var measureErrors = criteria.Where(m => IsReplaced(m.Slot ?? wired[m.Instance].Name) && !Tells(wired, other, m))
+            .Select(m => $"an objective or limit uses {m.Name}, and {by} has no such measure");
+        return wiringErrors.Concat(shockErrors).Concat(measureErrors).FirstOrDefault();
     }
 
-    /// <summary>True for one that has a measure, and in its list whom the measure tells of.</summary>
+    /// <summary>Returns true if an instance has a measure. For a list measure, it must also list the item.</summary>
     private static bool Tells(IReadOnlyList<InstanceSpec> wired, InstanceSpec other, MeasureSpec measure) =>
         other.Kind.Port(measure.Port.Name) is not null && (measure.Listed is not { } listed || other.Slots
             .GetValueOrDefault(measure.Port.Route!.Slots[0], []).Contains(SlotNames.Find(wired, listed)?.Name));

@@ -2,23 +2,23 @@ using ScenarioGrid.Models.Kernel;
 
 namespace ScenarioGrid.Campaigns;
 
-/// <summary>Reads the stress calendar: shocks, attacks, crises, and who follows whom.</summary>
+/// <summary>The binder of the stress schedule: shocks, attacks, crises and their timing dependencies.</summary>
 internal sealed class StressBinder(
     ComponentCatalog catalog, KeyReader keys, ValueReader values, KindReader kinds, List<InstanceSpec> instances,
-    Dictionary<string, SpecMap> places, IReadOnlyDictionary<string, string> unbound)
+    Dictionary<string, SpecMap> locations, IReadOnlyDictionary<string, string> unbound)
 {
     private static readonly string[] Common = ["name", "enabled", "after", "with", "at"];
 
     private readonly List<ShockSpec> _shocks = [];
     private readonly List<CrisisSpec> _crises = [];
 
-    /// <summary>Entries read so far: whom others can follow.</summary>
+    /// <summary>The entries read so far, which later entries can follow.</summary>
     private readonly Dictionary<string, StressTime> _times = new(StringComparer.Ordinal);
 
     private readonly Dictionary<string, SpecMap> _entries = new(StringComparer.Ordinal);
 
-    /// <summary>While the parts of a crisis are read: the crisis, and who plays its roles.</summary>
-    private (SpecMap Map, string Name, IReadOnlyDictionary<string, IReadOnlyList<string>> Cast)? _crisis;
+    /// <summary>The crisis whose events are being read, with the instances assigned to its roles.</summary>
+    private ActiveCrisis? _crisis;
 
     public IReadOnlyList<ShockSpec> Shocks => _shocks;
 
@@ -28,11 +28,10 @@ internal sealed class StressBinder(
 
     public void Read(SpecList? stress) => ReadAll(stress, null);
 
-    /// <summary>Where the file speaks of each shock and attack; the parts of a crisis stand where it does.</summary>
+    /// <summary>The node that declares each shock and attack. Events of a crisis use the node of the crisis.</summary>
     public IReadOnlyDictionary<string, SpecMap> Entries => _entries;
 
-    /// <summary>A field of <see cref="StressTime"/> described as a parameter, so that sweeps read it the same way.
-    /// </summary>
+    /// <summary>Describes a field of <see cref="StressTime"/> as a parameter, so that sweeps can vary it.</summary>
     public static ParameterInfo Field(int field) => field switch
     {
         1 => new ParameterInfo("severity", Number.Info, 0, 100, false, null, 1, null!),
@@ -41,23 +40,26 @@ internal sealed class StressBinder(
             StressTime.Fields[field], Second.Info, 0, 100 * Tick.YearSeconds, false, null, 0, null!),
     };
 
-    private void ReadAll(SpecList? stress, string? leader)
+    private void ReadAll(SpecList? stress, string? parent)
     {
         foreach (var item in stress?.Items ?? [])
         {
             if (keys.As<SpecMap>(item, "an entry of stress", "a map") is { } map && IsEnabled(map))
             {
-                ReadEntry(map, leader);
+                ReadEntry(map, parent);
             }
         }
     }
 
-    private void ReadEntry(SpecMap map, string? leader)
+    private void ReadEntry(SpecMap map, string? parent)
     {
-        var name = map.TryGet("shock", out _) ? ReadShock(map, leader)
-            : map.TryGet("attack", out _) ? ReadAttack(map, leader)
-            : map.TryGet("crisis", out _) ? ReadCrisis(map, leader)
-            : Nothing(map);
+        var name = map switch
+        {
+            _ when map.TryGet("shock", out _) => ReadShock(map, parent),
+            _ when map.TryGet("attack", out _) => ReadAttack(map, parent),
+            _ when map.TryGet("crisis", out _) => ReadCrisis(map, parent),
+            _ => Nothing(map),
+        };
         if (name is not null)
         {
             ReadAll(keys.OptionalList(map, "with"), name);
@@ -74,7 +76,7 @@ internal sealed class StressBinder(
         !map.TryGet("enabled", out var node) || keys.As<SpecScalar>(node, "enabled", "one value") is not { } scalar
         || !NumberText.Boolean(scalar.Text).TryGet(scalar, Problems, out var isOn) || isOn;
 
-    private string? ReadShock(SpecMap map, string? leader)
+    private string? ReadShock(SpecMap map, string? parent)
     {
         if (kinds.Kind(map, "shock", catalog.Shocks, [.. catalog.Shocks.Keys]) is not { } kind)
         {
@@ -83,19 +85,19 @@ internal sealed class StressBinder(
 
         var slot = kind.Shock!.Slot;
         var read = kinds.Values(map, kind, ["shock", slot, .. Common, .. StressTime.FieldsOf(kind)]);
-        var time = Time(map, leader);
+        var time = Time(map, parent);
         if (keys.Text(map, slot) is not { } target)
         {
             return null;
         }
 
         string? first = null;
-        foreach (var struck in _crisis?.Cast[target.Text] ?? [target.Text])
+        foreach (var targetName in _crisis?.Roles[target.Text] ?? [target.Text])
         {
             var name = Enter(map, kind.Name, time);
             first ??= name;
-            CheckStruck(kind, slot, struck, _crisis is null ? target : _crisis.Value.Map);
-            _shocks.Add(new ShockSpec(name, kind, read, struck, time));
+            CheckStruck(kind, slot, targetName, _crisis is null ? target : _crisis.Map);
+            _shocks.Add(new ShockSpec(name, kind, read, targetName, time));
             _entries[name] = _crisis?.Map ?? map;
         }
 
@@ -104,19 +106,19 @@ internal sealed class StressBinder(
 
     private void CheckStruck(ComponentKind kind, string slot, string name, SpecNode at)
     {
-        var struck = SlotNames.Find(instances, name);
-        if (struck is null && !unbound.ContainsKey(name))
+        var target = SlotNames.Find(instances, name);
+        if (target is null && !unbound.ContainsKey(name))
         {
             WiringChecks.UnknownName(Problems, at, slot, name, instances);
         }
-        else if (struck is not null && struck.Kind.Port(kind.Shock!.Dial) is not { Kind: LaneKind.Dial })
+        else if (target is not null && target.Kind.Port(kind.Shock!.Dial) is not { Kind: LaneKind.Dial })
         {
             Problems.Add(at, "WRONG_KIND",
-                $"{slot}: '{struck.Name}' is {struck.Kind.AName}, which {kind.Name} cannot strike");
+                $"{slot}: '{target.Name}' is {target.Kind.AName}, which {kind.Name} cannot be applied to");
         }
     }
 
-    private string? ReadAttack(SpecMap map, string? leader)
+    private string? ReadAttack(SpecMap map, string? parent)
     {
         var attacks = catalog.Components.Where(c => c.Value.IsAttack).ToDictionary(StringComparer.Ordinal);
         if (kinds.Kind(map, "attack", attacks, [.. attacks.Keys]) is not { } kind)
@@ -129,19 +131,19 @@ internal sealed class StressBinder(
         if (_crisis is { } crisis)
         {
             foreach (var role in kind.Slots.Where(s => !s.IsList).SelectMany(s => slots.GetValueOrDefault(s.Name, []))
-                .Where(r => crisis.Cast[r].Count > 1))
+                .Where(r => crisis.Roles[r].Count > 1))
             {
                 Problems.Add(crisis.Map.TryGet(role, out var at) ? at : crisis.Map, "SEVERAL",
-                    $"{role}: the {kind.Name} of {crisis.Name} strikes one; add the crisis once more for another");
+                    $"{role}: the {kind.Name} of {crisis.Name} takes one target; add the crisis once for each target");
             }
 
             slots = slots.ToDictionary(
-                s => s.Key, s => (IReadOnlyList<string>)[.. s.Value.SelectMany(role => crisis.Cast[role])]);
+                s => s.Key, s => (IReadOnlyList<string>)[.. s.Value.SelectMany(role => crisis.Roles[role])]);
         }
 
-        var time = Time(map, leader);
+        var time = Time(map, parent);
         var name = Enter(map, kind.Name, time);
-        places[name] = _entries[name] = _crisis?.Map ?? map;
+        locations[name] = _entries[name] = _crisis?.Map ?? map;
         instances.Add(new InstanceSpec(name, kind, read, slots, time)
         {
             HasDefaultBudget = !map.TryGet("budget", out _),
@@ -149,32 +151,32 @@ internal sealed class StressBinder(
         return name;
     }
 
-    private string? ReadCrisis(SpecMap map, string? leader)
+    private string? ReadCrisis(SpecMap map, string? parent)
     {
-        if (keys.Text(map, "crisis") is not { } asked)
+        if (keys.Text(map, "crisis") is not { } nameNode)
         {
             return null;
         }
 
-        if (CrisisLibrary.Find(asked.Text) is not { } crisis)
+        if (CrisisLibrary.Find(nameNode.Text) is not { } crisis)
         {
             var known = CrisisLibrary.All.Select(c => c.Name).ToList();
-            var suggestion = Suggestion.Text(asked.Text, known);
-            Problems.Add(asked, "UNKNOWN_KIND", $"there is no crisis {Problem.Quote(asked.Text)}"
+            var suggestion = Suggestion.Text(nameNode.Text, known);
+            Problems.Add(nameNode, "UNKNOWN_KIND", $"there is no crisis {Problem.Quote(nameNode.Text)}"
                 + (suggestion.Length > 0 ? suggestion : $" (known: {string.Join(", ", known)})"));
             return null;
         }
 
         keys.CheckKnown(map, ["crisis", .. Common, .. StressTime.Fields, .. crisis.Roles.Select(r => r.Name)]);
-        var time = Time(map, leader);
+        var time = Time(map, parent);
         var name = Enter(map, crisis.Name, time);
         _crises.Add(new CrisisSpec(name, crisis.Name, time));
-        var cast = Cast(map, crisis);
-        if (cast.Count == 0)
+        var roleTargets = Cast(map, crisis);
+        if (roleTargets.Count == 0)
         {
             if (!crisis.Roles.Any(r => map.TryGet(r.Name, out _)))
             {
-                Problems.Add(map, "MISSING_KEY", $"crisis {crisis.Name} strikes nothing: name an instance for one of "
+                Problems.Add(map, "MISSING_KEY", $"crisis {crisis.Name} has no target; name an instance for one of "
                     + string.Join(", ", crisis.Roles.Select(r => $"{r.Name} ({r.What})")));
             }
 
@@ -186,11 +188,11 @@ internal sealed class StressBinder(
             var missing = crisis.Parts.Select(p => p.Roles.Where(r => !map.TryGet(r, out _)).ToArray())
                 .MinBy(m => m.Length)!;
             Problems.Add(map, "MISSING_KEY",
-                $"crisis {crisis.Name} strikes nothing so far: name {string.Join(" and ", missing)} too");
+                $"crisis {crisis.Name} has no effect with these roles alone; also set {string.Join(" and ", missing)}");
         }
 
-        _crisis = (map, name, cast);
-        foreach (var part in crisis.Parts.Where(p => p.Roles.All(cast.ContainsKey)))
+        _crisis = new ActiveCrisis(map, name, roleTargets);
+        foreach (var part in crisis.Parts.Where(p => p.Roles.All(roleTargets.ContainsKey)))
         {
             ReadEntry(part.Entry, name);
         }
@@ -199,10 +201,10 @@ internal sealed class StressBinder(
         return name;
     }
 
-    /// <summary>Who plays the roles of a crisis; roles left out stay calm.</summary>
+    /// <summary>Reads the instances assigned to each role of a crisis. Omitted roles are not stressed.</summary>
     private Dictionary<string, IReadOnlyList<string>> Cast(SpecMap map, Crisis crisis)
     {
-        var cast = new Dictionary<string, IReadOnlyList<string>>(StringComparer.Ordinal);
+        var roleTargets = new Dictionary<string, IReadOnlyList<string>>(StringComparer.Ordinal);
         foreach (var role in crisis.Roles)
         {
             if (!map.TryGet(role.Name, out var node))
@@ -210,7 +212,7 @@ internal sealed class StressBinder(
                 continue;
             }
 
-            var (names, struck) = (new List<string>(), new HashSet<string>(StringComparer.Ordinal));
+            var (names, targets) = (new List<string>(), new HashSet<string>(StringComparer.Ordinal));
             foreach (var item in (node as SpecList)?.Items ?? [node])
             {
                 if (keys.As<SpecScalar>(item, role.Name, "a name") is not { } scalar)
@@ -223,9 +225,9 @@ internal sealed class StressBinder(
                 {
                     WiringChecks.UnknownName(Problems, scalar, role.Name, scalar.Text, instances);
                 }
-                else if (!struck.Add(found ?? scalar.Text))
+                else if (!targets.Add(found ?? scalar.Text))
                 {
-                    Problems.Add(scalar, "DUPLICATE", $"{role.Name} names {found ?? scalar.Text} twice; leave one out");
+                    Problems.Add(scalar, "DUPLICATE", $"{role.Name} names {found ?? scalar.Text} twice; remove one");
                 }
 
                 names.Add(scalar.Text);
@@ -233,19 +235,19 @@ internal sealed class StressBinder(
 
             if (node is SpecList { Items.Count: 0 })
             {
-                Problems.Add(node, "EMPTY", $"{role.Name} names nobody; name at least one instance, or leave it out");
+                Problems.Add(node, "EMPTY", $"{role.Name} is empty; name at least one instance, or leave it out");
             }
 
-            cast[role.Name] = names;
+            roleTargets[role.Name] = names;
         }
 
-        return Problems.Any ? cast.Where(c => c.Value.All(n => SlotNames.Find(instances, n) is not null))
-            .ToDictionary(StringComparer.Ordinal) : cast;
+        return Problems.Any ? roleTargets.Where(c => c.Value.All(n => SlotNames.Find(instances, n) is not null))
+            .ToDictionary(StringComparer.Ordinal) : roleTargets;
     }
 
-    private StressTime Time(SpecMap map, string? leader)
+    private StressTime Time(SpecMap map, string? parent)
     {
-        var time = new StressTime(0, After: leader, IsPart: leader is not null);
+        var time = new StressTime(0, After: parent, IsPart: parent is not null);
         for (var field = 0; field < StressTime.Fields.Count; field++)
         {
             if (map.TryGet(StressTime.Fields[field], out var node) && values.Read(node, Field(field)) is { } value)
@@ -259,9 +261,9 @@ internal sealed class StressBinder(
             return time;
         }
 
-        if (leader is not null)
+        if (parent is not null)
         {
-            Problems.Add(after, "SHAPE", $"this entry stands under with, so it follows {leader}; leave after out");
+            Problems.Add(after, "SHAPE", $"this entry is under 'with', so it already follows {parent}; remove 'after'");
         }
         else if (!_times.ContainsKey(followed.Text))
         {
@@ -273,8 +275,8 @@ internal sealed class StressBinder(
     }
 
     /// <summary>
-    /// Enters an entry into the calendar by the name it is swept and measured by: given, or that of its kind, numbered
-    /// from the second on; parts of a crisis have its name in front.
+    /// Adds an entry to the schedule and returns the name that sweeps and measures use for it. The default name is the
+    /// kind, numbered from its second use. Events of a crisis are prefixed with the name of the crisis.
     /// </summary>
     private string Enter(SpecMap map, string kind, StressTime time)
     {
@@ -285,14 +287,14 @@ internal sealed class StressBinder(
 
     private string NameOf(SpecMap map, string kind)
     {
-        bool IsTaken(string name) => places.ContainsKey(name) || _times.ContainsKey(name);
+        bool IsTaken(string name) => locations.ContainsKey(name) || _times.ContainsKey(name);
         if (_crisis is null && map.TryGet("name", out var node))
         {
             var given = keys.As<SpecScalar>(node, "name", "one value")?.Text ?? "";
             if (keys.IsName(node.File, node.Line, node.Column, given) && IsTaken(given))
             {
                 Problems.Add(node, "DUPLICATE_NAME",
-                    $"{Problem.Quote(given)} is the name of another instance or stress");
+                    $"{Problem.Quote(given)} is already the name of another instance or stress entry");
             }
 
             return given;
@@ -307,4 +309,7 @@ internal sealed class StressBinder(
 
         return name;
     }
+
+    private sealed record ActiveCrisis(
+        SpecMap Map, string Name, IReadOnlyDictionary<string, IReadOnlyList<string>> Roles);
 }

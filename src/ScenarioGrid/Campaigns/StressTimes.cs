@@ -2,25 +2,31 @@ using ScenarioGrid.Models.Kernel;
 
 namespace ScenarioGrid.Campaigns;
 
-/// <summary>When an entry of the stress calendar acts and how hard, as the campaign file says it.</summary>
-/// <param name="At">Seconds from the start, or after the entry it follows.</param>
-/// <param name="Severity">1 is the shock as published, 0 none.</param>
-/// <param name="Jitter">The onset of each path is later by a uniform share of so many seconds.</param>
-/// <param name="Scale">Stretches its times: 2 is half as fast.</param>
-/// <param name="Wait">The onset of each path is later by an exponential time with this mean besides: on a share
-/// 1 - exp(-rest of the horizon / wait) of the paths it comes at all.</param>
-/// <param name="After">Name of the entry it follows; null for the start of the scenario.</param>
-/// <param name="IsPart">True when severity and scale of that entry act on it too: it stands under <c>with</c>, or is
-/// one part of a crisis.</param>
+/// <summary>The declared timing and severity of an entry of the stress schedule.</summary>
+/// <param name="At">The onset in seconds, from the start of the scenario or the onset of the preceding entry.</param>
+/// <param name="Severity">The severity multiplier. 1 applies the stress as defined and 0 disables it.</param>
+/// <param name="Jitter">The maximum of a uniformly distributed delay on each path, in seconds.</param>
+/// <param name="Scale">The time scale. 2 makes the stress unfold at half the speed.</param>
+/// <param name="Wait">
+/// The mean of an additional exponentially distributed delay on each path. The stress occurs with probability 1 -
+/// exp(-remaining horizon / wait).
+/// </param>
+/// <param name="After">The name of the entry that this entry follows, or null for the start of the scenario.</param>
+/// <param name="IsPart">
+/// True if this entry inherits the severity and time scale of the entry it follows. This applies to entries under
+/// <c>with</c> and to the events of a crisis.
+/// </param>
 public sealed record StressTime(
     double At, double Severity = 1, double Jitter = 0, double Scale = 1, double Wait = 0, string? After = null,
     bool IsPart = false)
 {
-    /// <summary>Names of the fields that can be swept, in the order that axes count them.</summary>
+    /// <summary>Names of the fields that can be swept. Axes refer to them by index.</summary>
     public static IReadOnlyList<string> Fields { get; } = ["at", "severity", "jitter", "scale", "wait"];
 
-    /// <summary>Those that an entry of this kind may have of its own: an attack begins at one time, and takes the time
-    /// that its parameters say.</summary>
+    /// <summary>
+    /// Returns the fields that a kind supports. An attack has only an onset and a severity, because it starts at a
+    /// fixed time and its parameters determine its duration.
+    /// </summary>
     public static IReadOnlyList<string> FieldsOf(ComponentKind kind) => kind.IsAttack ? [.. Fields.Take(2)] : Fields;
 
     /// <summary>Index of severity in <see cref="Fields"/>.</summary>
@@ -32,10 +38,10 @@ public sealed record StressTime(
     /// <summary>Index of wait in <see cref="Fields"/>.</summary>
     public const int WaitField = 4;
 
-    /// <summary>A field, by its index in <see cref="Fields"/>.</summary>
+    /// <summary>Returns a field by its index in <see cref="Fields"/>.</summary>
     public double Field(int field) => new[] { At, Severity, Jitter, Scale, Wait }[field];
 
-    /// <summary>The time with one field set anew.</summary>
+    /// <summary>Returns a copy with one field replaced.</summary>
     /// <param name="field">Index into <see cref="Fields"/>.</param>
     /// <param name="value">Value in base units.</param>
     public StressTime With(int field, double value) => field switch
@@ -45,44 +51,57 @@ public sealed record StressTime(
         2 => this with { Jitter = value },
         3 => this with { Scale = value },
         4 => this with { Wait = value },
-        _ => throw new ArgumentOutOfRangeException(nameof(field), field, "a stress has five fields of time"),
+        _ => throw new ArgumentOutOfRangeException(nameof(field), field, "The field index must be from 0 to 4."),
     };
 }
 
-/// <summary>When an entry of the stress calendar acts and how hard, with all that it follows counted in.</summary>
+/// <summary>The effective timing and severity of an entry, including the effect of the entries it follows.</summary>
 /// <param name="Onset">Seconds from the start of the scenario, before jitter.</param>
-/// <param name="Severity">Its own times that of the entries it is part of.</param>
-/// <param name="Scale">Its own times that of the entries it is part of.</param>
-/// <param name="Jitters">Entries whose jitter or wait delays it, with the seconds of each; those of 0 are left
-/// out.</param>
-public sealed record StressMoment(
-    double Onset, double Severity, double Scale, IReadOnlyList<(string Name, double Seconds, bool IsWait)> Jitters);
+/// <param name="Severity">The entry's severity multiplied by that of its enclosing entries.</param>
+/// <param name="Scale">The entry's time scale multiplied by that of its enclosing entries.</param>
+/// <param name="Jitters">
+/// The entries whose jitter or wait delays this entry, with the length of each in seconds. Delays of 0 are omitted.
+/// </param>
+public sealed record StressMoment(double Onset, double Severity, double Scale, IReadOnlyList<OnsetDelay> Jitters);
 
-/// <summary>Resolves who follows whom in the stress calendar of a campaign or of one of its cells.</summary>
+/// <summary>A random delay of an onset, drawn for each path.</summary>
+/// <param name="Name">The name of the entry that declares the delay.</param>
+/// <param name="Seconds">The maximum of a uniform delay, or the mean of an exponential delay.</param>
+/// <param name="IsWait">True for an exponential delay (wait), and false for a uniform delay (jitter).</param>
+public readonly record struct OnsetDelay(string Name, double Seconds, bool IsWait);
+
+/// <summary>A new value for one timing field of an entry of the stress schedule.</summary>
+/// <param name="Owner">The name of the entry.</param>
+/// <param name="Field">The index of the field in <see cref="StressTime.Fields"/>.</param>
+/// <param name="Value">The new value in base units.</param>
+public readonly record struct ScheduleChange(string Owner, int Field, double Value);
+
+/// <summary>The resolver of timing dependencies in the stress schedule of a campaign or configuration.</summary>
 /// <remarks>
 /// <code>
-/// onset(x)    = at(x)                                       nothing is followed
+/// onset(x)    = at(x)                                       x follows no entry
 ///             = onset(y) + at(x)                            x is after y
-///             = onset(y) + scale(y) at(x)                   x is part of y
-/// severity(x) = own, times severity(y) for a part;   scale(x) likewise
+///             = onset(y) + scale(y) at(x)                   x is nested in y
+/// severity(x) = declared severity(x) severity(y)            x is nested in y (likewise for scale)
 /// </code>
-/// Jitter and wait of an entry delay all that follow it by the same time of the same path.
+/// On each path, the jitter and wait of an entry delay all entries that follow it by the same amount.
 /// </remarks>
 public sealed class StressTimes(IReadOnlyDictionary<string, StressTime> entries)
 {
-    /// <summary>The times of a campaign as declared, without the sweep.</summary>
+    /// <summary>Creates the schedule that a campaign declares, before the sweep is applied.</summary>
     public static StressTimes Of(Campaign campaign) => Of(campaign.Shocks, campaign.Crises, campaign.Instances);
 
-    /// <summary>The times of these entries; instances without a time are not part of the calendar.</summary>
+    /// <summary>Creates the schedule of the given entries. Instances that are not attacks are ignored.</summary>
     public static StressTimes Of(
-        IEnumerable<ShockSpec> shocks, IEnumerable<CrisisSpec> crises, IEnumerable<InstanceSpec> instances) => new(
-        shocks.Select(s => (s.Name, s.Time)).Concat(crises.Select(c => (c.Name, c.Time)))
-            .Concat(instances.Where(i => i.Time is not null).Select(i => (i.Name, Time: i.Time!)))
-            .ToDictionary(e => e.Name, e => e.Time, StringComparer.Ordinal));
+        IEnumerable<ShockSpec> shocks, IEnumerable<CrisisSpec> crises, IEnumerable<InstanceSpec> instances)
+    {
+        var attacks = instances.Where(i => i.Time is not null).Select(i => (i.Name, Time: i.Time!));
+        var all = shocks.Select(s => (s.Name, s.Time)).Concat(crises.Select(c => (c.Name, c.Time))).Concat(attacks);
+        return new StressTimes(all.ToDictionary(e => e.Name, e => e.Time, StringComparer.Ordinal));
+    }
 
-    /// <summary>The same calendar with some fields set anew.</summary>
-    /// <param name="changes">Owners, indices into <see cref="StressTime.Fields"/> and values in base units.</param>
-    public StressTimes With(IEnumerable<(string Owner, int Field, double Value)> changes)
+    /// <summary>Returns a copy of the schedule with some fields replaced.</summary>
+    public StressTimes With(IEnumerable<ScheduleChange> changes)
     {
         var changed = new Dictionary<string, StressTime>(entries, StringComparer.Ordinal);
         foreach (var (owner, field, value) in changes)
@@ -93,17 +112,17 @@ public sealed class StressTimes(IReadOnlyDictionary<string, StressTime> entries)
         return new StressTimes(changed);
     }
 
-    /// <summary>When an entry acts.</summary>
+    /// <summary>Computes the effective timing and severity of an entry.</summary>
     /// <exception cref="KeyNotFoundException">No entry has that name.</exception>
     public StressMoment Of(string name)
     {
-        var own = entries[name];
-        var leader = own.After is null ? new StressMoment(0, 1, 1, []) : Of(own.After);
-        var (severity, scale) = own.IsPart ? (leader.Severity, leader.Scale) : (1, 1);
-        (string, double Seconds, bool)[] delays =
-            [(name, own.Jitter * scale, false), (name, own.Wait * scale, true)];
+        var declared = entries[name];
+        var preceding = declared.After is null ? new StressMoment(0, 1, 1, []) : Of(declared.After);
+        var (severity, scale) = declared.IsPart ? (preceding.Severity, preceding.Scale) : (1, 1);
+        OnsetDelay[] delays =
+            [new(name, declared.Jitter * scale, IsWait: false), new(name, declared.Wait * scale, IsWait: true)];
         return new StressMoment(
-            leader.Onset + scale * own.At, severity * own.Severity, scale * own.Scale,
-            [.. leader.Jitters, .. delays.Where(d => d.Seconds > 0)]);
+            preceding.Onset + scale * declared.At, severity * declared.Severity, scale * declared.Scale,
+            [.. preceding.Jitters, .. delays.Where(d => d.Seconds > 0)]);
     }
 }

@@ -1,20 +1,21 @@
 namespace ScenarioGrid.Campaigns;
 
-/// <summary>Finds the known name that a mistyped one was meant to be.</summary>
+/// <summary>The search for the known name that is closest to a mistyped one.</summary>
 /// <remarks>
-/// Names are compared without case, <c>-</c> and <c>_</c>, so <c>liquidation_threshold</c> finds
+/// Names are compared ignoring case, <c>-</c> and <c>_</c>, so <c>liquidation_threshold</c> finds
 /// <c>liquidationThreshold</c>. The distance counts insertions, deletions, replacements and swaps of neighbours
-/// (Damerau-Levenshtein in its optimal string alignment form). A third of the letters may be wrong, but at least one.
-/// A name that ends like the other, as <c>challengeWindow</c> and <c>window</c>, is as near as two wrong letters.
+/// (Damerau-Levenshtein in its optimal string alignment form). The allowed distance is a third of the length, and at
+/// least 1. If one name is a suffix of the other, like <c>window</c> and <c>challengeWindow</c>, the distance is at
+/// most 2.
 /// </remarks>
 public static class Suggestion
 {
     private const int LengthMax = 64;
 
-    /// <summary>Fewest letters of an end that two names have in common.</summary>
+    /// <summary>Minimum length of a name that counts as a suffix of another.</summary>
     private const int EndMin = 4;
 
-    /// <summary>The nearest known name, the first of equally near ones, or null when none is near.</summary>
+    /// <summary>Returns the nearest known name, or null if none is close enough. The first one wins a tie.</summary>
     public static string? For(string typed, IEnumerable<string> known)
     {
         if (typed.Length is 0 or > LengthMax)
@@ -28,17 +29,17 @@ public static class Suggestion
         foreach (var name in known)
         {
             var candidate = Fold(name);
-            var isEnd = Math.Min(folded.Length, candidate.Length) >= EndMin
+            var isSuffix = Math.Min(folded.Length, candidate.Length) >= EndMin
                 && (folded.EndsWith(candidate, StringComparison.Ordinal)
                     || candidate.EndsWith(folded, StringComparison.Ordinal));
             if (candidate.Length > LengthMax
-                || (!isEnd && Math.Abs(candidate.Length - folded.Length) >= bestDistance))
+                || (!isSuffix && Math.Abs(candidate.Length - folded.Length) >= bestDistance))
             {
                 continue;
             }
 
-            var distance = Math.Min(Distance(folded, candidate), isEnd ? 2 : int.MaxValue);
-            // A name of one letter is not "near" another letter: at least one letter must be common.
+            var distance = Math.Min(Distance(folded, candidate), isSuffix ? 2 : int.MaxValue);
+            // The names must share at least one letter, so one single-letter name never suggests another.
             if (distance < bestDistance && distance < Math.Max(folded.Length, candidate.Length))
             {
                 (best, bestDistance) = (name, distance);
@@ -48,11 +49,11 @@ public static class Suggestion
         return best;
     }
 
-    /// <summary>The text <c> (did you mean 'x'?)</c> to append to a message; empty when no name is near.</summary>
+    /// <summary>Returns <c> (did you mean 'x'?)</c> for a message, or an empty string if no name is close.</summary>
     public static string Text(string typed, IEnumerable<string> known) =>
         For(typed, known) is { } name ? $" (did you mean '{name}'?)" : "";
 
-    /// <summary>Fewest single-letter edits and neighbour swaps that turn one text into the other.</summary>
+    /// <summary>Computes the minimum number of edits and adjacent swaps that turn one text into the other.</summary>
     public static int Distance(string a, string b)
     {
         // Three rows of the table of prefix distances are enough: a swap looks two rows back.

@@ -2,69 +2,69 @@ using ScenarioGrid.Models.Kernel;
 
 namespace ScenarioGrid.Campaigns;
 
-/// <summary>Reads sums of measures and of settings with a price, and the ledger, which is one of them.</summary>
-/// <param name="system">What is measured.</param>
-/// <param name="keys">Reads keys.</param>
-/// <param name="values">Reads prices.</param>
-/// <param name="horizon">Seconds of a path: what is paid over time is paid for the whole of it.</param>
-/// <param name="all">Every measure; takes the sums.</param>
-/// <param name="find">Finds a measure by its name, and says where there is none.</param>
+/// <summary>The binder of the cost breakdown and other sums of measures and priced parameters.</summary>
+/// <param name="system">The bound scenario.</param>
+/// <param name="keys">The reader of keys.</param>
+/// <param name="values">The reader of prices.</param>
+/// <param name="horizon">The length of a path in seconds. A price per unit of time accrues over this period.</param>
+/// <param name="all">All measures. Sums are appended to this list.</param>
+/// <param name="find">Returns the index of a measure by name, or null after reporting an error.</param>
 internal sealed class SumBinder(
     BoundSystem system, KeyReader keys, ValueReader values, double horizon, List<MeasureSpec> all,
     Func<SpecScalar, string, string, int?> find)
 {
-    /// <summary>Name of the sum of a ledger.</summary>
+    /// <summary>Name of the measure that totals the cost breakdown.</summary>
     private const string Total = "ledger";
 
-    /// <summary>Columns that a table of paths has besides its measures.</summary>
+    /// <summary>Names of the columns of the paths table that are not measures.</summary>
     private static readonly string[] OwnColumns = ["cell", "path", "settings"];
 
-    private readonly HashSet<string> _broken = new(StringComparer.Ordinal);
+    private readonly HashSet<string> _invalidNames = new(StringComparer.Ordinal);
 
-    /// <summary>Names of sums that could not be read: what names them has been told already.</summary>
-    public IReadOnlySet<string> Broken => _broken;
+    /// <summary>Names of sums that have errors. References to them are not reported again.</summary>
+    public IReadOnlySet<string> Broken => _invalidNames;
 
     /// <summary>Reads sums of measures: <c>loss: vaults.badDebt + bridge.stolen</c>.</summary>
     public void Read(SpecMap? map)
     {
         foreach (var entry in map?.Entries ?? [])
         {
-            var sound = keys.Problems.Count;
+            var errorsBefore = keys.Problems.Count;
             if (keys.IsName(map!.File, entry.Line, entry.Column, entry.Key)
                 && keys.As<SpecScalar>(entry.Value, entry.Key, "a sum like 'a.badDebt + b.stolen'") is { } sum)
             {
                 AddSum(entry, sum);
             }
 
-            if (keys.Problems.Count > sound)
+            if (keys.Problems.Count > errorsBefore)
             {
-                _broken.Add(entry.Key);
+                _invalidNames.Add(entry.Key);
             }
         }
     }
 
-    /// <summary>Reads what a path costs, by cause: sums in dollars, and at last the sum of them all.</summary>
-    /// <returns>The measures of the causes.</returns>
+    /// <summary>Reads the cost breakdown, which has one sum in USD per cause, and appends the total.</summary>
+    /// <returns>The measure indices of the causes.</returns>
     public IReadOnlyList<int> Ledger(SpecMap? map)
     {
-        var (first, sound) = (all.Count, keys.Problems.Count);
-        if (map is not null && map.TryGetEntry(Total, out var own))
+        var (first, errorsBefore) = (all.Count, keys.Problems.Count);
+        if (map is not null && map.TryGetEntry(Total, out var reserved))
         {
-            keys.Problems.Add(map.File, own.Line, own.Column, "DUPLICATE_NAME",
-                $"{Problem.Quote(Total)} is the sum of all entries; give this one another name");
+            keys.Problems.Add(map.File, reserved.Line, reserved.Column, "DUPLICATE_NAME",
+                $"{Problem.Quote(Total)} is reserved for the total of all entries; rename this entry");
         }
 
         Read(map);
-        if (map is null || keys.Problems.Count > sound)
+        if (map is null || keys.Problems.Count > errorsBefore)
         {
-            _broken.Add(Total);
+            _invalidNames.Add(Total);
             return [];
         }
 
         int[] causes = [.. map.Entries.Select(e => all.FindIndex(first, m => m.Name == e.Key))];
         foreach (var cause in causes.Where(c => !all[c].Port.Unit.Fits(Usd.Info)))
         {
-            keys.Problems.Add(map, "UNIT", $"{all[cause].Name} is {all[cause].Port.Unit.Name}; a ledger adds money");
+            keys.Problems.Add(map, "UNIT", $"{all[cause].Name} is {all[cause].Port.Unit.Name}; costs must be in USD");
         }
 
         if (causes.Length > 0)
@@ -90,13 +90,13 @@ internal sealed class SumBinder(
             || all.Any(m => PlainName.AreAlike(m.Name, entry.Key)))
         {
             keys.Problems.Add(sum.File, entry.Line, entry.Column, "DUPLICATE_NAME",
-                $"{Problem.Quote(entry.Key)} is the name of an instance, another measure or a column of the results");
+                $"{Problem.Quote(entry.Key)} is already the name of an instance, a measure or a result column");
         }
         else if (terms.SelectMany(t => t.Measures).Select(m => all[m.Measure]).FirstOrDefault(m => m.Port.MayLackData)
             is { } partial)
         {
             keys.Problems.Add(sum, "NO_DATA",
-                $"{partial.Name} has no value on paths where nothing happened, so it cannot be part of a sum");
+                $"{partial.Name} is undefined on paths where its event does not occur, so it cannot be part of a sum");
         }
         else if (terms.FirstOrDefault(t => !t.Unit.Fits(terms[0].Unit)) is { } other)
         {
@@ -112,26 +112,34 @@ internal sealed class SumBinder(
     }
 
     private MeasureSpec Sum(
-        string name, PortInfo port, string words, (int Measure, double Factor)[] terms,
-        (int Instance, int, double Price)[] priced)
+        string name, PortInfo port, string label, (int Measure, double Factor)[] terms,
+        PricedParameter[] priced)
     {
         var isPositive = terms.All(t => t.Factor >= 0 && all[t.Measure].Port.Low >= 0) && priced.All(p => p.Price >= 0);
-        return new MeasureSpec(name, terms.Length > 0 ? all[terms[0].Measure].Instance : priced[0].Instance, port with
+        var sumPort = port with
         {
-            Name = name, Words = words, IsEvent = false, Over = Over.Final,
+            Name = name, Words = label, IsEvent = false, Over = Over.Final,
             Low = isPositive ? 0 : double.NegativeInfinity, High = double.PositiveInfinity,
-        }) { Terms = [.. terms.Select(t => t.Measure)], Factors = [.. terms.Select(t => t.Factor)], Priced = priced };
+        };
+        var instance = terms.Length > 0 ? all[terms[0].Measure].Instance : priced[0].Instance;
+        return new MeasureSpec(name, instance, sumPort)
+        {
+            Terms = [.. terms.Select(t => t.Measure)], Factors = [.. terms.Select(t => t.Factor)], Priced = priced,
+        };
     }
 
-    /// <summary>A measure, another sum, or a price times one of them or a setting: "8 %/yr * fund.capital".</summary>
+    /// <summary>
+    /// Reads one term: a measure, a sum or a parameter, optionally multiplied by a price, as in "8 %/yr *
+    /// fund.capital".
+    /// </summary>
     private Term? ReadTerm(SpecScalar at, string text)
     {
-        var (factor, name, money) = (1.0, text, false);
+        var (factor, name, isUsdPrice) = (1.0, text, false);
         if (text.Split('*', 2) is [var price, var priced])
         {
             (price, name) = (price.Trim(), priced.Trim());
-            money = price.Contains(Usd.Info.Symbol, StringComparison.Ordinal);
-            var unit = (money, price.Contains('/', StringComparison.Ordinal)) switch
+            isUsdPrice = price.Contains(Usd.Info.Symbol, StringComparison.Ordinal);
+            var unit = (isUsdPrice, price.Contains('/', StringComparison.Ordinal)) switch
             {
                 (true, true) => UsdPerSecond.Info,
                 (true, false) => Usd.Info,
@@ -144,39 +152,50 @@ internal sealed class SumBinder(
                 return null;
             }
 
-            // What is paid over time is paid for the whole run.
-            factor = value * (unit == UsdPerSecond.Info ? horizon
-                : unit == PerYear.Info ? horizon / Tick.YearSeconds : 1);
+            // A price per unit of time accrues over the whole horizon.
+            factor = unit switch
+            {
+                _ when unit == UsdPerSecond.Info => value * horizon,
+                _ when unit == PerYear.Info => value * (horizon / Tick.YearSeconds),
+                _ => value,
+            };
         }
 
         var dot = name.LastIndexOf('.');
         var owner = system.Instances.Index().FirstOrDefault(i => dot > 0 && i.Item.Name == name[..dot]);
         var setting = owner.Item?.Kind.IndexOf(name[(dot + 1)..]) ?? -1;
-        if (setting >= 0 && all.All(m => m.Name != name) && owner.Item!.Kind.Parameters[setting].Unit is { } of)
+        if (setting >= 0 && all.All(m => m.Name != name)
+            && owner.Item!.Kind.Parameters[setting].Unit is { } settingUnit)
         {
-            return Priced(new Term(name, of, [], [(owner.Index, setting, factor)]));
+            return Priced(new Term(name, settingUnit, [], [new PricedParameter(owner.Index, setting, factor)]));
         }
 
-        return find(at, name, text) is not { } measure ? null
-            : all[measure] is { IsSum: true } sum ? Priced(new Term(name, sum.Port.Unit,
-                [.. sum.Terms.Zip(sum.Factors, (t, f) => (t, f * factor))],
-                [.. sum.Priced.Select(p => (p.Instance, p.Parameter, p.Price * factor))]))
+        if (find(at, name, text) is not { } measure)
+        {
+            return null;
+        }
+
+        return all[measure] is { IsSum: true } sum
+            ? Priced(Scale(name, sum, factor))
             : Priced(new Term(name, all[measure].Port.Unit, [(measure, factor)], []));
 
         Term? Priced(Term term)
         {
-            if (money && !term.Unit.Bare)
+            if (isUsdPrice && !term.Unit.Bare)
             {
-                keys.Problems.Add(at, "UNIT", $"{name} is {term.Unit.Name}, which has no price in dollars");
+                keys.Problems.Add(at, "UNIT", $"{name} is {term.Unit.Name}, which cannot be priced in USD");
                 return null;
             }
 
-            return money ? term with { Unit = Usd.Info } : term;
+            return isUsdPrice ? term with { Unit = Usd.Info } : term;
         }
     }
 
-    /// <summary>A part of a sum, taken apart into measures that are no sums, and settings with a price.</summary>
+    private static Term Scale(string name, MeasureSpec sum, double factor) => new(
+        name, sum.Port.Unit, [.. sum.Terms.Zip(sum.Factors, (t, f) => (t, f * factor))],
+        [.. sum.Priced.Select(p => p with { Price = p.Price * factor })]);
+
+    /// <summary>A term of a sum, expanded into directly measured values and priced parameters.</summary>
     private sealed record Term(
-        string Name, UnitInfo Unit, (int Measure, double Factor)[] Measures,
-        (int Instance, int Parameter, double Price)[] Priced);
+        string Name, UnitInfo Unit, (int Measure, double Factor)[] Measures, PricedParameter[] Priced);
 }

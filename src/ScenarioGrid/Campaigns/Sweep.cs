@@ -1,9 +1,9 @@
 namespace ScenarioGrid.Campaigns;
 
-/// <summary>How the axes make cells.</summary>
+/// <summary>The sampling design that turns axes into configurations.</summary>
 public enum Design
 {
-    /// <summary>Every level with every other.</summary>
+    /// <summary>Full factorial grid: every combination of levels.</summary>
     Grid,
 
     /// <summary>Scrambled Sobol points.</summary>
@@ -12,37 +12,42 @@ public enum Design
     /// <summary>Latin hypercube points.</summary>
     LatinHypercube,
 
-    /// <summary>Pairs of Sobol points, and behind each pair one cell for each setting, which is the first point with
-    /// that setting of the second.</summary>
+    /// <summary>
+    /// Saltelli's design for sensitivity analysis. Each pair of Sobol points is followed by one point per axis, which
+    /// is the first point with that coordinate taken from the second.
+    /// </summary>
     Saltelli,
 }
 
-/// <summary>The axes, their design, and the cells beside it: settings that make sense only together.</summary>
+/// <summary>The configurations of a campaign: the axes, their sampling design and extra cells for presets.</summary>
 public sealed record Sweep(IReadOnlyList<Axis> Axes, Design Design, long Points)
 {
-    /// <summary>A sweep with nothing swept: one cell.</summary>
+    /// <summary>A sweep without axes, which has one cell.</summary>
     public static Sweep None { get; } = new([], Design.Grid, 1);
 
-    /// <summary>Cells of the design.</summary>
+    /// <summary>Number of cells in the sampling design, excluding extra cells.</summary>
     public long Cells => Design == Design.Grid ? Axes.Aggregate(1L, (n, a) => checked(n * a.Levels)) : Points;
 
-    /// <summary>One value per axis for each cell that is none of the design; they stand behind those of the
-    /// design.</summary>
+    /// <summary>
+    /// The cells outside the sampling design, with one value per axis. They are numbered after the cells of the design.
+    /// </summary>
     public IReadOnlyList<double[]> Beside { get; init; } = [];
 
-    /// <summary>The only cells that are run, ascending, by their numbers in the whole sweep; null for all. The first
-    /// of them is cell 0 of the campaign.</summary>
+    /// <summary>
+    /// The subset of cells to run, as ascending numbers in the full sweep, or null to run all. The first of them
+    /// becomes cell 0 of the campaign.
+    /// </summary>
     public IReadOnlyList<long>? Only { get; init; }
 
-    /// <summary>Settings that were named together, in the order of the file.</summary>
+    /// <summary>The presets in the order of the file.</summary>
     public IReadOnlyList<Package> Packages { get; init; } = [];
 
-    /// <summary>"package gauntlet-2024" for its cell; null for others.</summary>
+    /// <summary>Returns a label that names the presets of a cell, or null if it has none.</summary>
     public string? PackageOf(long cell) => Packages.Any(p => p.Cell == cell)
         ? string.Join(", ", Packages.Where(p => p.Cell == cell).Select(p => $"package {p.Name}")) : null;
 }
 
-/// <summary>Settings that make sense only together, such as a published recommendation.</summary>
+/// <summary>A named group of settings, such as a published recommendation.</summary>
 /// <param name="Name">Name in the campaign file.</param>
-/// <param name="Cell">Number of its cell: one of the design that has the same settings, else one beside it.</param>
+/// <param name="Cell">The number of the design cell with the same settings, or else of an extra cell.</param>
 public sealed record Package(string Name, long Cell);

@@ -4,25 +4,28 @@ using ScenarioGrid.Models.Kernel;
 
 namespace ScenarioGrid.Campaigns;
 
-/// <summary>Reads the sweep: which settings, which levels, which design, and that the cells are not too many.</summary>
+/// <summary>The binder of the sweep: its settings, levels and sampling design. It also limits the size.</summary>
 internal sealed class SweepBinder(BoundSystem system, KeyReader keys, ValueReader values)
 {
-    /// <summary>Most cells of a campaign.</summary>
+    /// <summary>Maximum number of cells in a campaign.</summary>
     public const long CellsMax = 5_000_000;
 
     private static readonly string[] RangeKeys = ["from", "to", "steps", "scale"];
-    /// <summary>Sampled designs, in the order of <see cref="Design"/>: those that spread points, and one that tells
-    /// what each setting does.</summary>
-    public static readonly string[] Spreading = ["sobol", "latin-hypercube"], Designs = [.. Spreading, "saltelli"];
+
+    /// <summary>Names of the space-filling designs, in the order of <see cref="Design"/>.</summary>
+    public static readonly string[] Spreading = ["sobol", "latin-hypercube"];
+
+    /// <summary>Names of all sampled designs, in the order of <see cref="Design"/>.</summary>
+    public static readonly string[] Designs = [.. Spreading, "saltelli"];
 
     private readonly SettingFinder _settings = new(system, keys.Problems);
 
     private Problems Problems => keys.Problems;
 
-    /// <summary>The sweep of a campaign.</summary>
-    /// <param name="map">What stands under <c>sweep</c>, or null.</param>
-    /// <param name="recommends">True when the campaign has objectives, so that a setting will be recommended.</param>
-    public Sweep Read(SpecMap? map, bool recommends)
+    /// <summary>Reads the sweep of a campaign.</summary>
+    /// <param name="map">The <c>sweep</c> section, or null.</param>
+    /// <param name="hasObjectives">True if the campaign has objectives, so uncertainties may not be swept.</param>
+    public Sweep Read(SpecMap? map, bool hasObjectives)
     {
         if (map is null)
         {
@@ -30,7 +33,7 @@ internal sealed class SweepBinder(BoundSystem system, KeyReader keys, ValueReade
         }
 
         var axes = Axes(map, ["sample", "only"]);
-        if (recommends)
+        if (hasObjectives)
         {
             axes.ForEach(a => _settings.CheckChoice(map, a));
         }
@@ -39,18 +42,19 @@ internal sealed class SweepBinder(BoundSystem system, KeyReader keys, ValueReade
         var cells = axes.Aggregate((UInt128)1, (n, a) => n * (UInt128)a.Levels);
         if (design == Design.Grid && cells > (UInt128)CellsMax)
         {
+            var levels = string.Join(" x ", axes.Select(a => a.Levels));
             Problems.Add(map, "GRID_SIZE", string.Create(CultureInfo.InvariantCulture,
-                $"{cells:N0} cells, limit {CellsMax:N0} (axes: {string.Join(" x ", axes.Select(a => a.Levels))})"));
+                $"the sweep has {cells:N0} configurations ({levels} levels); the maximum is {CellsMax:N0}"));
         }
 
         CheckRules(map, axes);
         return new Sweep(axes, design, points);
     }
 
-    /// <summary>Leaves only the cells that <c>only</c> lists by their numbers, where it does.</summary>
-    /// <param name="map">What stands under <c>sweep</c>, or null.</param>
-    /// <param name="sweep">The sweep with all that stands beside it.</param>
-    /// <param name="current">The cell of today, or null.</param>
+    /// <summary>Restricts the sweep to the cell numbers listed under <c>only</c>, if that key is present.</summary>
+    /// <param name="map">The <c>sweep</c> section, or null.</param>
+    /// <param name="sweep">The sweep, including its extra cells.</param>
+    /// <param name="current">The cell of the current configuration, or null.</param>
     public (Sweep Sweep, long? Current) Chosen(SpecMap? map, Sweep sweep, long? current)
     {
         if (map is null || keys.OptionalList(map, "only") is not { } list || Problems.Any)
@@ -58,12 +62,12 @@ internal sealed class SweepBinder(BoundSystem system, KeyReader keys, ValueReade
             return (sweep, current);
         }
 
-        var most = sweep.Cells + sweep.Beside.Count - 1;
-        long[] only = [.. list.Items.Select(item => keys.As<SpecScalar>(item, "only", "numbers of cells") is { } number
-            && NumberText.Integer("only", number.Text, 0, most).TryGet(number, Problems, out var cell) ? cell : 0)];
+        var lastCell = sweep.Cells + sweep.Beside.Count - 1;
+        long[] only = [.. list.Items.Select(item => keys.As<SpecScalar>(item, "only", "cell numbers") is { } number
+            && NumberText.Integer("only", number.Text, 0, lastCell).TryGet(number, Problems, out var cell) ? cell : 0)];
         if (only.Length == 0 || only.Zip(only.Skip(1)).Any(pair => pair.First >= pair.Second))
         {
-            Problems.Add(list, "ORDER", "only lists at least one cell, in rising order, each once");
+            Problems.Add(list, "ORDER", "'only' must list at least one cell, in ascending order and without repeats");
         }
 
         if (current is { } currentCell && !only.Contains(currentCell))
@@ -73,23 +77,23 @@ internal sealed class SweepBinder(BoundSystem system, KeyReader keys, ValueReade
                 + "so the verdict will not be about it; add it to the list");
         }
 
-        long? NewOf(long? cell) =>
-            cell is { } old && Array.BinarySearch(only, old) is >= 0 and var place ? place : null;
+        long? Renumber(long? cell) =>
+            cell is { } old && Array.BinarySearch(only, old) is >= 0 and var index ? index : null;
         return (sweep with
         {
             Only = only,
-            Packages = [.. sweep.Packages.Where(p => NewOf(p.Cell) is not null)
-                .Select(p => p with { Cell = NewOf(p.Cell)!.Value })],
-        }, NewOf(current));
+            Packages = [.. sweep.Packages.Where(p => Renumber(p.Cell) is not null)
+                .Select(p => p with { Cell = Renumber(p.Cell)!.Value })],
+        }, Renumber(current));
     }
 
-    /// <summary>Every setting of a map with its levels.</summary>
-    /// <param name="map">What stands under <c>sweep</c> or <c>across</c>.</param>
-    /// <param name="others">Keys that are no settings.</param>
+    /// <summary>Reads every setting of a section with its levels.</summary>
+    /// <param name="map">The <c>sweep</c> or <c>across</c> section.</param>
+    /// <param name="others">The keys of the section that are not settings.</param>
     public List<Axis> Axes(SpecMap map, IReadOnlyCollection<string> others) =>
         [.. map.Entries.Where(e => !others.Contains(e.Key)).Select(e => ReadAxis(map, e)).OfType<Axis>()];
 
-    /// <summary>The design and number of points under <c>sample</c>; a grid without it.</summary>
+    /// <summary>Reads the design and the number of points under <c>sample</c>. The default is a grid.</summary>
     public (Design Design, long Points) Sample(SpecMap map, int axes, string[] designs) =>
         map.TryGet("sample", out var node) && keys.As<SpecMap>(node, "sample", "a map") is { } sample
         ? ReadSample(sample, axes, designs)
@@ -108,16 +112,16 @@ internal sealed class SweepBinder(BoundSystem system, KeyReader keys, ValueReade
                 + Suggestion.Text(text.Text, designs));
         }
 
-        var (isPaired, most) = design == 2 ? (true, SobolSequence.DimensionsMax / 2)
+        var (isSaltelli, maxAxes) = design == 2 ? (true, SobolSequence.DimensionsMax / 2)
             : (false, SobolSequence.DimensionsMax);
-        if (axes == 0 || axes > most)
+        if (axes == 0 || axes > maxAxes)
         {
-            Problems.Add(sample, "RANGE", $"a sampled design needs 1 to {most} swept settings; there are {axes}");
+            Problems.Add(sample, "RANGE", $"a sampled design needs 1 to {maxAxes} swept settings; there are {axes}");
         }
-        else if (isPaired && points < 2 * (axes + 2))
+        else if (isSaltelli && points < 2 * (axes + 2))
         {
-            Problems.Add(sample, "RANGE", $"saltelli needs {axes + 2} points for a pair of settings, and two pairs; "
-                + $"there are {points}");
+            Problems.Add(sample, "RANGE", $"saltelli needs at least two groups of {axes + 2} points, "
+                + $"but points is {points}");
         }
 
         return ((Design)(design + 1), points);
@@ -156,7 +160,7 @@ internal sealed class SweepBinder(BoundSystem system, KeyReader keys, ValueReade
                 if (levels.Contains(value))
                 {
                     Problems.Add(item, "DUPLICATE_LEVEL",
-                        $"{((SpecScalar)item).Text} is a level of {axis.Name} already");
+                        $"{((SpecScalar)item).Text} is already a level of {axis.Name}");
                 }
 
                 levels.Add(value);
@@ -183,7 +187,7 @@ internal sealed class SweepBinder(BoundSystem system, KeyReader keys, ValueReade
         keys.CheckKnown(range, RangeKeys);
         if (parameter.Unit is null)
         {
-            Problems.Add(range, "SHAPE", $"{axis.Name} is no quantity; list its levels");
+            Problems.Add(range, "SHAPE", $"{axis.Name} is not numeric, so it cannot have a range; list its levels");
             return null;
         }
 
@@ -228,30 +232,30 @@ internal sealed class SweepBinder(BoundSystem system, KeyReader keys, ValueReade
         };
     }
 
-    private void CheckWhole(SpecMap range, string name, bool isWhole, double width, long steps, string scale)
+    private void CheckWhole(SpecMap range, string name, bool isInteger, double width, long steps, string scale)
     {
-        if (isWhole && scale == "log")
+        if (isInteger && scale == "log")
         {
-            Problems.Add(range, "RANGE", $"{name} takes whole numbers; list them instead of a log range");
+            Problems.Add(range, "RANGE", $"{name} takes integers; list them instead of using a log range");
         }
-        else if (isWhole && width % (steps - 1) != 0)
+        else if (isInteger && width % (steps - 1) != 0)
         {
             Problems.Add(range, "RANGE", string.Create(CultureInfo.InvariantCulture,
-                $"{name} takes whole numbers, but {steps} steps make levels between them; "
-                + $"steps: {Math.Abs(width) + 1} makes every whole number a level"));
+                $"{name} takes integers, but {steps} steps give fractional levels; "
+                + $"use steps: {Math.Abs(width) + 1} to include every integer"));
         }
     }
 
     /// <summary>
-    /// Rules between parameters must hold in every cell: checked on the levels of each instance's own axes.
+    /// Checks the constraints between an instance's parameters for every combination of the levels of its axes.
     /// </summary>
     private void CheckRules(SpecMap map, List<Axis> axes)
     {
         foreach (var group in axes.Where(a => a.Target == AxisTarget.Instance).GroupBy(a => a.Owner))
         {
             var spec = system.Instances.First(i => i.Name == group.Key);
-            var own = group.ToArray();
-            var combinations = own.Aggregate(1L, (n, a) => Math.Min(n * a.Levels, 10_000));
+            var instanceAxes = group.ToArray();
+            var combinations = instanceAxes.Aggregate(1L, (n, a) => Math.Min(n * a.Levels, 10_000));
             if (Problems.Any || combinations >= 10_000)
             {
                 continue;
@@ -260,7 +264,7 @@ internal sealed class SweepBinder(BoundSystem system, KeyReader keys, ValueReade
             for (var c = 0L; c < combinations; c++)
             {
                 var (rest, changed) = (c, (double[])spec.Values.Clone());
-                foreach (var axis in own)
+                foreach (var axis in instanceAxes)
                 {
                     changed[axis.Parameter] = axis.Value((int)(rest % axis.Levels));
                     rest /= axis.Levels;
@@ -268,9 +272,10 @@ internal sealed class SweepBinder(BoundSystem system, KeyReader keys, ValueReade
 
                 foreach (var (parameter, message) in spec.Kind.Check(changed))
                 {
-                    var key = own.FirstOrDefault(a => a.Name == $"{group.Key}.{parameter}")?.Name ?? own[0].Name;
+                    var name = $"{group.Key}.{parameter}";
+                    var key = instanceAxes.FirstOrDefault(a => a.Name == name)?.Name ?? instanceAxes[0].Name;
                     map.TryGetEntry(key, out var at);
-                    Problems.Add(map.File, at!.Line, at.Column, "RANGE", $"in some cells {message}");
+                    Problems.Add(map.File, at!.Line, at.Column, "RANGE", $"in some configurations {message}");
                 }
             }
         }

@@ -4,22 +4,22 @@ using ScenarioGrid.Models.Records;
 
 namespace ScenarioGrid.Campaigns;
 
-/// <summary>The instances, shocks and correlations of a scenario as they are read.</summary>
-/// <param name="Instances">In tick order.</param>
-/// <param name="Shocks">In the order of the file.</param>
-/// <param name="Crises">In the order of the file.</param>
-/// <param name="Correlations">Between markets.</param>
-/// <param name="Places">Where each instance and attack stands.</param>
-/// <param name="Stress">Where each shock and attack stands.</param>
+/// <summary>The bound instances, stresses and correlations of a scenario.</summary>
+/// <param name="Instances">The instances in tick order.</param>
+/// <param name="Shocks">The shocks in the order of the file.</param>
+/// <param name="Crises">The crises in the order of the file.</param>
+/// <param name="Correlations">The correlations between markets.</param>
+/// <param name="Places">The node that declares each instance and attack, by name.</param>
+/// <param name="Stress">The node that declares each shock and attack, by name.</param>
 internal sealed record BoundSystem(
     IReadOnlyList<InstanceSpec> Instances, IReadOnlyList<ShockSpec> Shocks, IReadOnlyList<CrisisSpec> Crises,
     IReadOnlyList<CorrelationSpec> Correlations, IReadOnlyDictionary<string, SpecMap> Places,
     IReadOnlyDictionary<string, SpecMap> Stress)
 {
-    /// <summary>True where instances and stress have no problem: what names them can be checked then.</summary>
+    /// <summary>True if the scenario has no errors, so that references to it can be checked.</summary>
     public bool IsSound { get; init; } = true;
 
-    /// <summary>What a swept setting takes.</summary>
+    /// <summary>Returns the unit, range and choices of the setting that an axis varies.</summary>
     public ParameterInfo ParameterOf(Axis axis) => axis.Target switch
     {
         AxisTarget.Instance => Instances.First(i => i.Name == axis.Owner).Kind.Parameters[axis.Parameter],
@@ -30,11 +30,11 @@ internal sealed record BoundSystem(
         _ => StressBinder.Field(axis.Parameter),
     };
 
-    /// <summary>A slot as a choice between the instances, in tick order.</summary>
+    /// <summary>Describes a slot as a parameter whose choices are the instances in tick order.</summary>
     public ParameterInfo SlotOf(string slot) => new(
         slot, null, 0, Instances.Count - 1, true, [.. Instances.Select(i => i.Name)], 0, null!);
 
-    /// <summary>The value of a swept setting in the scenario as written.</summary>
+    /// <summary>Returns the base-case value of the setting that an axis varies.</summary>
     public double Written(Axis axis) => axis.Target switch
     {
         AxisTarget.Instance => Instances.First(i => i.Name == axis.Owner).Values[axis.Parameter],
@@ -44,22 +44,25 @@ internal sealed record BoundSystem(
         AxisTarget.Occupant => SlotNames.Find(Instances, axis.Owner)!.Values[axis.Parameter],
         AxisTarget.Slot => Instances.Index()
             .First(i => i.Item.Name == Instances.First(o => o.Name == axis.Owner).Slots[axis.Field][0]).Index,
-        _ => (Shocks.FirstOrDefault(s => s.Name == axis.Owner)?.Time
-            ?? Crises.FirstOrDefault(c => c.Name == axis.Owner)?.Time
-            ?? Instances.First(i => i.Name == axis.Owner).Time!).Field(axis.Parameter),
+        _ => GetTime(axis.Owner).Field(axis.Parameter),
     };
+
+    private StressTime GetTime(string name) =>
+        Shocks.FirstOrDefault(s => s.Name == name)?.Time
+        ?? Crises.FirstOrDefault(c => c.Name == name)?.Time
+        ?? Instances.First(i => i.Name == name).Time!;
 }
 
-/// <summary>Reads instances, stress and correlations, and checks that the names in slots fit.</summary>
+/// <summary>The binder of instances, stresses and correlations. It also checks the wiring.</summary>
 internal sealed class SystemBinder(ComponentCatalog catalog, KeyReader keys, ValueReader values, TableSet tables)
 {
-    /// <summary>Key of an instance that names its recorded prices.</summary>
+    /// <summary>The key that names an instance's historical price series.</summary>
     public const string SeriesKey = "series";
 
     private readonly KindReader _kinds = new(keys, values);
     private readonly SeriesBinder _series = new(keys, tables);
     private readonly List<InstanceSpec> _instances = [];
-    private readonly Dictionary<string, SpecMap> _places = new(StringComparer.Ordinal);
+    private readonly Dictionary<string, SpecMap> _locations = new(StringComparer.Ordinal);
     private readonly Dictionary<string, string> _unbound = new(StringComparer.Ordinal);
 
     private Problems Problems => keys.Problems;
@@ -68,19 +71,19 @@ internal sealed class SystemBinder(ComponentCatalog catalog, KeyReader keys, Val
     {
         if (scenario is null)
         {
-            return new BoundSystem([], [], [], [], _places, _places) { IsSound = false };
+            return new BoundSystem([], [], [], [], _locations, _locations) { IsSound = false };
         }
 
         ReadInstances(keys.Map(scenario, "instances"));
-        var stress = new StressBinder(catalog, keys, values, _kinds, _instances, _places, _unbound);
+        var stress = new StressBinder(catalog, keys, values, _kinds, _instances, _locations, _unbound);
         stress.Read(keys.OptionalList(scenario, "stress"));
         CheckApart();
         ReadTogether();
         var ordered = SlotNames.Resolved(
             [.. _instances.OrderBy(i => i.Kind.Stage).ThenBy(i => i.Name, StringComparer.Ordinal)]);
-        new WiringChecks(Problems, _places, catalog).Check(ordered, _unbound);
+        new WiringChecks(Problems, _locations, catalog).Check(ordered, _unbound);
         var correlations = new CorrelationBinder(keys).Read(keys.OptionalList(scenario, "correlations"), ordered);
-        return new BoundSystem(ordered, stress.Shocks, stress.Crises, correlations, _places, stress.Entries)
+        return new BoundSystem(ordered, stress.Shocks, stress.Crises, correlations, _locations, stress.Entries)
         {
             IsSound = !Problems.Any,
         };
@@ -103,19 +106,25 @@ internal sealed class SystemBinder(ComponentCatalog catalog, KeyReader keys, Val
         }
     }
 
-    /// <summary>Tables of a run write names with _ for - and dot, and queries do not tell capitals apart.</summary>
+    /// <summary>
+    /// Reports instances whose column names collide. Result tables replace hyphens and dots with underscores, and
+    /// queries ignore case.
+    /// </summary>
     private void CheckApart()
     {
-        foreach (var alike in _instances.Select(i => i.Name)
+        foreach (var colliding in _instances.Select(i => i.Name)
             .GroupBy(PlainName.Column, StringComparer.OrdinalIgnoreCase).Where(g => g.Count() > 1))
         {
-            var (first, second) = (alike.First(), alike.ElementAt(1));
-            Problems.Add(_places[second], "DUPLICATE",
-                $"{second} and {first} would have the same columns in tables; give one another name");
+            var (first, second) = (colliding.First(), colliding.ElementAt(1));
+            Problems.Add(_locations[second], "DUPLICATE",
+                $"{second} and {first} would have the same column names in the results; rename one of them");
         }
     }
 
-    /// <summary>Instances of a kind whose series have equally many bars of one length are recorded together.</summary>
+    /// <summary>
+    /// Links the series of instances of one kind that have the same number and length of bars, treating them as
+    /// recorded over the same period.
+    /// </summary>
     private void ReadTogether()
     {
         PriceSeries SeriesOf(int i) => _instances[i].Series ?? RecordedSeries.Default;
@@ -133,7 +142,7 @@ internal sealed class SystemBinder(ComponentCatalog catalog, KeyReader keys, Val
 
     private void ReadInstance(string name, SpecMap map)
     {
-        _places[name] = map;
+        _locations[name] = map;
         _unbound[name] = "";
         var components = catalog.Components.Where(c => !c.Value.IsAttack).Select(c => c.Key).ToList();
         if (_kinds.Kind(map, "kind", catalog.Components, components) is not { } kind || kind.IsAttack)

@@ -3,7 +3,7 @@ using ScenarioGrid.Models.Kernel;
 
 namespace ScenarioGrid.Campaigns;
 
-/// <summary>Reads the value of one parameter: its grammar, its unit, its range.</summary>
+/// <summary>The reader of a parameter value. It checks the syntax, the unit and the range.</summary>
 internal sealed class ValueReader(Problems problems)
 {
     private static readonly string[] AllSymbols = typeof(UnitInfo).Assembly.GetTypes()
@@ -13,7 +13,7 @@ internal sealed class ValueReader(Problems problems)
 
     public Problems Problems => problems;
 
-    /// <summary>The value in base units, or null with a problem.</summary>
+    /// <summary>Returns the value in base units, or null after reporting an error.</summary>
     public double? Read(SpecNode node, ParameterInfo parameter) => Read(node, parameter, out _);
 
     /// <inheritdoc cref="Read(SpecNode, ParameterInfo)"/>
@@ -28,7 +28,8 @@ internal sealed class ValueReader(Problems problems)
 
         if (parameter.IsSwitch)
         {
-            return NumberText.Boolean(scalar.Text).TryGet(scalar, problems, out var isOn) ? isOn ? 1 : 0 : null;
+            var isValid = NumberText.Boolean(scalar.Text).TryGet(scalar, problems, out var isOn);
+            return isValid ? Convert.ToDouble(isOn) : null;
         }
 
         if (parameter.Unit is { } unit && scalar.Text == Models.Kernel.Quantity.NoneText)
@@ -42,15 +43,16 @@ internal sealed class ValueReader(Problems problems)
             return null;
         }
 
-        return parameter.Choices is not null
-            ? Choice(scalar, parameter)
-            : Quantity(scalar, parameter.Name, parameter.Unit!, out suffix) is { } value
-                && InRange(scalar, parameter, value, suffix)
-                ? value
-                : null;
+        if (parameter.Choices is not null)
+        {
+            return Choice(scalar, parameter);
+        }
+
+        var quantity = Quantity(scalar, parameter.Name, parameter.Unit!, out suffix);
+        return quantity is { } value && InRange(scalar, parameter, value, suffix) ? value : null;
     }
 
-    /// <summary>A quantity with one of the suffixes of its unit, in base units.</summary>
+    /// <summary>Reads a quantity with one of the suffixes of its unit, and converts it to base units.</summary>
     public double? Quantity(SpecScalar scalar, string key, UnitInfo unit, out UnitSuffix suffix)
     {
         suffix = new UnitSuffix("", 1);
@@ -73,17 +75,20 @@ internal sealed class ValueReader(Problems problems)
             }
         }
 
-        var unknown = quantity.Unit.Length > 0 && !AllSymbols.Contains(quantity.Unit)
-            ? $"; {Problem.Quote(quantity.Unit)} is not a unit"
-                + Suggestion.Text(quantity.Unit, unit.Accepted.Select(a => a.Suffix))
-            : quantity.Unit.Length > 0 ? $", not {Problem.Quote(quantity.Unit)}" : "";
+        var unknown = quantity.Unit switch
+        {
+            "" => "",
+            var symbol when AllSymbols.Contains(symbol) => $", not {Problem.Quote(symbol)}",
+            var symbol => $"; {Problem.Quote(symbol)} is not a unit"
+                + Suggestion.Text(symbol, unit.Accepted.Select(a => a.Suffix)),
+        };
         problems.Add(scalar.File, scalar.Line,
             scalar.ColumnOf(Math.Min(quantity.UnitOffset, Math.Max(0, scalar.Text.Length - 1))), "UNIT",
             $"{key} needs {unit.Name} like {unit.Example}{unknown}");
         return null;
     }
 
-    /// <summary>A duration in seconds between two bounds, for the keys of the engine itself.</summary>
+    /// <summary>Reads a bounded duration in seconds, for a key such as <c>tick</c> that is not a parameter.</summary>
     public double? Duration(SpecNode node, string key, double low, double high)
     {
         var parameter = new ParameterInfo(key, Second.Info, low, high, false, null, 0, null!);
@@ -117,11 +122,11 @@ internal sealed class ValueReader(Problems problems)
             && !scalar.Text.Contains('%', StringComparison.Ordinal))
         {
             problems.Add(scalar, "RANGE", string.Create(CultureInfo.InvariantCulture,
-                $"{parameter.Name} is a fraction 0..1 (did you mean {value / 100:0.00}?)"));
+                $"{parameter.Name} must be a fraction between 0 and 1 (did you mean {value / 100:0.00}?)"));
         }
         else if (parameter.Whole && value != Math.Round(value))
         {
-            problems.Add(scalar, "RANGE", $"{parameter.Name} is {scalar.Text}; it must be a whole number");
+            problems.Add(scalar, "RANGE", $"{parameter.Name} is {scalar.Text}; it must be an integer");
         }
         else
         {
@@ -133,7 +138,7 @@ internal sealed class ValueReader(Problems problems)
         return false;
     }
 
-    /// <summary>A bound in the unit that was written; a large one in the unit that suits it.</summary>
+    /// <summary>Formats a bound in the unit that the user wrote, unless it is very large or very small.</summary>
     private static string Bound(double value, UnitInfo unit, UnitSuffix suffix)
     {
         if (Math.Abs(value) is 0 or (>= 1e-3 and < 1e4))

@@ -2,39 +2,43 @@ using ScenarioGrid.Models.Kernel;
 
 namespace ScenarioGrid.Campaigns;
 
-/// <summary>One lane of one instance: its place in tick order, its port, and its place in a list port.</summary>
+/// <summary>The address of a lane: the indices of its instance in tick order, its port and its list item.</summary>
 public readonly record struct LaneAddress(int Instance, int Port, int Item);
 
-/// <summary>An input that reads an output.</summary>
+/// <summary>A connection from an output to an input.</summary>
 /// <param name="From">The output.</param>
 /// <param name="To">The input.</param>
-/// <param name="Delayed">True inside a stage: the reader sees last tick's value, so that order inside a stage cannot
-/// matter.</param>
+/// <param name="Delayed">
+/// True if both instances are in the same stage. The reader then gets the previous tick's value, so the order within a
+/// stage does not affect results.
+/// </param>
 public sealed record Wire(LaneAddress From, LaneAddress To, bool Delayed);
 
 /// <summary>An inbox and everything pushed to it, in tick order.</summary>
 /// <param name="To">The inbox.</param>
 /// <param name="Wires">The pushes.</param>
-/// <param name="Shares">Share of each that arrives; null unless one is cut.</param>
+/// <param name="Shares">The share of each push that arrives, or null if no wire is cut.</param>
 public sealed record InboxWires(LaneAddress To, IReadOnlyList<Wire> Wires, double[]? Shares);
 
-/// <summary>A fault of the wiring: whose slot, who is in it, and what is wrong with him.</summary>
+/// <summary>A wiring error: the instance and slot, the name in that slot, and the diagnostic.</summary>
 public sealed record WiringFault(string Instance, string Slot, string Named, string Code, string Message);
 
-/// <summary>Which lane reads which, worked out once per campaign from slots and routes.</summary>
+/// <summary>The connections between lanes, computed once per campaign from slots and routes.</summary>
 public sealed class Wiring
 {
-    /// <summary>What is left of a cut wire: too little to move a price, and yet an order that is filled. Nothing at all
-    /// would never be, and its sender would wait.</summary>
+    /// <summary>
+    /// The share of an order that passes through a cut wire. It is too small to move a price, but it is not zero,
+    /// because an empty order would never be filled and its sender would keep waiting.
+    /// </summary>
     private const double CutShare = 1e-3;
 
     private readonly IReadOnlyList<InstanceSpec> _instances;
     private readonly Dictionary<string, int> _index = new(StringComparer.Ordinal);
     private readonly List<Wire> _inputs = [];
     private readonly List<Wire> _pushes = [];
-    private readonly List<WiringFault> _faults = [];
+    private readonly List<WiringFault> _errors = [];
 
-    /// <summary>Wires the instances, given in tick order; if asked for, with every loop cut.</summary>
+    /// <summary>Wires instances that are given in tick order, optionally cutting every feedback loop.</summary>
     public Wiring(IReadOnlyList<InstanceSpec> instances, bool isCut = false)
     {
         _instances = instances;
@@ -55,8 +59,8 @@ public sealed class Wiring
             }
         }
 
-        Inboxes = _pushes.GroupBy(w => w.To)
-            .OrderBy(g => g.Key.Instance).ThenBy(g => g.Key.Port)
+        var inboxes = _pushes.GroupBy(w => w.To).OrderBy(g => g.Key.Instance).ThenBy(g => g.Key.Port);
+        Inboxes = inboxes
             .Select(g => Inbox(
                 g.Key, [.. g.OrderBy(w => w.From.Instance).ThenBy(w => w.From.Port).ThenBy(w => w.From.Item)], isCut))
             .ToList();
@@ -69,32 +73,34 @@ public sealed class Wiring
 
     public IReadOnlyList<InboxWires> Inboxes { get; }
 
-    /// <summary>Lanes that have as many rows as another, and that other.</summary>
+    /// <summary>Table lanes, each paired with the lane that determines its number of rows.</summary>
     public IReadOnlyList<(LaneAddress Lane, LaneAddress Like)> Tables { get; }
 
-    /// <summary>For each instance and port the number of lanes.</summary>
+    /// <summary>The number of lanes, indexed by instance and then by port.</summary>
     public int[][] ListCounts { get; }
 
-    /// <summary>How often all instances must start, in tick order, until each has seen the start of all that it reads:
-    /// one more than the times that a way through the inputs leads back. Where a way leads round, as many as there are
-    /// instances.</summary>
+    /// <summary>
+    /// Number of initialisation passes, in tick order, until every instance has read the initial values of all its
+    /// inputs. It is one more than the largest number of backward or delayed wires in a chain of inputs. If the inputs
+    /// form a cycle, it is one more than the number of instances.
+    /// </summary>
     public int Starts { get; }
 
-    public IReadOnlyList<WiringFault> Faults => _faults;
+    public IReadOnlyList<WiringFault> Faults => _errors;
 
-    /// <summary>What an instance is.</summary>
+    /// <summary>Returns the kind of an instance.</summary>
     public ComponentKind KindOf(string instance) => _instances[_index[instance]].Kind;
 
-    /// <summary>True when a kind has what a port reads or pushes to.</summary>
+    /// <summary>Returns true if a kind has a compatible counterpart for a port to read from or push to.</summary>
     public static bool Takes(ComponentKind kind, PortInfo port)
     {
         ArgumentNullException.ThrowIfNull(kind);
         ArgumentNullException.ThrowIfNull(port);
-        return FindPort(kind, port) is >= 0 and var theirs && port.Requires?.IsMetBy(kind) != false
-            && kind.Ports[theirs].Unit.Fits(port.Unit) && HasRowsFor(kind.Ports[theirs], port);
+        return FindPort(kind, port) is >= 0 and var otherPort && port.Requires?.IsMetBy(kind) != false
+            && kind.Ports[otherPort].Unit.Fits(port.Unit) && HasRowsFor(kind.Ports[otherPort], port);
     }
 
-    private static bool HasRowsFor(PortInfo theirs, PortInfo port) => port.IsTable || theirs.Rows == port.Rows;
+    private static bool HasRowsFor(PortInfo otherPort, PortInfo port) => port.IsTable || otherPort.Rows == port.Rows;
 
     /// <summary>Returns true if a kind has every port that a slot requires. If all ports of the slot are optional, the
     /// kind must have one of them.</summary>
@@ -106,7 +112,7 @@ public sealed class Wiring
         return hasOnlyOptionalPorts ? ports[true].Any(p => Takes(kind, p)) : ports[false].All(p => Takes(kind, p));
     }
 
-    /// <summary>The instances with one of them in the place of another, wherever that is named.</summary>
+    /// <summary>Returns the instances with every slot entry that names one instance replaced by another.</summary>
     public static IReadOnlyList<InstanceSpec> Exchanged(
         IReadOnlyList<InstanceSpec> instances, string replaced, string by) =>
         [.. instances.Select(i => i.Name == by ? i : i with
@@ -127,8 +133,12 @@ public sealed class Wiring
             foreach (var wire in _inputs)
             {
                 var (from, to) = (wire.From.Instance, wire.To.Instance);
-                var seen = passes[from] + (wire.Delayed || from >= to ? 1 : 0);
-                (passes[to], isSettled) = seen > passes[to] ? (seen, false) : (passes[to], isSettled);
+                var requiredPasses = passes[from] + (wire.Delayed || from >= to ? 1 : 0);
+                if (requiredPasses > passes[to])
+                {
+                    passes[to] = requiredPasses;
+                    isSettled = false;
+                }
             }
         }
 
@@ -173,59 +183,68 @@ public sealed class Wiring
         }
     }
 
-    private void Connect(LaneAddress own, PortInfo info, int target)
+    private void Connect(LaneAddress source, PortInfo info, int target)
     {
-        var spec = _instances[own.Instance];
+        var spec = _instances[source.Instance];
         var other = _instances[target];
         var isPush = info.Kind == LaneKind.Push;
         var slot = info.Route!.Slots[0];
-        var named = Named(spec, slot)[own.Item];
+        var named = Named(spec, slot)[source.Item];
         if (info.Route.IsOptional && !Takes(other.Kind, info))
         {
             if (!Fits(other.Kind, spec.Kind.Slots.First(s => s.Name == slot)))
             {
-                _faults.Add(new WiringFault(spec.Name, slot, named, "WRONG_KIND",
-                    $"{spec.Name}.{slot}: '{other.Name}' is {other.Kind.AName}, which tells nothing that "
+                _errors.Add(new WiringFault(spec.Name, slot, named, "WRONG_KIND",
+                    $"{spec.Name}.{slot}: '{other.Name}' is {other.Kind.AName}, which has no output that "
                     + $"{spec.Kind.AName} reads"));
             }
 
             return;
         }
 
-        var theirs = FindPort(other.Kind, info);
-        if (theirs < 0)
+        var otherPort = FindPort(other.Kind, info);
+        if (otherPort < 0)
         {
-            _faults.Add(new WiringFault(spec.Name, slot, named, "WRONG_KIND",
+            _errors.Add(new WiringFault(spec.Name, slot, named, "WRONG_KIND",
                 $"{spec.Name}.{slot}: '{other.Name}' is {other.Kind.AName}, which has no "
-                + $"{(isPush ? "inbox or dial" : "output")} '{info.Route.Port}' that {spec.Kind.AName} needs"));
+                + $"{(isPush ? "inbox or stress input" : "output")} '{info.Route.Port}' that {spec.Kind.AName} needs"));
         }
-        else if (!other.Kind.Ports[theirs].Unit.Fits(info.Unit))
+        else if (!other.Kind.Ports[otherPort].Unit.Fits(info.Unit))
         {
-            _faults.Add(new WiringFault(spec.Name, slot, named, "PORT_UNIT",
+            _errors.Add(new WiringFault(spec.Name, slot, named, "PORT_UNIT",
                 $"{spec.Name}.{info.Name} takes {info.Unit.Name}, but {other.Name}.{info.Route.Port} is "
-                + other.Kind.Ports[theirs].Unit.Name));
+                + other.Kind.Ports[otherPort].Unit.Name));
         }
-        else if (!HasRowsFor(other.Kind.Ports[theirs], info))
+        else if (!HasRowsFor(other.Kind.Ports[otherPort], info))
         {
-            _faults.Add(new WiringFault(spec.Name, slot, named, "PORT_ROWS",
+            _errors.Add(new WiringFault(spec.Name, slot, named, "PORT_ROWS",
                 $"{spec.Name}.{info.Name} takes {info.Rows} rows, but {other.Name}.{info.Route.Port} has "
-                + other.Kind.Ports[theirs].Rows));
+                + other.Kind.Ports[otherPort].Rows));
         }
         else if (info.Requires?.IsMetBy(other.Kind) == false)
         {
-            _faults.Add(new WiringFault(spec.Name, slot, named, "WRONG_KIND",
+            _errors.Add(new WiringFault(spec.Name, slot, named, "WRONG_KIND",
                 $"{spec.Name}.{slot}: '{other.Name}' is {other.Kind.AName}, which {info.Requires.Otherwise}"));
         }
         else
         {
-            var there = new LaneAddress(target, theirs, 0);
+            var otherLane = new LaneAddress(target, otherPort, 0);
             var delayed = other.Kind.Stage == spec.Kind.Stage;
-            (isPush ? _pushes : _inputs).Add(isPush ? new Wire(own, there, delayed) : new Wire(there, own, delayed));
+            if (isPush)
+            {
+                _pushes.Add(new Wire(source, otherLane, delayed));
+            }
+            else
+            {
+                _inputs.Add(new Wire(otherLane, source, delayed));
+            }
         }
     }
 
-    /// <summary>The instances that a route of <paramref name="instance"/> reaches from <paramref name="start"/>
-    /// through its slots, of which so many were followed.</summary>
+    /// <summary>
+    /// Returns the instances that a route of <paramref name="instance"/> reaches from <paramref name="start"/>,
+    /// skipping the <paramref name="followed"/> slots that were already followed.
+    /// </summary>
     private List<int> Follow(int instance, PortInfo info, int start, int followed)
     {
         var reached = new List<int> { start };
@@ -241,11 +260,11 @@ public sealed class Wiring
                     var (spec, first) = (_instances[instance], info.Route.Slots[0]);
                     var named = followed == 0 ? Named(spec, first)[0] : _instances[start].Name;
                     var last = _instances[reached[0]];
-                    _faults.Add(last.Kind.Slots.Any(s => s.Name == slot)
-                        ? new WiringFault(spec.Name, first, named, "UNKNOWN_REF",
-                            $"{spec.Name}.{first}: '{last.Name}' names no {slot}, which is needed here")
-                        : new WiringFault(spec.Name, first, named, "WRONG_KIND",
-                            $"{spec.Name}.{first}: '{last.Name}' is {last.Kind.AName}, which has no {slot}"));
+                    var (code, reason) = last.Kind.Slots.Any(s => s.Name == slot)
+                        ? ("UNKNOWN_REF", $"does not set its {slot}, which is needed here")
+                        : ("WRONG_KIND", $"is {last.Kind.AName}, which has no {slot}");
+                    _errors.Add(new WiringFault(
+                        spec.Name, first, named, code, $"{spec.Name}.{first}: '{last.Name}' {reason}"));
                 }
 
                 return [];
@@ -257,8 +276,10 @@ public sealed class Wiring
         return reached;
     }
 
-    /// <summary>The port that one reads or pushes to. What turns a dial must have its neutral value: a sum pushed to a
-    /// dial that is multiplied would switch it off.</summary>
+    /// <summary>
+    /// Returns the index of the port that a route reads or pushes to, or -1. A push must have the same neutral value as
+    /// its target, because an additive push of 0 would set a multiplicative stress input to 0.
+    /// </summary>
     private static int FindPort(ComponentKind kind, PortInfo info)
     {
         bool Fits(PortInfo port) => port.Name == info.Route!.Port && !port.IsList && (info.Kind == LaneKind.Push

@@ -3,14 +3,14 @@ using ScenarioGrid.Models.Kernel;
 namespace ScenarioGrid.Campaigns;
 
 /// <summary>
-/// Checks of names in slots that need all instances: unknown names, and orders that would run in a circle.
+/// The checks of slots that need all instances: unknown names, incompatible kinds, duplicates and cycles.
 /// </summary>
 internal sealed class WiringChecks(
-    Problems problems, IReadOnlyDictionary<string, SpecMap> places, ComponentCatalog catalog)
+    Problems problems, IReadOnlyDictionary<string, SpecMap> locations, ComponentCatalog catalog)
 {
     /// <summary>Checks every slot of every instance.</summary>
     /// <param name="instances">Instances that were read.</param>
-    /// <param name="unbound">Names of instances that have problems of their own, which need no second one here.</param>
+    /// <param name="unbound">Names of instances that failed to bind. References to them are not reported.</param>
     public void Check(IReadOnlyList<InstanceSpec> instances, IReadOnlyDictionary<string, string> unbound)
     {
         var names = instances.Select(i => i.Name).ToHashSet(StringComparer.Ordinal);
@@ -29,9 +29,9 @@ internal sealed class WiringChecks(
 
         if (!hasUnknown)
         {
-            var inCircles = CheckCircles(instances);
+            var inCycles = CheckCircles(instances);
             var wiring = new Wiring(instances);
-            CheckPorts(wiring, inCircles);
+            CheckPorts(wiring, inCycles);
             CheckTwice(instances);
             CheckSame(instances);
             CheckSole(instances, wiring);
@@ -39,7 +39,7 @@ internal sealed class WiringChecks(
         }
     }
 
-    /// <summary>Reports a name that stands for no instance, or follows a slot to several.</summary>
+    /// <summary>Reports a name that refers to no instance, or a slot reference that refers to several.</summary>
     public static void UnknownName(
         Problems problems, SpecNode at, string slot, string name, IReadOnlyList<InstanceSpec> instances)
     {
@@ -57,102 +57,107 @@ internal sealed class WiringChecks(
     public static void UnknownName(Problems problems, SpecNode at, string slot, IEnumerable<string> names)
     {
         var typed = at is SpecScalar scalar ? scalar.Text : "";
-        if (IdText.Check(typed) is { } fault)
+        if (IdText.Check(typed) is { } error)
         {
-            problems.Settle(at.File, at.Line, at.Column, fault.Code, fault.Message);
+            problems.Settle(at.File, at.Line, at.Column, error.Code, error.Message);
         }
 
         problems.Add(at, "UNKNOWN_REF", $"{slot} {Problem.Quote(typed)} is not defined{Suggestion.Text(typed, names)}");
     }
 
-    /// <summary>Names in slots must fit. Who stands in a circle needs no second problem: its slots name what cannot be
-    /// there.</summary>
-    private void CheckPorts(Wiring wiring, HashSet<string> inCircles)
+    /// <summary>
+    /// Reports incompatible instances in slots. Instances in a cycle are skipped, because the cycle has already been
+    /// reported.
+    /// </summary>
+    private void CheckPorts(Wiring wiring, HashSet<string> inCycles)
     {
-        foreach (var faults in wiring.Faults.Where(f => !inCircles.Contains(f.Instance))
+        foreach (var errors in wiring.Faults.Where(f => !inCycles.Contains(f.Instance))
             .GroupBy(f => (f.Instance, f.Slot, f.Named)))
         {
-            var fault = faults.First();
+            var error = errors.First();
             problems.Add(
-                Place(fault.Instance, fault.Slot, fault.Named), fault.Code, fault.Message + Fitting(wiring, fault));
+                Place(error.Instance, error.Slot, error.Named), error.Code, error.Message + Fitting(wiring, error));
         }
     }
 
-    /// <summary>Nobody may be in a list by two names, his own and that of a slot.</summary>
+    /// <summary>Reports an instance that is listed twice, such as by name and through a slot reference.</summary>
     private void CheckTwice(IReadOnlyList<InstanceSpec> instances)
     {
-        foreach (var (instance, slot, twice) in
+        var declarations =
             from instance in instances
             from slot in instance.Slots
-            from same in instance.Written[slot.Key].Zip(slot.Value, (Written, Name) => (Written, Name))
-                .DistinctBy(n => n.Written).GroupBy(n => n.Name)
-            where same.Count() > 1
-            select (instance.Name, slot.Key, same.ToArray()))
+            let names = instance.Written[slot.Key].Zip(slot.Value, (Written, Name) => (Written, Name))
+            from same in names.DistinctBy(n => n.Written).GroupBy(n => n.Name)
+            select (instance.Name, slot.Key, Names: same.ToArray());
+        foreach (var (instance, slot, twice) in declarations.Where(d => d.Names.Length > 1))
         {
             problems.Add(Place(instance, slot, twice[1].Written), "DUPLICATE", $"{instance}.{slot} names "
-                + $"{twice[0].Name} twice, as {string.Join(" and ", twice.Select(t => t.Written))}; leave one out");
+                + $"{twice[0].Name} twice, as {string.Join(" and ", twice.Select(t => t.Written))}; remove one");
         }
     }
 
-    /// <summary>The kinds that a slot takes, where the one in it does not fit.</summary>
-    private string Fitting(Wiring wiring, WiringFault fault)
+    /// <summary>Returns a hint that lists the kinds a slot accepts, for a <c>WRONG_KIND</c> error.</summary>
+    private string Fitting(Wiring wiring, WiringFault error)
     {
-        if (fault.Code != "WRONG_KIND" || wiring.KindOf(fault.Instance).Slots
-            .FirstOrDefault(s => s.Name == fault.Slot) is not { } slot)
+        if (error.Code != "WRONG_KIND" || wiring.KindOf(error.Instance).Slots
+            .FirstOrDefault(s => s.Name == error.Slot) is not { } slot)
         {
             return "";
         }
 
         var fitting = catalog.Components.Values.Where(k => Wiring.Fits(k, slot))
             .Select(k => k.Name).Order(StringComparer.Ordinal).ToList();
-        return fitting.Count == 0 ? "" : $"; {fault.Slot} takes {string.Join(", ", fitting)}";
+        return fitting.Count == 0 ? "" : $"; {error.Slot} takes {string.Join(", ", fitting)}";
     }
 
-    /// <summary>What is passed on must come from somewhere: oracles that only read each other know no price.</summary>
+    /// <summary>Reports forwarded values without a source, such as oracles that only read each other.</summary>
     private void CheckSources(IReadOnlyList<InstanceSpec> instances, Wiring wiring)
     {
-        // Passed on is what an instance reads from others and publishes under the same name.
-        var passed = wiring.Inputs.GroupBy(
+        // An instance forwards a value if it reads it from another instance and publishes it under the same name.
+        var sources = wiring.Inputs.GroupBy(
             w => (Reader: w.To.Instance, instances[w.From.Instance].Kind.Ports[w.From.Port].Name),
-            w => w.From.Instance).Where(g => instances[g.Key.Reader].Kind.Ports.Any(
-                p => p.Kind == LaneKind.Output && p.Name == g.Key.Name)).ToDictionary(g => g.Key, g => g.ToArray());
+            w => w.From.Instance);
+        var forwarded = sources
+            .Where(g => instances[g.Key.Reader].Kind.Ports.Any(p => p.Kind == LaneKind.Output && p.Name == g.Key.Name))
+            .ToDictionary(g => g.Key, g => g.ToArray());
         for (var found = true; found;)
         {
-            var sound = passed.Where(p => p.Value.Any(s => !passed.ContainsKey((s, p.Key.Name)))).ToArray();
-            Array.ForEach(sound, p => passed.Remove(p.Key));
-            found = sound.Length > 0;
+            var sourced = forwarded.Where(p => p.Value.Any(s => !forwarded.ContainsKey((s, p.Key.Name)))).ToArray();
+            Array.ForEach(sourced, p => forwarded.Remove(p.Key));
+            found = sourced.Length > 0;
         }
 
-        foreach (var circle in passed.Keys.OrderBy(k => k.Reader).ThenBy(k => k.Name, StringComparer.Ordinal)
-            .Select(k => (k.Name, Way: Circle(k.Reader, at => passed[(at, k.Name)][0]))).GroupBy(c => c.Way.Min()))
+        var unsourced = forwarded.Keys.OrderBy(k => k.Reader).ThenBy(k => k.Name, StringComparer.Ordinal);
+        var cycles = unsourced.Select(k => (k.Name, Path: Circle(k.Reader, at => forwarded[(at, k.Name)][0])));
+        foreach (var cycle in cycles.GroupBy(c => c.Path.Min()))
         {
-            var way = circle.First().Way;
-            problems.Add(places[instances[way[0]].Name], "CYCLE",
-                $"{string.Join(" -> ", way.Append(way[0]).Select(i => instances[i].Name))}: what they pass on "
-                + $"({string.Join(", ", circle.Select(c => c.Name).Distinct())}) comes from nowhere else");
-        }
+            var path = cycle.First().Path;
+            var names = string.Join(" -> ", path.Append(path[0]).Select(i => instances[i].Name));
+            var ports = string.Join(", ", cycle.Select(c => c.Name).Distinct());
+            problems.Add(locations[instances[path[0]].Name], "CYCLE",
+                $"{names}: the values forwarded in this cycle ({ports}) have no source outside it");
     }
 
-    /// <summary>The circle that a way of single steps ends in.</summary>
+    /// <summary>Follows successors from a start node, and returns the cycle that it eventually enters.</summary>
     private static List<int> Circle(int start, Func<int, int> next)
     {
-        var way = new List<int>();
-        for (var at = start; !way.Contains(at); at = next(at))
+        var path = new List<int>();
+        for (var at = start; !path.Contains(at); at = next(at))
         {
-            way.Add(at);
+            path.Add(at);
         }
 
-        return way[way.IndexOf(next(way[^1]))..];
+        return path[path.IndexOf(next(path[^1]))..];
     }
 
     private void CheckSame(IReadOnlyList<InstanceSpec> instances)
     {
-        var named = instances.ToDictionary(i => i.Name, StringComparer.Ordinal);
+        var byName = instances.ToDictionary(i => i.Name, StringComparer.Ordinal);
         foreach (var instance in instances)
         {
             foreach (var pair in instance.Kind.SameInstances)
             {
-                var (one, other) = (Follow(named, instance, pair.One), Follow(named, instance, pair.Other));
+                var (one, other) = (Follow(byName, instance, pair.One), Follow(byName, instance, pair.Other));
                 if (one is not null && other is not null && one != other)
                 {
                     problems.Add(Place(instance.Name, pair.Other.Split('/')[0], null), "DIFFERENT_REF",
@@ -162,42 +167,43 @@ internal sealed class WiringChecks(
         }
     }
 
-    /// <summary>Two attacks that each book all that is taken from one target would make money.</summary>
+    /// <summary>Reports instances of one kind that share an exclusive input, which would double-count it.</summary>
     private void CheckSole(IReadOnlyList<InstanceSpec> instances, Wiring wiring)
     {
         PortInfo PortOf(Wire wire) => instances[wire.To.Instance].Kind.Ports[wire.To.Port];
         foreach (var wires in wiring.Inputs.Where(w => PortOf(w).IsSole)
             .GroupBy(w => (w.From, Reader: instances[w.To.Instance].Kind.Name)).Where(g => g.Count() > 1))
         {
-            var readers = wires.Select(w => instances[w.To.Instance].Name).OrderBy(n => places[n].Line).ToArray();
+            var readers = wires.Select(w => instances[w.To.Instance].Name).OrderBy(n => locations[n].Line).ToArray();
             var (slot, target) = (PortOf(wires.First()).Route!.Slots[0], instances[wires.Key.From.Instance].Name);
             foreach (var reader in readers.Skip(1))
             {
                 problems.Add(Place(reader, slot, target), "DUPLICATE",
-                    $"{reader}: '{target}' already is the {slot} of {readers[0]}; each {wires.Key.Reader} would book "
-                    + "all that is taken there");
+                    $"{reader}: '{target}' is already the {slot} of {readers[0]}; each {wires.Key.Reader} would count "
+                    + "the full amount taken from it");
             }
         }
     }
 
-    /// <summary>The instance that a way over slots leads to, or null where a slot is left out.</summary>
-    private static string? Follow(Dictionary<string, InstanceSpec> named, InstanceSpec from, string way) =>
-        way.Split('/').Aggregate((string?)from.Name, (at, slot) =>
-            at is not null && named[at].Slots.TryGetValue(slot, out var next) && next.Count > 0 ? next[0] : null);
+    /// <summary>Follows a path of slots and returns the last instance, or null if a slot is not set.</summary>
+    private static string? Follow(Dictionary<string, InstanceSpec> byName, InstanceSpec from, string path) =>
+        path.Split('/').Aggregate((string?)from.Name, (at, slot) =>
+            at is not null && byName[at].Slots.TryGetValue(slot, out var next) && next.Count > 0 ? next[0] : null);
 
-    /// <summary>Orders pushed from balancer to balancer and back would never be executed.</summary>
+    /// <summary>Reports cycles of pushes, in which orders would circulate without ever being executed.</summary>
     private HashSet<string> CheckCircles(IReadOnlyList<InstanceSpec> instances)
     {
-        var pushes = instances.ToDictionary(i => i.Name, i => i.Kind.Slots
+        static IEnumerable<string> GetPushTargets(InstanceSpec instance) => instance.Kind.Slots
             .Where(s => s.Ports.Any(p => p.Kind == LaneKind.Push && p.Route!.Slots.Count == 1))
-            .SelectMany(s => i.Slots.GetValueOrDefault(s.Name) ?? []).ToArray(), StringComparer.Ordinal);
+            .SelectMany(s => instance.Slots.GetValueOrDefault(s.Name) ?? []);
+        var pushes = instances.ToDictionary(i => i.Name, i => GetPushTargets(i).ToArray(), StringComparer.Ordinal);
         var reported = new HashSet<string>(StringComparer.Ordinal);
         foreach (var start in instances.Select(i => i.Name))
         {
-            if (!reported.Contains(start) && FindCircle(start, pushes) is { } circle)
+            if (!reported.Contains(start) && FindCircle(start, pushes) is { } cycle)
             {
-                reported.UnionWith(circle);
-                problems.Add(places[start], "CYCLE", string.Join(" -> ", circle));
+                reported.UnionWith(cycle);
+                problems.Add(locations[start], "CYCLE", string.Join(" -> ", cycle));
             }
         }
 
@@ -214,14 +220,14 @@ internal sealed class WiringChecks(
             {
                 if (next == start)
                 {
-                    var circle = new List<string> { start };
+                    var cycle = new List<string> { start };
                     for (var step = name; step != start; step = cameFrom[step])
                     {
-                        circle.Insert(0, step);
+                        cycle.Insert(0, step);
                     }
 
-                    circle.Insert(0, start);
-                    return circle;
+                    cycle.Insert(0, start);
+                    return cycle;
                 }
 
                 if (cameFrom.TryAdd(next, name))
@@ -236,7 +242,7 @@ internal sealed class WiringChecks(
 
     private SpecNode Place(string instance, string slot, string? name)
     {
-        var map = places[instance];
+        var map = locations[instance];
         if (!map.TryGet(slot, out var node))
         {
             return map;

@@ -2,47 +2,59 @@ using ScenarioGrid.Models.Kernel;
 
 namespace ScenarioGrid.Campaigns;
 
-/// <summary>Reads what may come, or makes worse worlds where the campaign does not say.</summary>
+/// <summary>The binder of uncertainties. It creates default stress cases if the campaign declares none.</summary>
 internal sealed class WorldBinder(BoundSystem system, Sweep sweep, KeyReader keys, ValueReader values)
 {
-    /// <summary>Most worlds besides the expected one.</summary>
+    /// <summary>Maximum number of stress cases, excluding the base case.</summary>
     public const int WorldsMax = 1000;
 
-    /// <summary>How much worse what is chance gets: a fifth, and half. Alone it is half, together it is both.</summary>
-    private const double Fifth = 1.2, Half = 1.5;
+    /// <summary>Factor by which an uncertain parameter worsens in the moderate combined stress case.</summary>
+    private const double Fifth = 1.2;
 
-    /// <summary>The same for the shocks of the scenario, which are severe as they are written: a tenth, and a
-    /// fifth.</summary>
-    private const double ShockFifth = 1.1, ShockHalf = 1.2;
+    /// <summary>Factor by which an uncertain parameter worsens in all other default stress cases.</summary>
+    private const double Half = 1.5;
+
+    /// <summary>Moderate factor for shocks. It is smaller because the declared shocks are already severe.</summary>
+    private const double ShockFifth = 1.1;
+
+    /// <summary>Severe factor for shocks.</summary>
+    private const double ShockHalf = 1.2;
 
     private static readonly string[] Keys = ["design", "share", "sample", "worlds"];
     private static readonly string[] Designs = ["one-by-one", "product"];
 
-    /// <summary>The worlds of a campaign.</summary>
-    /// <param name="map">What stands under <c>across</c>, or null.</param>
-    /// <param name="judged">Measures of objectives and thresholds.</param>
-    /// <param name="isLimited">True when there are thresholds: only these can break in a worse world.</param>
-    public Worlds Read(SpecMap? map, IReadOnlyList<MeasureSpec> judged, bool isLimited) =>
-        map is not null ? Asked(map, judged) : isLimited ? Own() : Worlds.None;
+    /// <summary>Reads the stress cases of a campaign.</summary>
+    /// <param name="map">The <c>across</c> section, or null.</param>
+    /// <param name="criteria">The measures that objectives and limits use.</param>
+    /// <param name="hasLimits">True if the campaign has limits. Without them, no stress case can fail.</param>
+    public Worlds Read(SpecMap? map, IReadOnlyList<MeasureSpec> criteria, bool hasLimits)
+    {
+        if (map is not null)
+        {
+            return Asked(map, criteria);
+        }
 
-    private Worlds Asked(SpecMap map, IReadOnlyList<MeasureSpec> judged)
+        return hasLimits ? Own() : Worlds.None;
+    }
+
+    private Worlds Asked(SpecMap map, IReadOnlyList<MeasureSpec> criteria)
     {
         var (settings, pairs) = (new SweepBinder(system, keys, values), new CorrelationBinder(keys));
-        var standIns = new StandInBinder(system, sweep, keys);
-        SpecEntry[] places = [.. map.Entries.Where(e => !Keys.Contains(e.Key) && standIns.Reads(e))];
+        var substitutes = new StandInBinder(system, sweep, keys);
+        SpecEntry[] substitutions = [.. map.Entries.Where(e => !Keys.Contains(e.Key) && substitutes.Reads(e))];
         SpecEntry[] correlations = [.. map.Entries.Where(
             e => e.Key.StartsWith(CorrelationBinder.Prefix, StringComparison.Ordinal))];
-        var axes = settings.Axes(map, [.. Keys, .. correlations.Concat(places).Select(e => e.Key)]);
-        axes.AddRange(places.Select(p => standIns.ReadAxis(p, judged)).OfType<Axis>());
+        var axes = settings.Axes(map, [.. Keys, .. correlations.Concat(substitutions).Select(e => e.Key)]);
+        axes.AddRange(substitutions.Select(p => substitutes.ReadAxis(p, criteria)).OfType<Axis>());
         axes.AddRange(correlations.Select(c => pairs.ReadAxis(map, c, system.Correlations, values)).OfType<Axis>());
         axes.AddRange(Named(map, axes));
         pairs.CheckWorlds(map, axes, system);
-        standIns.CheckTogether(map, axes, map.TryGet("sample", out _) || map.TryGet("design", out _));
+        substitutes.CheckTogether(map, axes, map.TryGet("sample", out _) || map.TryGet("design", out _));
         foreach (var axis in axes.Where(a => sweep.Axes.Any(s => s.Name == a.Name)))
         {
             map.TryGetEntry(axis.Name, out var at);
             keys.Problems.Add(map.File, at!.Line, at.Column, "CHOICE_OR_CHANCE",
-                $"{axis.Name} stands under sweep too; what is decided cannot be chance");
+                $"{axis.Name} is also listed under sweep; it cannot be both a decision and an uncertainty");
         }
 
         var share = keys.Problems.Any || !map.TryGet("share", out var node) ? 1 : values.Read(
@@ -52,30 +64,33 @@ internal sealed class WorldBinder(BoundSystem system, Sweep sweep, KeyReader key
             return Worlds.None;
         }
 
-        double[] expected = [.. axes.Select(system.Written)];
+        double[] baseValues = [.. axes.Select(system.Written)];
         var sample = settings.Sample(map, axes.Count, SweepBinder.Spreading);
         if (map.TryGet("sample", out var both) && map.TryGet("design", out _))
         {
-            keys.Problems.Add(both!, "CHOICE", "design and sample say different things; leave one of them out");
+            keys.Problems.Add(both!, "CHOICE", "design and sample cannot be used together; remove one of them");
         }
 
-        var worlds = sample.Design != Campaigns.Design.Grid ? Sampled(map, axes, expected, sample)
-            : Design(map) == Designs[1] ? Product(map, axes, expected)
-            : OneByOne(map, axes, expected);
-        var last = worlds.FindIndex(w => w.Settings is null) is >= 0 and var all ? all : worlds.Count;
-        worlds.InsertRange(last, Mixed(map, axes, expected));
-        return new Worlds(axes, expected, worlds, IsAsked: true, share);
+        var cases = sample.Design switch
+        {
+            not Campaigns.Design.Grid => Sampled(map, axes, baseValues, sample),
+            _ when Design(map) == Designs[1] => Product(map, axes, baseValues),
+            _ => OneByOne(map, axes, baseValues),
+        };
+        var last = cases.FindIndex(w => w.Settings is null) is >= 0 and var all ? all : cases.Count;
+        cases.InsertRange(last, Mixed(map, axes, baseValues));
+        return new Worlds(axes, baseValues, cases, IsAsked: true, share);
     }
 
-    /// <summary>Uncertainties that only listed worlds name: alone they stay as they are written.</summary>
+    /// <summary>Creates axes for uncertainties that only listed cases use. Their only level is the base.</summary>
     private List<Axis> Named(SpecMap map, List<Axis> axes)
     {
         var (finder, named) = (new SettingFinder(system, keys.Problems), new List<Axis>());
-        foreach (var world in (keys.OptionalList(map, "worlds")?.Items ?? []).OfType<SpecMap>())
+        foreach (var stressCase in (keys.OptionalList(map, "worlds")?.Items ?? []).OfType<SpecMap>())
         {
-            foreach (var entry in world.Entries.Where(e => !axes.Concat(named).Any(a => a.Name == e.Key)))
+            foreach (var entry in stressCase.Entries.Where(e => !axes.Concat(named).Any(a => a.Name == e.Key)))
             {
-                if (finder.Find(world, entry) is { } axis)
+                if (finder.Find(stressCase, entry) is { } axis)
                 {
                     var written = system.Written(axis);
                     named.Add(axis with { Listed = [written], Written = [QuantityFormat.Text(written, axis.Unit)] });
@@ -86,16 +101,16 @@ internal sealed class WorldBinder(BoundSystem system, Sweep sweep, KeyReader key
         return named;
     }
 
-    /// <summary>Worlds in which several uncertainties come together, as the campaign lists them.</summary>
-    private IEnumerable<World> Mixed(SpecMap map, List<Axis> axes, double[] expected)
+    /// <summary>Reads the explicitly listed stress cases, which may combine several uncertainties.</summary>
+    private IEnumerable<World> Mixed(SpecMap map, List<Axis> axes, double[] baseValues)
     {
         foreach (var item in keys.OptionalList(map, "worlds")?.Items ?? [])
         {
-            if (keys.As<SpecMap>(item, "worlds", "maps of settings") is { } world)
+            if (keys.As<SpecMap>(item, "worlds", "maps of settings") is { } stressCase)
             {
-                double[] settings = [.. expected.Zip(axes).Select(e => world.TryGet(e.Second.Name, out var node)
+                double[] settings = [.. baseValues.Zip(axes).Select(e => stressCase.TryGet(e.Second.Name, out var node)
                     ? values.Read(node, system.ParameterOf(e.Second)) ?? e.First : e.First)];
-                yield return new World(string.Join(", ", axes.Zip(settings, expected)
+                yield return new World(string.Join(", ", axes.Zip(settings, baseValues)
                     .Where(s => s.Second != s.Third).Select(s => s.First.Text(s.Second))), settings);
             }
         }
@@ -113,40 +128,40 @@ internal sealed class WorldBinder(BoundSystem system, Sweep sweep, KeyReader key
         return design;
     }
 
-    /// <summary>Each uncertainty alone, then all together.</summary>
-    private List<World> OneByOne(SpecMap map, List<Axis> axes, double[] expected)
+    /// <summary>Creates one-at-a-time stress cases, followed by one that combines the worst levels.</summary>
+    private List<World> OneByOne(SpecMap map, List<Axis> axes, double[] baseValues)
     {
         if (!IsFew(map, axes.Sum(a => (long)a.Levels), "list fewer levels"))
         {
             return [];
         }
 
-        var worlds = new List<World>();
+        var cases = new List<World>();
         for (var a = 0; a < axes.Count; a++)
         {
             for (var level = 0; level < axes[a].Levels; level++)
             {
-                if (axes[a].Value(level) != expected[a])
+                if (axes[a].Value(level) != baseValues[a])
                 {
-                    worlds.Add(new World(axes[a].Text(axes[a].Value(level)),
-                        [.. expected.Select((e, i) => i == a ? axes[a].Value(level) : e)], a));
+                    cases.Add(new World(axes[a].Text(axes[a].Value(level)),
+                        [.. baseValues.Select((e, i) => i == a ? axes[a].Value(level) : e)], a));
                 }
             }
         }
 
-        return axes.Count > 1 ? [.. worlds, new World("all of it at its worst", null)] : worlds;
+        return axes.Count > 1 ? [.. cases, new World("all of it at its worst", null)] : cases;
     }
 
-    /// <summary>Every combination of levels.</summary>
-    private List<World> Product(SpecMap map, List<Axis> axes, double[] expected)
+    /// <summary>Creates a stress case for every combination of levels.</summary>
+    private List<World> Product(SpecMap map, List<Axis> axes, double[] baseValues)
     {
         var count = axes.Aggregate(1L, (n, a) => Math.Min(n * a.Levels, int.MaxValue));
-        if (!IsFew(map, count, "leave design out: then each uncertainty comes alone, and all together"))
+        if (!IsFew(map, count, "remove design to vary the uncertainties one at a time and then all together"))
         {
             return [];
         }
 
-        var worlds = new List<World>();
+        var cases = new List<World>();
         for (var w = 0L; w < count; w++)
         {
             var (rest, settings) = (w, new double[axes.Count]);
@@ -156,29 +171,31 @@ internal sealed class WorldBinder(BoundSystem system, Sweep sweep, KeyReader key
                 rest /= axes[a].Levels;
             }
 
-            if (!settings.SequenceEqual(expected))
+            if (!settings.SequenceEqual(baseValues))
             {
-                worlds.Add(NamedWorld(axes, settings));
+                cases.Add(NamedWorld(axes, settings));
             }
         }
 
-        return worlds;
+        return cases;
     }
 
-    /// <summary>Points between the levels, the same ones for every seed of the paths. Between a few choices several may
-    /// be the same world.</summary>
+    /// <summary>
+    /// Samples stress cases between the levels, independently of the campaign's seed. Duplicates, which occur with
+    /// discrete levels, are removed.
+    /// </summary>
     private List<World> Sampled(
-        SpecMap map, List<Axis> axes, double[] expected, (Design Design, long Points) sample)
+        SpecMap map, List<Axis> axes, double[] baseValues, (Design Design, long Points) sample)
     {
-        if (!IsFew(map, sample.Points, "take fewer points"))
+        if (!IsFew(map, sample.Points, "use fewer points"))
         {
             return [];
         }
 
         var points = new DesignPoints(sample.Design, seed: 0, sample.Points, axes.Count);
-        return [.. Enumerable.Range(0, (int)sample.Points)
-            .Select(w => NamedWorld(axes, [.. axes.Select((axis, a) => axis.At(points.Coordinate(w, a)))]))
-            .Where(w => !w.Settings!.SequenceEqual(expected)).DistinctBy(w => w.Name)];
+        var cases = Enumerable.Range(0, (int)sample.Points)
+            .Select(w => NamedWorld(axes, [.. axes.Select((axis, a) => axis.At(points.Coordinate(w, a)))]));
+        return [.. cases.Where(w => !w.Settings!.SequenceEqual(baseValues)).DistinctBy(w => w.Name)];
     }
 
     private static World NamedWorld(List<Axis> axes, double[] settings) =>
@@ -188,40 +205,42 @@ internal sealed class WorldBinder(BoundSystem system, Sweep sweep, KeyReader key
     {
         if (count > WorldsMax)
         {
-            keys.Problems.Add(map, "GRID_SIZE", $"{count} worlds, limit {WorldsMax}; {remedy}");
+            keys.Problems.Add(map, "GRID_SIZE", $"{count} stress cases exceed the maximum of {WorldsMax}; {remedy}");
         }
 
         return count <= WorldsMax;
     }
 
-    /// <summary>Worse worlds of all that the kinds say is chance, and that this campaign does not decide.</summary>
+    /// <summary>Creates default stress cases from the severities and uncertain parameters not in the sweep.</summary>
     private Worlds Own()
     {
-        var chances = Chances().Where(c => sweep.Axes.All(s => s.Name != c.Axis.Name) && c.Expected != 0).ToList();
-        if (chances.Count == 0)
+        var uncertainties = Chances()
+            .Where(c => sweep.Axes.All(s => s.Name != c.Axis.Name) && c.Expected != 0).ToList();
+        if (uncertainties.Count == 0)
         {
             return Worlds.None;
         }
 
-        double[] With(Func<Chance, double> value) => [.. chances.Select(value)];
-        List<World> worlds = [.. chances.GroupBy(c => c.World).Select(g => new World(
+        double[] With(Func<Chance, double> value) => [.. uncertainties.Select(value)];
+        List<World> cases = [.. uncertainties.GroupBy(c => c.World).Select(g => new World(
             g.Key, With(c => c.World == g.Key ? c.Half : c.Expected)))];
-        worlds.Add(new World("all of it a fifth worse", With(c => c.Fifth)));
-        if (worlds.Count > 2)
+        cases.Add(new World("all of it a fifth worse", With(c => c.Fifth)));
+        if (cases.Count > 2)
         {
-            worlds.Add(new World("all of it half worse", With(c => c.Half)));
+            cases.Add(new World("all of it half worse", With(c => c.Half)));
         }
 
-        return new Worlds([.. chances.Select(c => c.Axis)], With(c => c.Expected), worlds, IsAsked: false);
+        return new Worlds([.. uncertainties.Select(c => c.Axis)], With(c => c.Expected), cases, IsAsked: false);
     }
 
     private IEnumerable<Chance> Chances()
     {
-        foreach (var (name, isAttack, time) in system.Shocks.Select(s => (s.Name, false, s.Time))
-            .Concat(system.Crises.Select(c => (c.Name, false, c.Time)))
-            .Concat(system.Instances.Where(i => i.Time is not null).Select(i => (i.Name, true, i.Time!))))
+        var shocks = system.Shocks.Select(s => (s.Name, false, s.Time));
+        var crises = system.Crises.Select(c => (c.Name, false, c.Time));
+        var attacks = system.Instances.Where(i => i.Time is not null).Select(i => (i.Name, true, i.Time!));
+        foreach (var (name, isAttack, time) in shocks.Concat(crises).Concat(attacks))
         {
-            // The parts of a crisis are as severe as the crisis.
+            // Nested entries, such as the events of a crisis, inherit the severity of their parent.
             if (!time.IsPart)
             {
                 var axis = AxisOf(name, AxisTarget.Calendar, StressTime.SeverityField,
@@ -237,14 +256,18 @@ internal sealed class WorldBinder(BoundSystem system, Sweep sweep, KeyReader key
         {
             for (var p = 0; p < instance.Kind.Parameters.Count; p++)
             {
-                if (instance.Kind.Parameters[p] is { Chance: { } chance } parameter)
+                if (instance.Kind.Parameters[p] is { Chance: { } uncertain } parameter)
                 {
                     var value = instance.Values[p];
-                    double Worsened(double factor) => Math.Clamp(Whole(parameter,
-                        chance.Worse == Worse.Higher ? value * factor : value / factor), parameter.Low, parameter.High);
+                    double Worsened(double factor)
+                    {
+                        var scaled = uncertain.Worse == Worse.Higher ? value * factor : value / factor;
+                        return Math.Clamp(Whole(parameter, scaled), parameter.Low, parameter.High);
+                    }
+
                     yield return new Chance(
                         AxisOf(instance.Name, AxisTarget.Instance, p, parameter),
-                        chance.World, value, Worsened(Fifth), Worsened(Half));
+                        uncertain.World, value, Worsened(Fifth), Worsened(Half));
                 }
             }
         }

@@ -2,21 +2,26 @@ using ScenarioGrid.Measures;
 
 namespace ScenarioGrid.Campaigns;
 
-/// <summary>Judges the estimates that are kept of a world: those of the objectives, then those of the
-/// thresholds.</summary>
+/// <summary>
+/// The evaluation of limits in a stress case. The stored estimates are those of the objectives, followed by those of
+/// the limits.
+/// </summary>
 public static class WorldVerdict
 {
-    /// <summary>The outcome of each threshold.</summary>
-    public static ThresholdVerdict[] Of(Campaign campaign, Estimate[] judged) =>
+    /// <summary>Returns the verdict of each limit.</summary>
+    public static ThresholdVerdict[] Of(Campaign campaign, Estimate[] estimates) =>
         [.. campaign.Thresholds.Select((t, i) => ThresholdVerdict.Of(
-            t.Text, judged[campaign.Objectives.Count + i], ComparisonOf(t.Sign), t.Limit))];
+            t.Text, estimates[campaign.Objectives.Count + i], ComparisonOf(t.Sign), t.Limit))];
 
-    /// <summary>True when a cell holds in a world: on the confidence bound where the campaign names its worlds, and
-    /// where nothing clearly breaks in worlds that only help to choose, so that luck on few paths does not.</summary>
-    public static bool Holds(Worlds worlds, IEnumerable<ThresholdVerdict> thresholds) =>
-        thresholds.All(t => worlds.IsAsked ? t.Verdict == Verdict.Pass : t.Verdict != Verdict.Fail);
+    /// <summary>
+    /// Returns true if a configuration passes a stress case. In a user-defined case, every limit must pass at its
+    /// confidence bound. In a default case, which uses fewer paths, it is enough that no limit fails significantly, so
+    /// sampling error does not affect the ranking.
+    /// </summary>
+    public static bool Holds(Worlds stressCases, IEnumerable<ThresholdVerdict> limits) =>
+        limits.All(t => stressCases.IsAsked ? t.Verdict == Verdict.Pass : t.Verdict != Verdict.Fail);
 
-    /// <summary>The comparison that a campaign writes as this sign.</summary>
+    /// <summary>Parses a comparison operator of a campaign file.</summary>
     public static Comparison ComparisonOf(string sign) => sign switch
     {
         "<" => Comparison.Less,

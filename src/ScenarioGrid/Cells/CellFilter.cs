@@ -4,16 +4,17 @@ using ScenarioGrid.Models.Kernel;
 
 namespace ScenarioGrid.Cells;
 
-/// <summary>Cuts a sweep down to the levels that are asked for, as overrides of the campaign file.</summary>
-/// <remarks>The levels keep their bits, so a cell of the smaller sweep has the results of the same cell in the
-/// whole. Presets stay if they have one of these levels. The current configuration always stays, because the
-/// verdict is about it.</remarks>
+/// <summary>The filter that restricts a sweep to selected levels, by generating campaign overrides.</summary>
+/// <remarks>
+/// The levels are preserved bit for bit, so a configuration has the same results as in the full sweep. Presets are kept
+/// if they have one of the selected levels. The current configuration is always kept, because the verdict is about it.
+/// </remarks>
 public static class CellFilter
 {
-    /// <summary>The overrides that leave only matching cells.</summary>
-    /// <param name="campaign">The campaign with its whole sweep.</param>
-    /// <param name="filters">"twap.window=30m" or "twap.window=30m,1h"; all must hold.</param>
-    /// <param name="problems">Takes what is wrong.</param>
+    /// <summary>Creates the overrides that keep only the matching configurations.</summary>
+    /// <param name="campaign">The campaign with its full sweep.</param>
+    /// <param name="filters">Filters such as "twap.window=30m" or "twap.window=30m,1h". All must match.</param>
+    /// <param name="problems">The collector of errors.</param>
     public static IReadOnlyList<string> Overrides(Campaign campaign, IReadOnlyList<string> filters, Problems problems)
     {
         var overrides = new List<string>();
@@ -25,12 +26,12 @@ public static class CellFilter
             var axis = campaign.Sweep.Axes.FirstOrDefault(a => a.Name == name);
             if (equals < 1)
             {
-                problems.Add("--cells", 1, 1, "FILTER", $"{Problem.Quote(filter)} is no filter; write setting=level");
+                problems.Add("--cells", 1, 1, "FILTER", $"{Problem.Quote(filter)} is invalid; write setting=level");
             }
             else if (campaign.Sweep.Design != Design.Grid)
             {
                 problems.Add("--cells", 1, 1, "FILTER",
-                    "a sampled design has no levels to choose from; only a grid has");
+                    "only a grid can be filtered by level, and this sweep uses a sampled design");
             }
             else if (axis is null)
             {
@@ -53,16 +54,17 @@ public static class CellFilter
         return [.. overrides, .. problems.Any ? [] : Named(campaign, wanted)];
     }
 
-    /// <summary>Leaves out the presets that do not match.</summary>
+    /// <summary>Creates the override that removes the presets that do not match.</summary>
     private static IEnumerable<string> Named(Campaign campaign, List<(int Axis, double[] Values)> wanted)
     {
         var grid = new CellGrid(campaign.Sweep, campaign.Seed);
         bool IsWanted(long cell) => wanted.TrueForAll(w => w.Values.Contains(grid.Settings(cell)[w.Axis]));
         if (campaign.Sweep.Packages.Any(p => !IsWanted(p.Cell)))
         {
-            var kept = campaign.Sweep.Packages.Where(p => IsWanted(p.Cell)).Select(p => $"{p.Name}: {{"
-                + string.Join(", ", grid.Axes.Zip(grid.Settings(p.Cell))
-                    .Select(s => $"{s.First.Name}: {Written(s.First, s.Second)}")) + "}");
+            string FormatSettings(long cell) => string.Join(
+                ", ", grid.Axes.Zip(grid.Settings(cell), (axis, value) => $"{axis.Name}: {Written(axis, value)}"));
+            var kept = campaign.Sweep.Packages.Where(p => IsWanted(p.Cell))
+                .Select(p => $"{p.Name}: {{{FormatSettings(p.Cell)}}}");
             yield return $"packages={{{string.Join(", ", kept)}}}";
         }
     }
@@ -92,8 +94,7 @@ public static class CellFilter
 
     private static string Label(Axis axis, int level) => axis.Written?[level] ?? axis.Label(axis.Value(level));
 
-    /// <summary>The setting as written; one of a range in the shortest text that is read as the same
-    /// number.</summary>
+    /// <summary>Formats a value so that it parses back to the same number, using its label if possible.</summary>
     private static string Written(Axis axis, double value)
     {
         var label = axis.Label(value);

@@ -3,11 +3,11 @@ using ScenarioGrid.Campaigns;
 namespace ScenarioGrid.Cells;
 
 /// <summary>
-/// The cells of a sweep, by arithmetic: cell number in, one value per axis out. No list of cells exists anywhere.
+/// The mapping from a cell number to its configuration, with one value per axis. Cells are computed on demand.
 /// </summary>
 /// <remarks>
-/// On a grid the last axis runs fastest. Sampled designs place point i by its own number and the campaign seed. Cells
-/// beside the sweep, those of packages and of today, have the numbers behind.
+/// On a grid, the last axis varies fastest. In a sampled design, a point depends only on its index and the campaign
+/// seed. Extra cells for presets and the current configuration are numbered after those of the design.
 /// </remarks>
 public sealed class CellGrid
 {
@@ -25,28 +25,28 @@ public sealed class CellGrid
         SweptAxes = [.. sweep.Axes.Where(a => a.IsSwept)];
     }
 
-    /// <summary>Number of cells.</summary>
+    /// <summary>Number of cells to run, including extra cells.</summary>
     public long Count => _sweep.Only?.Count ?? Whole + _sweep.Beside.Count;
 
-    /// <summary>Number of cells that the sweep has, whether all are run or only some.</summary>
+    /// <summary>Number of cells in the full sampling design, even if only a subset is run.</summary>
     public long Whole { get; }
 
-    /// <summary>Number of cells of the sweep alone: they come first.</summary>
+    /// <summary>Number of cells to run that belong to the sampling design. They precede the extra cells.</summary>
     public long Swept { get; }
 
-    /// <summary>All settings that differ between cells: the swept ones, then those that only packages change.</summary>
+    /// <summary>All settings that vary: the swept ones, followed by those that only presets change.</summary>
     public IReadOnlyList<Axis> Axes => _sweep.Axes;
 
-    /// <summary>The first of them, which are swept.</summary>
+    /// <summary>The swept axes, which are a prefix of <see cref="Axes"/>.</summary>
     public IReadOnlyList<Axis> SweptAxes { get; }
 
-    /// <summary>How the cells of the sweep were chosen.</summary>
+    /// <summary>The sampling design.</summary>
     public Design Design => _sweep.Design;
 
-    /// <summary>True when every combination of levels is a cell; cells beside the sweep do not count.</summary>
+    /// <summary>True if every combination of levels is run. Extra cells do not affect this.</summary>
     public bool IsFullGrid => _sweep is { Design: Design.Grid, Only: null };
 
-    /// <summary>The value of every axis in a cell, in base units.</summary>
+    /// <summary>Returns the value of every axis in a cell, in base units.</summary>
     /// <exception cref="ArgumentOutOfRangeException">No cell has that number.</exception>
     public double[] Settings(long cell)
     {
@@ -79,11 +79,11 @@ public sealed class CellGrid
         return settings;
     }
 
-    /// <summary>The cell of a full grid nearest to a cell, setting by setting; itself where it is one.</summary>
+    /// <summary>Returns the grid cell that has the nearest level on each axis. A grid cell maps to itself.</summary>
     public long Nearest(long cell) => cell < Swept ? cell
         : Axes.Zip(Settings(cell)).Aggregate(0L, (n, a) => n * a.First.Levels + a.First.Nearest(a.Second));
 
-    /// <summary>Level of an axis in a cell of a full grid.</summary>
+    /// <summary>Returns the level index of an axis in a cell of a full grid.</summary>
     public int Level(long cell, int axis)
     {
         for (var later = Axes.Count - 1; later > axis; later--)

@@ -16,7 +16,8 @@ public readonly record struct PriceBar(int Row, double Time, double Open, double
     public bool IsWithinRange => High >= Math.Max(Open, Close) && Low <= Math.Min(Open, Close);
 }
 
-/// <summary>The error for a price file that cannot be used. Its message states the place, the cause and the fix.
+/// <summary>
+/// The error for a price file that cannot be used. Its message gives the location, the cause and the fix.
 /// </summary>
 public sealed class PriceFileException(string message) : Exception(message);
 
@@ -159,11 +160,15 @@ public sealed class PriceBars
         var common = Rows.Where(r => closes.ContainsKey(r.Time)).ToArray();
         var steps = Enumerable.Range(1, Math.Max(common.Length - 1, 0))
             .Where(i => overGaps || Math.Round((common[i].Time - common[i - 1].Time) / Step) == 1).ToArray();
-        return steps.Length < 2
-            ? throw new PriceFileException($"{other.File}: {steps.Length} returns in common with {File}; a correlation "
-                + "needs at least 2")
-            : ([.. steps.Select(i => LaneMath.Log(common[i].Close / common[i - 1].Close))],
-                [.. steps.Select(i => LaneMath.Log(closes[common[i].Time] / closes[common[i - 1].Time]))]);
+        if (steps.Length < 2)
+        {
+            throw new PriceFileException(
+                $"{other.File}: {steps.Length} returns in common with {File}; a correlation needs at least 2");
+        }
+
+        double[] own = [.. steps.Select(i => LaneMath.Log(common[i].Close / common[i - 1].Close))];
+        double[] others = [.. steps.Select(i => LaneMath.Log(closes[common[i].Time] / closes[common[i - 1].Time]))];
+        return (own, others);
     }
 
     /// <summary>Returns the rows between two times, both inclusive.</summary>

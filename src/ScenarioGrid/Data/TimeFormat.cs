@@ -98,8 +98,8 @@ internal sealed partial class TimeFormat
             return new FileTime(number / known, IsUtc: true);
         }
 
-        // The ranges of the units do not overlap. Each row is judged alone, because vendors have changed their unit
-        // in the middle of a history.
+        // The ranges of the units do not overlap. The unit is detected for each row, because vendors have changed it in
+        // the middle of a history.
         foreach (var units in UnitsPerSecond)
         {
             if (number / units is >= MinDetectedUnixSeconds and < MaxSeconds)

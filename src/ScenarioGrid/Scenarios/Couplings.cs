@@ -85,8 +85,8 @@ public sealed class Couplings
 
     private Coupling Of(double[] settings)
     {
-        (string Owner, string Slot, string Named)[] slots = [.. _slotAxes.Where(a => a.Position < settings.Length)
-            .Select(a => (a.Axis.Owner, a.Axis.Field, _instances[(int)settings[a.Position]].Name))];
+        SlotAssignment[] slots = [.. _slotAxes.Where(a => a.Position < settings.Length)
+            .Select(a => new SlotAssignment(a.Axis.Owner, a.Axis.Field, _instances[(int)settings[a.Position]].Name))];
         (string Replaced, string By)[] substitutions = [.. StandIns(settings)];
         if (slots.Length + substitutions.Length == 0)
         {

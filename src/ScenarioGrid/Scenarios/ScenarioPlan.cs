@@ -168,7 +168,7 @@ public sealed class ScenarioPlan
     /// <summary>Returns the stress schedule of a cell.</summary>
     public StressTimes TimesOf(double[] settings) => _sweepsSchedule
         ? _times.With(Axes.Zip(settings).Where(a => a.First.Target == AxisTarget.Calendar)
-            .Select(a => (a.First.Owner, a.First.Parameter, a.Second)))
+            .Select(a => new ScheduleChange(a.First.Owner, a.First.Parameter, a.Second)))
         : _times;
 
     /// <summary>

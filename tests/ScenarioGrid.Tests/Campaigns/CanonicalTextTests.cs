@@ -10,7 +10,7 @@ public class CanonicalTextTests
     [InlineData("# why\nversion: 1\npaths: 8 # few\n\nsweep:\n  a.x: [1, 2]\n  b.y: [3]\n")]
     [InlineData("{version: 1, paths: '8', sweep: {a.x: [1, 2], b.y: [3]}}")]
     [InlineData("version: 1\npaths: 8\nsweep:\n  a.x:\n    - 1\n    - \"2\"\n  b.y: [3]\n")]
-    public void Comments_and_the_way_of_writing_change_nothing(string other) =>
+    public void Comments_and_formatting_do_not_change_the_canonical_text(string other) =>
         Assert.Equal(CanonicalText.Of(Text), CanonicalText.Of(other));
 
     [Theory]
@@ -18,9 +18,9 @@ public class CanonicalTextTests
     [InlineData("version: 1\npaths: 8\nsweep:\n  b.y: [3]\n  a.x: [1, 2]\n")]
     [InlineData("version: 1\npaths: 8\nsweep:\n  a.x: [1, 2]\n  b.y: 3\n")]
     [InlineData("version: 1\npaths: 8\nsweep:\n  a.x: ['1, 2']\n  b.y: [3]\n")]
-    public void Values_their_shape_and_the_order_of_the_sweep_do(string other) =>
+    public void Values_structure_and_sweep_order_change_the_canonical_text(string other) =>
         Assert.NotEqual(CanonicalText.Of(Text), CanonicalText.Of(other));
 
     [Fact]
-    public void What_cannot_be_read_stands_for_itself() => Assert.Equal("a: [", CanonicalText.Of("a: ["));
+    public void Unparsable_text_is_returned_unchanged() => Assert.Equal("a: [", CanonicalText.Of("a: ["));
 }

@@ -1,13 +1,13 @@
 namespace ScenarioGrid.Tests.Campaigns;
 
-/// <summary>The files that must be refused, each with the lines it must be refused with.</summary>
+/// <summary>The corpus of invalid campaign files, each with its expected diagnostics.</summary>
 internal static class Corpus
 {
     public static string Root { get; } = FindRoot();
 
     public static string BadFolder { get; } = Path.Combine(Root, "tests", "corpus", "bad");
 
-    /// <summary>Names without extension, in order.</summary>
+    /// <summary>The file names without extension, in ordinal order.</summary>
     public static IEnumerable<string> BadNames =>
         Directory.GetFiles(BadFolder, "*.yaml")
             .Select(file => Path.GetFileNameWithoutExtension(file)!)
@@ -15,7 +15,7 @@ internal static class Corpus
 
     public static byte[] Bytes(string name) => File.ReadAllBytes(Path.Combine(BadFolder, name + ".yaml"));
 
-    /// <summary>The expected output, line by line, with the file name in front.</summary>
+    /// <summary>Returns the expected diagnostics, each prefixed with the file name.</summary>
     public static string[] Expected(string name) =>
         [.. File.ReadAllLines(Path.Combine(BadFolder, name + ".expected")).Select(line => $"{name}.yaml:{line}")];
 

@@ -3,12 +3,14 @@ using ScenarioGrid.Tests.Bands;
 
 namespace ScenarioGrid.Tests.Campaigns;
 
-/// <content>Whole crises on a whole system, against what was published: markets, a chain and a book that answer to
-/// their volatility by themselves, so that nothing may be told twice.</content>
+/// <content>Comparisons of complete crises with published figures. The chain and the order book already react to
+/// volatility, so these tests also check that a crisis does not count an effect twice.</content>
 public partial class CrisisLibraryTests
 {
-    /// <summary>What a crisis did to gas (times the calm price, in the mean), to ether and to the depth of books; 0
-    /// where nothing is published.</summary>
+    /// <summary>
+    /// The published mean gas price multiple, ETH drawdown and remaining order-book depth of each crisis. A value of 0
+    /// means that no figure is published.
+    /// </summary>
     private static readonly Dictionary<string, (double Hours, double Gas, double Drawdown, double Depth)> Published =
         new()
         {
@@ -24,23 +26,23 @@ public partial class CrisisLibraryTests
 
     [Theory]
     [MemberData(nameof(Names))]
-    public void A_crisis_on_a_whole_system_does_what_was_published(string name)
+    public void A_crisis_applied_to_a_full_scenario_matches_the_published_figures(string name)
     {
         var (hours, gas, drawdown, depth) = Published.GetValueOrDefault(name, (24, 0, 0, 0));
         var crisis = CrisisLibrary.Find(name)!;
         var calm = Band.Means(WholeSystem(crisis, hours, 0));
-        var struck = Band.Means(WholeSystem(crisis, hours, 1));
-        var rush = struck("ethereum.gasPrice") / calm("ethereum.gasPrice");
-        var (fall, left) = (struck("eth.drawdown"), struck("book.depthMultiple"));
-        var told = $"gas {rush:0.##}, drawdown {fall:0.###}, depth {left:0.###}";
-        Assert.True(gas == 0 || Math.Abs(Math.Log(rush / gas)) < 0.2, told);
-        Assert.True(drawdown == 0 || Math.Abs(fall - drawdown) < 0.08, told);
-        Assert.True(depth == 0 || Math.Abs(left - depth) < 0.05, told);
+        var stressed = Band.Means(WholeSystem(crisis, hours, 1));
+        var gasMultiple = stressed("ethereum.gasPrice") / calm("ethereum.gasPrice");
+        var (fall, depthLeft) = (stressed("eth.drawdown"), stressed("book.depthMultiple"));
+        var message = $"gas {gasMultiple:0.##}, drawdown {fall:0.###}, depth {depthLeft:0.###}";
+        Assert.True(gas == 0 || Math.Abs(Math.Log(gasMultiple / gas)) < 0.2, message);
+        Assert.True(drawdown == 0 || Math.Abs(fall - drawdown) < 0.08, message);
+        Assert.True(depth == 0 || Math.Abs(depthLeft - depth) < 0.05, message);
     }
 
-    /// <summary>At severity 1 the price passes through the record: it strays no further than in calm times.</summary>
+    /// <summary>At severity 1, the price follows the historical path with no more dispersion than usual.</summary>
     [Fact]
-    public void After_black_thursday_ether_stands_where_it_stood()
+    public void The_ETH_price_after_Black_Thursday_matches_the_historical_price()
     {
         var campaign = WholeSystem(CrisisLibrary.Find("black-thursday-2020")!, 48, 1);
         var ends = Band.Series(campaign, ["eth.price"])[0][^1].Select(p => Math.Log(p / 2000)).ToArray();
@@ -52,11 +54,11 @@ public partial class CrisisLibraryTests
     private static Campaign WholeSystem(Crisis crisis, double hours, double severity)
     {
         var markets = crisis.Roles.Select(r => r.Name).Where(r => Slot(crisis, r) == "market" && r != "eth");
-        var cast = crisis.Roles.Select(r => Slot(crisis, r.Name) switch
+        var roles = crisis.Roles.Select(r => Slot(crisis, r.Name) switch
         {
             "market" => $"{r.Name}: {r.Name}",
-            "venue" => r.Name == "pools" && crisis.Roles.Any(other => other.Name == "books") ? "pools: pool"
-                : $"{r.Name}: book",
+            "venue" when r.Name == "pools" && crisis.Roles.Any(other => other.Name == "books") => "pools: pool",
+            "venue" => $"{r.Name}: book",
             _ => $"{r.Name}: {Player(crisis, r.Name)}",
         });
         return Written.Campaign($$"""
@@ -77,7 +79,7 @@ public partial class CrisisLibraryTests
                 vaults: {kind: cdp-lending, oracle: twap, router: pool, chain: ethereum}
                 bridge: {kind: multisig-bridge, chain: ethereum}
               stress:
-                - {crisis: {{crisis.Name}}, severity: {{severity}}, {{string.Join(", ", cast)}}}
+                - {crisis: {{crisis.Name}}, severity: {{severity}}, {{string.Join(", ", roles)}}}
             """);
     }
 

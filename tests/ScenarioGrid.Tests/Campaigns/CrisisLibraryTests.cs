@@ -15,7 +15,7 @@ public partial class CrisisLibraryTests
     public static TheoryData<string> Names => [.. CrisisLibrary.All.Select(c => c.Name)];
 
     [Fact]
-    public void Every_recorded_crisis_is_there_once_and_tells_its_source()
+    public void Every_crisis_appears_once_and_has_a_description_and_a_source()
     {
         Assert.Equal(Sourced.Order(StringComparer.Ordinal),
             CrisisLibrary.All.Select(c => c.Id).Order(StringComparer.Ordinal));
@@ -25,7 +25,7 @@ public partial class CrisisLibraryTests
 
     [Theory]
     [MemberData(nameof(Names))]
-    public void Every_role_is_played_in_some_part(string name)
+    public void Every_role_is_used_by_at_least_one_event(string name)
     {
         var crisis = CrisisLibrary.Find(name)!;
         Assert.All(crisis.Roles, r => Assert.Contains(crisis.Parts, p => p.Roles.Contains(r.Name)));
@@ -34,24 +34,24 @@ public partial class CrisisLibraryTests
 
     [Theory]
     [MemberData(nameof(Names))]
-    public void A_crisis_strikes_a_whole_system_and_at_severity_0_nothing(string name)
+    public void A_crisis_changes_the_results_unless_its_severity_is_0(string name)
     {
         var crisis = CrisisLibrary.Find(name)!;
-        var cast = string.Join(", ", crisis.Roles.Select(r => $"{r.Name}: {Player(crisis, r.Name)}"));
-        var struck = Read($"    - {{at: 2h, crisis: {name}, name: it, {cast}}}");
-        Assert.Equal(crisis.Parts.Count, struck.Shocks.Count + struck.Instances.Count(i => i.Kind.IsAttack));
-        Assert.All(struck.Shocks, s => Assert.StartsWith("it-", s.Name, StringComparison.Ordinal));
+        var roles = string.Join(", ", crisis.Roles.Select(r => $"{r.Name}: {Player(crisis, r.Name)}"));
+        var campaign = Read($"    - {{at: 2h, crisis: {name}, name: it, {roles}}}");
+        Assert.Equal(crisis.Parts.Count, campaign.Shocks.Count + campaign.Instances.Count(i => i.Kind.IsAttack));
+        Assert.All(campaign.Shocks, s => Assert.StartsWith("it-", s.Name, StringComparison.Ordinal));
 
         var calm = Statistics(Read(""));
-        var stricken = Statistics(struck);
-        var spared = Statistics(Read($"    - {{at: 2h, crisis: {name}, name: it, severity: 0, {cast}}}"));
-        Assert.All(calm, m => Assert.Equal(m.Value, spared[m.Key]));
-        Assert.All(spared.Where(m => m.Key.EndsWith(".cost", StringComparison.Ordinal)), m => Assert.Equal(0, m.Value));
-        Assert.Contains(stricken, m => m.Value != spared[m.Key]);
+        var stressed = Statistics(campaign);
+        var disabled = Statistics(Read($"    - {{at: 2h, crisis: {name}, name: it, severity: 0, {roles}}}"));
+        Assert.All(calm, m => Assert.Equal(m.Value, disabled[m.Key]));
+        Assert.All(disabled.Where(m => m.Key.EndsWith(".cost", StringComparison.Ordinal)), m => Assert.Equal(0, m.Value));
+        Assert.Contains(stressed, m => m.Value != disabled[m.Key]);
     }
 
     [Fact]
-    public void Roles_that_nobody_plays_stay_calm()
+    public void Events_with_unassigned_roles_are_omitted()
     {
         var campaign = Read("    - {at: 1h, crisis: black-thursday-2020, eth: eth}");
 
@@ -60,7 +60,7 @@ public partial class CrisisLibraryTests
     }
 
     [Fact]
-    public void A_role_can_be_played_by_several()
+    public void A_role_can_be_assigned_to_several_instances()
     {
         var campaign = Read("    - {at: 1h, crisis: ftx-2022, venues: [pool, book]}", "10d");
 
@@ -68,8 +68,7 @@ public partial class CrisisLibraryTests
         Assert.Equal(3600 + 2 * 86_400, StressTimes.Of(campaign).Of(campaign.Shocks[1].Name).Onset);
     }
 
-    /// <summary>What a role's dial is turned to, so many hours after the crisis begins, against what was
-    /// published.</summary>
+    /// <summary>Compares a role's stress input, some hours after the onset, with the published value.</summary>
     [Theory]
     [InlineData("black-thursday-2020", "dai", 24, 1.10, 1e-9)]
     [InlineData("may-2021", "eth", 14, 0.5797, 1e-4)]
@@ -100,11 +99,11 @@ public partial class CrisisLibraryTests
     [InlineData("october-2025", "usde", 40.0 / 60, 0.65, 1e-9)]
     [InlineData("october-2025", "venues", 40.0 / 60, 0.02, 0.005)]
     [InlineData("otherside-2022", "chain", 1, 40, 1e-9)]
-    public void The_published_numbers_are_reached_at_their_hours(
+    public void Stress_inputs_reach_the_published_values_at_the_published_times(
         string name, string role, double hours, double expected, double tolerance)
     {
-        var player = Player(CrisisLibrary.Find(name)!, role);
-        var campaign = Read($"    - {{crisis: {name}, {role}: {player}}}", "40d");
+        var target = Player(CrisisLibrary.Find(name)!, role);
+        var campaign = Read($"    - {{crisis: {name}, {role}: {target}}}", "40d");
         var times = StressTimes.Of(campaign);
         var log = 0.0;
         foreach (var shock in campaign.Shocks.Where(s => hours * 3600 >= times.Of(s.Name).Onset
@@ -119,10 +118,10 @@ public partial class CrisisLibraryTests
     }
 
     [Fact]
-    public void A_data_file_that_is_not_whole_is_refused() =>
+    public void An_incomplete_crisis_file_is_rejected() =>
         Assert.Throws<FormatException>(() => CrisisLibrary.Parse("x.yaml", "id: X\nabout: y\n"u8.ToArray()));
 
-    /// <summary>An instance that fits where the role stands in the first part that names it.</summary>
+    /// <summary>Returns the name of an instance that suits a role, judging by the first event that uses it.</summary>
     private static string Player(Crisis crisis, string role)
     {
         var entry = crisis.Parts.First(p => p.Roles.Contains(role)).Entry;
@@ -139,7 +138,7 @@ public partial class CrisisLibraryTests
         };
     }
 
-    /// <summary>Statistics of all measures by name.</summary>
+    /// <summary>Runs a campaign and returns the statistics of all measures by name.</summary>
     private static Dictionary<string, double> Statistics(Campaign campaign)
     {
         var plan = new ScenarioPlan(campaign);

@@ -15,15 +15,15 @@ public class NestingScanTests
     }
 
     [Fact]
-    public void A_hundred_thousand_brackets_are_refused_at_the_33rd() =>
+    public void A_hundred_thousand_brackets_are_rejected_at_the_33rd() =>
         Assert.Equal($"f:1:33: {TooDeep}", Spec.Read(new string('[', 100_000)).Problems);
 
     [Fact]
-    public void Ten_thousand_dashes_on_one_line_are_refused_at_the_33rd() =>
+    public void Ten_thousand_dashes_on_one_line_are_rejected_at_the_33rd() =>
         Assert.Equal($"f:1:65: {TooDeep}", Spec.Read(string.Concat(Enumerable.Repeat("- ", 10_000))).Problems);
 
     [Fact]
-    public void Indented_keys_are_refused_at_the_33rd()
+    public void Indented_keys_are_rejected_at_the_33rd()
     {
         static string Keys(int count) =>
             string.Concat(Enumerable.Range(0, count).Select(i => new string(' ', i) + "k:\n"));
@@ -54,7 +54,7 @@ public class NestingScanTests
     [InlineData("a:\n- |\n {0}\n- b")]
     [InlineData("a: ['{0}', b # {0}\n  , c]")]
     [InlineData("a: [#{0}\n  b, 'c'#{0}\n  ] #{0}")]
-    public void Brackets_in_texts_and_comments_do_not_nest(string text)
+    public void Brackets_in_scalars_and_comments_do_not_count_as_nesting(string text)
     {
         var (root, problems) = Spec.Read(text.Replace("{0}", new string('[', 100), StringComparison.Ordinal));
         Assert.Equal("", problems);
@@ -71,7 +71,7 @@ public class NestingScanTests
     [InlineData("- !t &a {0}")]
     [InlineData("[a:'b', c: {0}")]
     [InlineData("{a: ' ', 'b':{0}")]
-    public void No_text_in_front_hides_nesting(string text)
+    public void Preceding_text_cannot_hide_deep_nesting(string text)
     {
         var (root, problems) = Spec.Read(text.Replace("{0}", new string('[', 100), StringComparison.Ordinal));
         Assert.Null(root);
@@ -79,13 +79,13 @@ public class NestingScanTests
     }
 
     [Fact]
-    public void A_text_is_refused_exactly_when_it_nests_deeper_than_the_limit()
+    public void A_text_is_rejected_exactly_when_it_nests_deeper_than_the_limit()
     {
+        static Level ToBlock(Level level) => level is Level.List or Level.FlowList ? Level.List : Level.Map;
+        static Level ToFlow(Level level) => level is Level.List or Level.FlowList ? Level.FlowList : Level.FlowMap;
         var levels = Gen.Select(
             Gen.Enum<Level>().Array[0, 20], Gen.Enum<Level>().Array[0, 40],
-            (block, flow) => block.Select(level => level is Level.List or Level.FlowList ? Level.List : Level.Map)
-                .Concat(flow.Select(level => level is Level.List or Level.FlowList ? Level.FlowList : Level.FlowMap))
-                .ToArray());
+            (block, flow) => block.Select(ToBlock).Concat(flow.Select(ToFlow)).ToArray());
         levels.Where(l => l.Length > 0).Sample(path =>
         {
             var (root, problems) = Spec.Read(Write(path));
@@ -94,7 +94,7 @@ public class NestingScanTests
         });
     }
 
-    /// <summary>A text with one value inside the given lists and maps; block levels come first.</summary>
+    /// <summary>Writes one value nested in the given lists and maps. Block levels must come first.</summary>
     private static string Write(Level[] path)
     {
         var text = "";

@@ -38,7 +38,7 @@ public class NoLimitTests
     [InlineData("[1M USD, none, 2M USD]", 1)]
     [InlineData("[1M USD, 2M USD]", 2)]
     [InlineData("{from: 1M USD, to: 3M USD, steps: 3}", 3)]
-    public void A_current_setting_of_none_is_never_taken_for_a_number(string levels, long cell)
+    public void A_current_setting_of_none_is_never_matched_to_a_numeric_level(string levels, long cell)
     {
         var campaign = Written.Campaign(
             Text($"sweep: {{vaults.borrowCap: {levels}}}\ncurrent: {{vaults.borrowCap: none}}"));

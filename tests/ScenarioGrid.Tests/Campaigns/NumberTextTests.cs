@@ -39,7 +39,7 @@ public class NumberTextTests
     [InlineData("1９", 1)]
     [InlineData("٣", 0)]
     [InlineData("abc", 0)]
-    public void Any_other_spelling_is_a_format_fault(string text, int offset) =>
+    public void Any_other_notation_is_a_format_error(string text, int offset) =>
         Assert.Equal(
             new Fault("NUMBER_FORMAT", "write plain decimal digits", offset), NumberText.Real("vol", text).Fault);
 
@@ -53,11 +53,11 @@ public class NumberTextTests
     [InlineData("Infinity")]
     [InlineData("1e999")]
     [InlineData("-1e999")]
-    public void Numbers_that_are_not_finite_are_named_so(string text) =>
+    public void Non_finite_numbers_are_reported_as_such(string text) =>
         Assert.Equal(new Fault("NOT_FINITE", "vol must be a finite number"), NumberText.Real("vol", text).Fault);
 
     [Fact]
-    public void A_number_that_would_silently_become_zero_is_a_fault()
+    public void A_number_that_would_underflow_to_zero_is_an_error()
     {
         Assert.Equal(new Fault("RANGE", "vol is too close to 0"), NumberText.Real("vol", "1e-999").Fault);
         Assert.Equal(0, NumberText.Real("vol", "0e-999").Value);
@@ -65,7 +65,7 @@ public class NumberTextTests
     }
 
     [Fact]
-    public void Every_finite_number_survives_writing_and_reading() => Gen.Double.Sample(value =>
+    public void Every_finite_number_round_trips() => Gen.Double.Sample(value =>
     {
         if (double.IsFinite(value) && value != 0)
         {
@@ -79,7 +79,7 @@ public class NumberTextTests
     [InlineData("10000000", 10_000_000)]
     [InlineData("32k", 32_000)]
     [InlineData("10M", 10_000_000)]
-    public void A_whole_number_within_its_bounds_is_read(string text, long expected)
+    public void An_integer_within_its_bounds_is_parsed(string text, long expected)
     {
         var number = NumberText.Integer("paths", text, 1, 10_000_000);
         Assert.Null(number.Fault);
@@ -99,14 +99,14 @@ public class NumberTextTests
     [InlineData("9223372036854775807M", "INT_RANGE: paths must be 1..10000000")]
     [InlineData("", "NUMBER_FORMAT: write plain decimal digits")]
     [InlineData(".inf", "NOT_FINITE: paths must be a finite number")]
-    public void A_wrong_whole_number_is_a_fault(string text, string expected)
+    public void An_invalid_integer_is_an_error(string text, string expected)
     {
-        var fault = NumberText.Integer("paths", text, 1, 10_000_000).Fault;
-        Assert.Equal(expected, $"{fault?.Code}: {fault?.Message}");
+        var error = NumberText.Integer("paths", text, 1, 10_000_000).Fault;
+        Assert.Equal(expected, $"{error?.Code}: {error?.Message}");
     }
 
     [Fact]
-    public void Only_true_and_false_are_truth_values()
+    public void Only_true_and_false_are_Boolean_values()
     {
         Assert.True(NumberText.Boolean("true").Value);
         Assert.Null(NumberText.Boolean("false").Fault);

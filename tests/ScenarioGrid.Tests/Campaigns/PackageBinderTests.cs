@@ -10,7 +10,7 @@ public class PackageBinderTests
         "sweep: {pool.fee: [5 bps, 30 bps], vaults.liquidationThreshold: [70 %, 80 %, 85 %]}\n";
 
     [Fact]
-    public void A_package_is_a_cell_behind_those_of_the_grid()
+    public void A_preset_becomes_an_extra_cell_after_the_grid()
     {
         var (campaign, grid) = Read(Sweep
             + "packages: {gauntlet-2024: {pool.fee: 10 bps, vaults.closeFactor: 40 %}, other: {pool.fee: 7 bps}}");
@@ -24,7 +24,7 @@ public class PackageBinderTests
     }
 
     [Fact]
-    public void Its_settings_are_named_as_they_were_written()
+    public void Preset_values_are_labelled_as_they_were_written()
     {
         var grid = Read(Sweep + "packages: {a: {pool.fee: 0.1 %, vaults.gasPolicy: static}}").Grid;
         Assert.Equal(["0.1 %", "83 %", "static"], grid.Axes.Zip(grid.Settings(6), (a, v) => a.Label(v)));
@@ -32,17 +32,17 @@ public class PackageBinderTests
     }
 
     [Fact]
-    public void Cells_of_the_grid_have_the_numbers_and_settings_that_they_have_without_packages()
+    public void Presets_do_not_change_the_numbers_or_settings_of_grid_cells()
     {
-        var (alone, beside) = (Read(Sweep).Grid, Read(Sweep + "packages: {a: {vaults.closeFactor: 40 %}}").Grid);
+        var (alone, extended) = (Read(Sweep).Grid, Read(Sweep + "packages: {a: {vaults.closeFactor: 40 %}}").Grid);
         for (var cell = 0; cell < alone.Count; cell++)
         {
-            Assert.Equal(alone.Settings(cell), beside.Settings(cell)[..2]);
+            Assert.Equal(alone.Settings(cell), extended.Settings(cell)[..2]);
         }
     }
 
     [Fact]
-    public void A_package_that_the_grid_has_is_that_cell()
+    public void A_preset_that_matches_a_grid_cell_reuses_that_cell()
     {
         var (campaign, grid) = Read(Sweep + """
             packages:
@@ -59,7 +59,7 @@ public class PackageBinderTests
     [InlineData("sweep: {pool.fee: [5 bps, 30 bps], sample: {design: sobol, points: 16}}\n", 16)]
     [InlineData("sweep: {pool.fee: {from: 30 bps, to: 5 bps, steps: 1001}}\n", 1001)]
     [InlineData("", 1)]
-    public void Settings_of_today_that_are_no_cell_become_one(string sweep, long cell)
+    public void A_current_configuration_outside_the_sweep_becomes_an_extra_cell(string sweep, long cell)
     {
         var (campaign, grid) = Read(sweep + "current: {pool.fee: 10.01 bps}");
         Assert.Equal((cell, cell + 1), (campaign.Current, grid.Count));
@@ -68,7 +68,7 @@ public class PackageBinderTests
     }
 
     [Fact]
-    public void A_level_of_a_range_is_found_whichever_way_it_runs()
+    public void A_level_is_found_in_both_ascending_and_descending_ranges()
     {
         Assert.Equal(900, Read("sweep: {pool.fee: {from: 0 bps, to: 100 bps, steps: 1001}}\n"
             + "current: {pool.fee: 90 bps}").Campaign.Current);
@@ -77,7 +77,7 @@ public class PackageBinderTests
     }
 
     [Fact]
-    public void The_cell_of_the_grid_that_is_nearest_to_a_package_has_its_nearest_levels()
+    public void The_grid_cell_nearest_to_a_preset_has_the_nearest_level_on_each_axis()
     {
         var grid = Read(Sweep + "packages: {a: {pool.fee: 25 bps, vaults.liquidationThreshold: 72 %}}").Grid;
         Assert.Equal((3, 2), (grid.Nearest(6), grid.Nearest(2)));
@@ -100,11 +100,11 @@ public class PackageBinderTests
         "pool.fee stands under across too")]
     [InlineData("sweep: {pool.fee: {from: 5 bps, to: 9 bps, steps: 5000000}}\npackages: {a: {pool.fee: 1 bps}}",
         ":16:15: GRID_SIZE", "5,000,001 cells with those of packages, limit 5,000,000")]
-    public void What_is_wrong_is_said_with_its_place(string lines, string place, string message)
+    public void An_invalid_preset_is_reported_once_with_its_location(string lines, string location, string message)
     {
         var problems = new Problems();
         Assert.Null(CampaignFile.Read(WorldBinderTests.Text(lines), ComponentCatalog.Default, problems));
-        Assert.Contains(place, problems.ToString(), StringComparison.Ordinal);
+        Assert.Contains(location, problems.ToString(), StringComparison.Ordinal);
         Assert.Contains(message, problems.ToString(), StringComparison.Ordinal);
         Assert.Equal(1, problems.Count);
     }

@@ -14,7 +14,7 @@ public class PlainNameTests
     [InlineData("a/b", false)]
     [InlineData("a b", false)]
     [InlineData("vаult", false)]
-    public void A_name_is_safe_in_files_keys_and_addresses(string text, bool isName) =>
+    public void Only_names_that_are_safe_in_files_keys_and_URLs_are_valid(string text, bool isName) =>
         Assert.Equal(isName, PlainName.Is(text));
 
     [Fact]
@@ -27,7 +27,7 @@ public class PlainNameTests
     [Theory]
     [InlineData("crisis", 3, "crisis-03")]
     [InlineData("crisis", 123, "crisis-123")]
-    public void A_numbered_name_is_a_name(string name, long number, string expected)
+    public void A_name_remains_valid_when_a_number_is_appended(string name, long number, string expected)
     {
         Assert.Equal(expected, PlainName.Numbered(name, number));
         var longest = PlainName.Numbered(new string('a', 64), number);

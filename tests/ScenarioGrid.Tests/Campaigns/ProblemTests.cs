@@ -5,7 +5,7 @@ namespace ScenarioGrid.Tests.Campaigns;
 public class ProblemTests
 {
     [Fact]
-    public void A_problem_prints_place_code_and_message() => Assert.Equal(
+    public void A_diagnostic_prints_its_location_code_and_message() => Assert.Equal(
         "campaign.yaml:42:7: DUPLICATE_KEY: 'vol' first set at line 12",
         new Problem("campaign.yaml", 42, 7, "DUPLICATE_KEY", "'vol' first set at line 12").ToString());
 
@@ -15,12 +15,13 @@ public class ProblemTests
         new Problem("a\nb.yaml", 1, 1, "X", "\u001b[2J \u202e \u2028 \ud800 é 😀").ToString());
 
     [Fact]
-    public void Any_text_gives_one_line() => Gen.Char.Array[0, 20].Select(c => new string(c)).Sample(text =>
+    public void A_diagnostic_is_one_line_for_any_input() =>
+        Gen.Char.Array[0, 20].Select(c => new string(c)).Sample(text =>
         Assert.DoesNotContain(
             new Problem(text, 1, 1, "X", text).ToString(), c => char.IsControl(c) || c is '\u2028' or '\u2029'));
 
     [Fact]
-    public void A_long_quotation_is_cut_between_characters()
+    public void A_long_quotation_is_truncated_without_splitting_a_character()
     {
         Assert.Equal("'short'", Problem.Quote("short"));
         Assert.Equal($"'{new string('a', 48)}...'", Problem.Quote(new string('a', 1000)));

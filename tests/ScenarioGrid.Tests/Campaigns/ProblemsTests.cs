@@ -5,7 +5,7 @@ namespace ScenarioGrid.Tests.Campaigns;
 public class ProblemsTests
 {
     [Fact]
-    public void Problems_come_sorted_by_place_and_once()
+    public void Errors_are_sorted_by_location_and_deduplicated()
     {
         var problems = new Problems();
         problems.Add("f", 3, 1, "B", "late");
@@ -18,7 +18,7 @@ public class ProblemsTests
     }
 
     [Fact]
-    public void Two_problems_of_one_place_are_both_kept()
+    public void Two_errors_at_one_location_are_both_kept()
     {
         var problems = new Problems();
         problems.Add("f", 3, 1, "MISSING", "key 'a' is missing");
@@ -28,7 +28,7 @@ public class ProblemsTests
     }
 
     [Fact]
-    public void A_settled_place_takes_no_later_problem()
+    public void A_root_cause_suppresses_later_errors_at_its_location()
     {
         var problems = new Problems();
         problems.Settle("f", 3, 1, "ID_CHARS", "first");
@@ -42,7 +42,7 @@ public class ProblemsTests
     [InlineData(20, 20, null)]
     [InlineData(21, 21, "1 more problem is not shown")]
     [InlineData(270, 21, "250 more problems are not shown")]
-    public void The_last_line_counts_what_is_not_shown(int count, int lines, string? last)
+    public void The_last_line_gives_the_number_of_omitted_errors(int count, int lines, string? last)
     {
         var problems = new Problems();
         for (var line = count; line >= 1; line--)

@@ -32,7 +32,7 @@ public class QuantityTextTests
     [InlineData("7 dys", 7, "dys", 2)]
     [InlineData("7Mdys", 7, "Mdys", 1)]
     [InlineData("1 USD ", 1, "USD", 2)]
-    public void Number_and_unit_are_taken_apart(string text, double number, string unit, int unitOffset)
+    public void A_quantity_is_split_into_number_and_unit(string text, double number, string unit, int unitOffset)
     {
         var quantity = QuantityText.Parse("x", text, s_units);
         Assert.Null(quantity.Fault);
@@ -74,25 +74,26 @@ public class QuantityTextTests
     [InlineData("-.inf", "NOT_FINITE", 0)]
     [InlineData("1e999 USD", "NOT_FINITE", 0)]
     [InlineData("1e-999 USD", "RANGE", 0)]
-    public void A_wrong_number_is_a_fault_with_its_place(string text, string code, int offset)
+    public void An_invalid_number_is_an_error_with_its_offset(string text, string code, int offset)
     {
-        var fault = QuantityText.Parse("x", text, s_units).Fault;
-        Assert.Equal((code, offset), (fault?.Code, fault?.Offset));
+        var error = QuantityText.Parse("x", text, s_units).Fault;
+        Assert.Equal((code, offset), (error?.Code, error?.Offset));
     }
 
     [Theory]
     [InlineData("7 blcks", "'blcks' is not a unit (did you mean 'blocks'?)", 2)]
     [InlineData("7 parsec", "'parsec' is not a unit", 2)]
     [InlineData("7", "a unit is missing", 0)]
-    public void An_unknown_unit_is_named(string text, string message, int offset) => Assert.Equal(
+    public void An_unknown_or_missing_unit_is_reported(string text, string message, int offset) => Assert.Equal(
         new Fault("UNIT", message, offset), QuantityText.Parse("x", text, s_units).Value.UnknownUnit(s_units));
 
     [Fact]
-    public void No_text_throws() => Gen.String[Gen.Char[" 0123456789.eE+-_kMB%/USDdshxnaif４é"], 0, 12].Sample(text =>
+    public void Parsing_never_throws() =>
+        Gen.String[Gen.Char[" 0123456789.eE+-_kMB%/USDdshxnaif４é"], 0, 12].Sample(text =>
     {
         var quantity = QuantityText.Parse("x", text, s_units);
-        Assert.True(quantity.Fault is { } fault
-            ? fault.Offset <= text.Length
+        Assert.True(quantity.Fault is { } error
+            ? error.Offset <= text.Length
             : double.IsFinite(quantity.Value.Number) && quantity.Value.UnitOffset <= text.Length);
     });
 }

@@ -3,7 +3,7 @@ using ScenarioGrid.Models.Kernel;
 
 namespace ScenarioGrid.Tests.Campaigns;
 
-/// <summary>A name that follows a slot stands for one instance, in every cell.</summary>
+/// <summary>Tests that a slot reference resolves to exactly one instance in every configuration.</summary>
 public class SlotNamesTests
 {
     private const string Several = "router.venues names 2 instances; write them by their own names: pool, deep";
@@ -14,22 +14,22 @@ public class SlotNamesTests
     [InlineData("stress: [{at: 0h, crisis: black-thursday-2020, venues: [router.venues]}]", "venues: " + Several)]
     [InlineData("stress: [{at: 0h, crisis: mango-2022, oracle: [twap, deepTwap], lending: vaults, chain: l1}]",
         "oracle: the twap-manipulation of mango-2022 strikes one; add the crisis once more for another")]
-    public void One_that_would_stand_for_several_is_refused(string rest, string told) =>
-        Assert.Equal(told, Problem("", "  " + rest));
+    public void A_reference_to_several_instances_is_rejected(string rest, string expected) =>
+        Assert.Equal(expected, Problem("", "  " + rest));
 
     [Fact]
-    public void Slots_and_measures_follow_one_only()
+    public void Slots_and_measures_reject_a_reference_to_several_instances()
     {
         Assert.Equal("venue: " + Several, Problem("more: {kind: twap-oracle, venue: router.venues}", ""));
         Assert.Equal(Several, Problem("", "thresholds: [router.venues.tvl.mean > 1 USD]"));
     }
 
     [Fact]
-    public void A_list_of_one_is_followed() => Assert.Equal("", Problem(
+    public void A_reference_to_a_list_with_one_instance_is_resolved() => Assert.Equal("", Problem(
         "one: {kind: optimal-router, venues: [pool]}", "thresholds: [one.venues.tvl.mean > 1 USD]"));
 
     [Fact]
-    public void A_way_that_ends_in_some_cells_is_refused() => Assert.Equal(
+    public void A_reference_that_is_unresolved_in_some_configurations_is_rejected() => Assert.Equal(
         "with vaults.oracle = feed: liquidity-flight follows vaults.oracle.venue, which names nobody", Problem("",
             "  stress: [{at: 0h, shock: liquidity-flight, venue: vaults.oracle.venue}]\n"
             + "sweep: {vaults.oracle: [twap, feed]}"));
@@ -46,8 +46,8 @@ public class SlotNamesTests
     [InlineData("", "  stress: [{at: 0h, crisis: black-thursday-2020, venues: [deep, twap.venue]}]\n"
         + "sweep: {twap.venue: [pool, deep]}",
         "with twap.venue = deep: deep and twap.venue are both deep, which would be struck twice")]
-    public void Nobody_is_in_a_list_twice(string instance, string rest, string told) =>
-        Assert.Equal(told, Problem(instance, rest));
+    public void An_instance_cannot_be_listed_twice(string instance, string rest, string expected) =>
+        Assert.Equal(expected, Problem(instance, rest));
 
     [Theory]
     [InlineData("g: {kind: pause-guard, targets: vaults}", "",
@@ -64,12 +64,12 @@ public class SlotNamesTests
         "crisis mango-2022 strikes nothing so far: name lending and chain too")]
     [InlineData("", "  stress: [{crisis: black-thursday-2020, eth: eth, venues: []}]",
         "venues names nobody; name at least one instance, or leave it out")]
-    public void Who_would_do_nothing_is_told_what_he_needs(string instance, string rest, string told) =>
-        Assert.Equal(told, Problem(instance, rest));
+    public void Missing_or_empty_required_slots_are_reported(string instance, string rest, string expected) =>
+        Assert.Equal(expected, Problem(instance, rest));
 
-    /// <summary>As written nobody sells to the router, and in one cell the lender does.</summary>
+    /// <summary>The router is unused in the base case, but the lender uses it in one configuration.</summary>
     [Fact]
-    public void Who_stands_in_fits_in_every_cell() => Assert.StartsWith(
+    public void A_substitute_must_be_compatible_in_every_configuration() => Assert.StartsWith(
         "with vaults.router = router: more cannot take the place of router: vaults.router: 'more' is a liquidity-",
         Problem("more: {kind: liquidity-rebalancer, venues: [pool, deep]}",
             "sweep: {vaults.router: [pool, router]}\nacross: {router: [more]}\n"
@@ -82,10 +82,10 @@ public class SlotNamesTests
     [InlineData("price: {kind: constant-product-venue, market: eth}\n    r: {kind: optimal-router, venues: price}\n"
         + "    r-cost: {kind: gbm-market}",
         "r.cost.price and r-cost.price would be one column of the results; give r another name")]
-    public void No_two_measures_are_one_column(string instances, string told) =>
-        Assert.Equal(told, Problem(instances, "thresholds: [vaults.oracle.lag.mean < 0.1, vaults.oracle.lag.p95 < 1]"));
+    public void Measures_with_the_same_column_name_are_rejected(string instances, string expected) =>
+        Assert.Equal(expected, Problem(instances, "thresholds: [vaults.oracle.lag.mean < 0.1, vaults.oracle.lag.p95 < 1]"));
 
-    /// <summary>The one problem of a campaign, or nothing.</summary>
+    /// <summary>Returns the error messages of a campaign, or an empty string if it is valid.</summary>
     internal static string Problem(string instance, string rest)
     {
         var problems = new Problems();

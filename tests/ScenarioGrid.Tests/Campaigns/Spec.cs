@@ -3,7 +3,7 @@ using ScenarioGrid.Campaigns;
 
 namespace ScenarioGrid.Tests.Campaigns;
 
-/// <summary>Short ways to read a text and to look at what came out.</summary>
+/// <summary>Test helpers that parse YAML text and inspect the resulting tree.</summary>
 internal static class Spec
 {
     public static (SpecNode? Root, string Problems) Read(string text) => Read(Encoding.UTF8.GetBytes(text));
@@ -15,7 +15,7 @@ internal static class Spec
         return (root, problems.ToString());
     }
 
-    /// <summary>The tree in one line of JSON-like text, with the texts in quotes.</summary>
+    /// <summary>Formats a tree as one line of JSON-like text, with scalars in quotes.</summary>
     public static string Show(SpecNode? node) => node switch
     {
         SpecScalar scalar => $"'{scalar.Text}'",

@@ -6,8 +6,8 @@ public class SpecCorpusTests
 {
     private static readonly string[] s_units = ["USD", "%", "%/yr", "bps", "s", "m", "h", "d", "blocks"];
 
-    /// <summary>Files that the reader refuses alone; all others are sound trees with wrong content.</summary>
-    private static readonly string[] s_decidedByReader = ["B01", "B02", "B03", "B04", "B10", "B21", "B22", "B24"];
+    /// <summary>Files that the parser rejects. The others are valid YAML and fail during binding.</summary>
+    private static readonly string[] s_rejectedByParser = ["B01", "B02", "B03", "B04", "B10", "B21", "B22", "B24"];
 
     public static TheoryData<string> Names => [.. Corpus.BadNames];
 
@@ -20,10 +20,10 @@ public class SpecCorpusTests
     {
         var problems = new Problems();
         var root = SpecReader.Read(name + ".yaml", Corpus.Bytes(name), problems);
-        var isDecided = s_decidedByReader.Contains(name[..3]) || name == "B16-id-chars";
+        var isRejected = s_rejectedByParser.Contains(name[..3]) || name == "B16-id-chars";
 
-        Assert.Equal(isDecided ? Corpus.Expected(name) : [], problems.Sorted().Select(p => p.ToString()));
-        Assert.True(isDecided || root is SpecMap, "the file is meant for a later stage, which needs its tree");
+        Assert.Equal(isRejected ? Corpus.Expected(name) : [], problems.Sorted().Select(p => p.ToString()));
+        Assert.True(isRejected || root is SpecMap, "the file should parse, because its error is found in binding");
     }
 
     [Theory]
@@ -50,19 +50,19 @@ public class SpecCorpusTests
 
     [Theory]
     [MemberData(nameof(Names))]
-    public void Every_expected_line_has_a_place_in_its_file(string name)
+    public void Every_expected_diagnostic_points_inside_its_file(string name)
     {
         var lines = File.ReadAllLines(Path.Combine(Corpus.BadFolder, name + ".yaml"));
         Assert.All(Corpus.Expected(name), expected =>
         {
             Assert.Matches(@"^[\w.-]+:\d+:\d+: [A-Z0-9_]+: \S.*$", expected);
-            var place = expected.Split(':').Skip(1).Take(2).Select(int.Parse).ToArray();
-            Assert.InRange(place[0], 1, Math.Max(1, lines.Length));
-            Assert.InRange(place[1], 1, lines.Length == 0 ? 1 : lines[place[0] - 1].Length);
+            var location = expected.Split(':').Skip(1).Take(2).Select(int.Parse).ToArray();
+            Assert.InRange(location[0], 1, Math.Max(1, lines.Length));
+            Assert.InRange(location[1], 1, lines.Length == 0 ? 1 : lines[location[0] - 1].Length);
         });
     }
 
     [Fact]
-    public void A_file_of_300_KiB_is_refused_by_its_size() => Assert.Equal(
+    public void A_file_of_300_KiB_is_rejected_as_too_large() => Assert.Equal(
         "f:1:1: SPEC_SIZE: 307200 bytes, limit 262144", Spec.Read(new byte[300 * 1024]).Problems);
 }

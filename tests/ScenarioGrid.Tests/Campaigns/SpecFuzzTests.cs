@@ -5,7 +5,7 @@ using ScenarioGrid.Campaigns;
 
 namespace ScenarioGrid.Tests.Campaigns;
 
-/// <summary>Feeds broken variants of real files to the reader; a failure prints the bytes that repeat it.</summary>
+/// <summary>Fuzz tests that parse mutated campaign files. A failure prints the input that reproduces it.</summary>
 public class SpecFuzzTests
 {
     private const string OneLine = @"\Afuzz\.yaml:[1-9]\d*:[1-9]\d*: [A-Z0-9_]+: [^\p{Cc}\u2028\u2029]+\z";
@@ -24,7 +24,7 @@ public class SpecFuzzTests
     private static readonly string[] s_units = ["USD", "%", "%/yr", "bps", "s", "m", "h", "d", "blocks"];
 
     [Fact]
-    public void No_bytes_make_the_reader_throw_hang_or_stay_silent()
+    public void The_parser_never_throws_hangs_or_fails_silently()
     {
         var seeds = Seeds();
         var random = new Random(Seed);
@@ -50,7 +50,7 @@ public class SpecFuzzTests
             var lines = problems.Sorted().Select(p => p.ToString()).ToList();
 
             Assert.True(elapsed < s_slow, $"took {elapsed}");
-            Assert.True(root is not null || lines.Count > 0, "neither a tree nor a problem");
+            Assert.True(root is not null || lines.Count > 0, "the parser returned neither a tree nor an error");
             Assert.All(lines, line => Assert.Matches(OneLine, line));
             Assert.Equal(lines, lines.Distinct());
             foreach (var scalar in Spec.All(root).OfType<SpecScalar>())
@@ -113,7 +113,7 @@ public class SpecFuzzTests
         return seeds;
     }
 
-    /// <summary>Time to spend, from SCENARIOGRID_FUZZ_SECONDS, otherwise 5 s.</summary>
+    /// <summary>Returns the time budget in seconds from SCENARIOGRID_FUZZ_SECONDS. The default is 5.</summary>
     private static int Seconds()
     {
         var text = Environment.GetEnvironmentVariable("SCENARIOGRID_FUZZ_SECONDS");

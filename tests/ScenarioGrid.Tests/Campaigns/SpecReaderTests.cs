@@ -6,7 +6,7 @@ namespace ScenarioGrid.Tests.Campaigns;
 public class SpecReaderTests
 {
     [Fact]
-    public void Maps_lists_and_texts_become_a_tree()
+    public void Maps_lists_and_scalars_are_parsed_into_a_tree()
     {
         var (root, problems) = Spec.Read("""
             # a comment
@@ -30,7 +30,7 @@ public class SpecReaderTests
     }
 
     [Fact]
-    public void Every_node_knows_its_place_and_path()
+    public void Every_node_has_a_location_and_a_path()
     {
         var (root, _) = Spec.Read("a:\n  b: [x, {c: y}]\n  d: \"q\"\ne: [k: v]\n");
 
@@ -54,7 +54,7 @@ public class SpecReaderTests
     [InlineData("a: \"40M USD\"", 4, 9, false)]
     [InlineData("a: \"4\\u0030M USD\"", 4, 4, false)]
     [InlineData("a: 40M\n  USD", 4, 4, true)]
-    public void The_column_of_a_letter_counts_quotes_unless_escapes_hide_it(
+    public void The_column_of_a_character_is_exact_unless_the_scalar_has_escapes_or_line_breaks(
         string text, int offset, int column, bool isPlain)
     {
         var scalar = Assert.IsType<SpecScalar>(Spec.All(Spec.Read(text).Root).Last());
@@ -91,7 +91,7 @@ public class SpecReaderTests
     [InlineData("---\n", "f:1:1: EMPTY: no scenario in file")]
     [InlineData("\t\n", "f:1:1: EMPTY: no scenario in file")]
     [InlineData("a:\n\tb: 1\n \tc: 2", "f:2:1: YAML: tab used for indentation\nf:3:2: YAML: tab used for indentation")]
-    public void What_is_not_accepted_is_named_with_its_place(string text, string expected) =>
+    public void Unsupported_YAML_is_reported_with_its_location(string text, string expected) =>
         Assert.Equal(expected, Spec.Read(text).Problems);
 
     [Theory]
@@ -101,7 +101,7 @@ public class SpecReaderTests
     [InlineData("a: @x\n")]
     [InlineData("a: {b: c, ,}\n")]
     [InlineData("a: \"\\ud800\"\n")]
-    public void Broken_text_is_one_problem_and_no_tree(string text)
+    public void Malformed_YAML_gives_one_error_and_no_tree(string text)
     {
         var (root, problems) = Spec.Read(text);
         Assert.Null(root);
@@ -109,7 +109,7 @@ public class SpecReaderTests
     }
 
     [Fact]
-    public void All_problems_come_in_one_pass()
+    public void All_errors_are_reported_in_one_pass()
     {
         var (root, problems) = Spec.Read("vol: 1\nvol: 2\ngas: !x 3\n\u00e9: 4\n<<: {}\nfee: 5\n");
         Assert.Equal(
@@ -120,7 +120,7 @@ public class SpecReaderTests
     }
 
     [Fact]
-    public void A_byte_that_is_not_utf8_is_named_with_its_place()
+    public void An_invalid_UTF8_byte_is_reported_with_its_location()
     {
         byte[] second = [.. "a: 1\r\nb: "u8, 0xff, .. "\n"u8];
         Assert.Equal("f:2:4: ENCODING: byte 0xFF is not UTF-8", Spec.Read(second).Problems);
@@ -130,7 +130,7 @@ public class SpecReaderTests
     }
 
     [Fact]
-    public void Line_ends_and_byte_order_mark_of_editors_are_accepted()
+    public void All_line_endings_and_a_byte_order_mark_are_accepted()
     {
         Assert.Equal("{a: '1', b: '2'}", Spec.Show(Spec.Read([0xef, 0xbb, 0xbf, .. "a: 1\r\nb: 2\r\n"u8]).Root));
         Assert.Equal(2, ((SpecMap)Spec.Read("a: 1\rb: 2\r").Root!).Entries[1].Line);
@@ -145,7 +145,7 @@ public class SpecReaderTests
     }
 
     [Fact]
-    public void The_limit_of_values_is_exact()
+    public void The_node_limit_is_exact()
     {
         static string List(int values) => $"[{string.Join(',', Enumerable.Repeat("1", values - 1))}]";
         Assert.Equal("", Spec.Read(List(20_000)).Problems);
@@ -153,7 +153,7 @@ public class SpecReaderTests
     }
 
     [Fact]
-    public void The_largest_files_are_answered_within_time_and_memory()
+    public void The_largest_allowed_files_are_parsed_in_bounded_time_and_memory()
     {
         string[] units =
         [
@@ -171,7 +171,7 @@ public class SpecReaderTests
             var milliseconds = WorkClock.Measure(() =>
             {
                 var (root, problems) = Spec.Read(bytes);
-                Assert.True(root is not null || problems.Length > 0, $"no answer for '{head}' + many '{unit}'");
+                Assert.True(root is not null || problems.Length > 0, $"no result for '{head}' + many '{unit}'");
             }).TotalMilliseconds;
             allocated = GC.GetAllocatedBytesForCurrentThread() - allocated;
             Assert.True(

@@ -14,7 +14,7 @@ public class StressTimesTests
         """;
 
     [Fact]
-    public void An_entry_follows_another_and_a_part_shares_its_severity_and_scale()
+    public void An_entry_can_follow_another_and_a_nested_entry_inherits_severity_and_scale()
     {
         var times = StressTimes.Of(Read(Falls));
 
@@ -25,7 +25,7 @@ public class StressTimesTests
     }
 
     [Fact]
-    public void An_onset_that_comes_later_moves_all_that_follow()
+    public void A_later_onset_delays_all_following_entries()
     {
         var plan = new ScenarioPlan(Read(Falls, "across: {first.at: [1h, 5h], first.severity: [0, 2]}"));
 
@@ -36,7 +36,7 @@ public class StressTimesTests
     }
 
     [Fact]
-    public void Jitter_delays_all_that_follow_by_the_same_time()
+    public void Jitter_delays_all_following_entries_by_the_same_amount()
     {
         var plan = new ScenarioPlan(Read("""
             - {name: first, at: 1h, jitter: 1h, shock: price-jump, market: eth, scale: 2}
@@ -49,9 +49,12 @@ public class StressTimesTests
         Assert.Equal(shocks[0].Jitters[0].Key, shocks[1].Jitters[0].Key);
     }
 
-    /// <summary>Once in ten days, over five: 1 - exp(-1/2) of the paths meet it, and its part with it.</summary>
+    /// <summary>
+    /// With a mean wait of ten days and a horizon of five, the shock and its nested shock occur with probability 1 -
+    /// exp(-1/2).
+    /// </summary>
     [Fact]
-    public void A_shock_that_is_waited_for_strikes_a_share_of_the_paths()
+    public void A_shock_with_an_exponential_wait_occurs_on_the_expected_share_of_paths()
     {
         var campaign = Written.Campaign("""
             version: 1
@@ -69,14 +72,14 @@ public class StressTimesTests
                    with: [{shock: price-jump, market: btc, size: -50 %, fall: 0s, recovery: 0s}]}
             """);
         var prices = Bands.Band.Series(campaign, ["eth.price", "btc.price"]);
-        bool[] struck = [.. prices[0][^1].Select(p => p < 1500)];
+        bool[] shocked = [.. prices[0][^1].Select(p => p < 1500)];
         var expected = 1 - Math.Exp(-119.0 / 240);
-        Assert.Equal(expected, struck.Average(s => s ? 1.0 : 0), 4 * Math.Sqrt(expected * (1 - expected) / 4096));
-        Assert.Equal(struck, prices[1][^1].Select(p => p < 1500));
+        Assert.Equal(expected, shocked.Average(s => s ? 1.0 : 0), 4 * Math.Sqrt(expected * (1 - expected) / 4096));
+        Assert.Equal(shocked, prices[1][^1].Select(p => p < 1500));
     }
 
     [Fact]
-    public void Severity_multiplies_the_means_of_an_attack_and_at_0_it_never_begins()
+    public void Severity_scales_the_resources_of_an_attack_and_0_disables_it()
     {
         var plan = new ScenarioPlan(Read(
             "- {name: theft, at: 1h, attack: bridge-key-compromise, target: bridge, effort: 20 /yr, budget: 3M USD}",
@@ -99,7 +102,8 @@ public class StressTimesTests
     [InlineData("jitter: 0s", "across: {fall.jitter: [0s, 1h]}", "the attack theft follows fall, whose jitter")]
     [InlineData("jitter: 0s", "across: {theft.jitter: [0s, 1h]}", "has no parameter 'jitter'")]
     [InlineData("jitter: 0s", "across: {fall.at: [0s, 1h], theft.at: [0s, 1h]}", "")]
-    public void An_attack_follows_nothing_that_jitters_in_any_cell(string jitter, string sweep, string message)
+    public void An_attack_cannot_follow_an_entry_with_jitter_in_any_stress_case(
+        string jitter, string sweep, string message)
     {
         var problems = new Problems();
         CampaignFile.Read(Text($$"""
@@ -118,7 +122,7 @@ public class StressTimesTests
     [InlineData("- {name: a, at: 1h, shock: price-jump, market: eth}\n- {after: a, at: 20h, shock: price-jump, "
         + "market: eth}", "across: {a.at: [1h, 4h]}", "it begins 24 h after the start")]
     [InlineData("- {at: 1430m, shock: price-jump, market: eth}", "", "")]
-    public void A_stress_that_begins_after_the_end_in_any_world_is_an_error(
+    public void A_stress_that_starts_after_the_horizon_in_any_stress_case_is_an_error(
         string stress, string across, string message)
     {
         var problems = new Problems();
@@ -144,7 +148,7 @@ public class StressTimesTests
     [InlineData("- {crisis: black-thursday-2020, chain: eth}",
         "'eth' is a merton-jump-market, which gas-demand cannot")]
     [InlineData("- {with: []}", "needs the key shock, attack or crisis")]
-    public void Mistakes_are_said_in_a_line(string stress, string message)
+    public void An_invalid_stress_entry_is_reported(string stress, string message)
     {
         var problems = new Problems();
         Assert.Null(CampaignFile.Read(Text(stress, ""), ComponentCatalog.Default, problems));

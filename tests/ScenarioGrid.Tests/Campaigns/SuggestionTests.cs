@@ -21,10 +21,10 @@ public class SuggestionTests
     [InlineData("x")]
     [InlineData("liquidity")]
     [InlineData("s")]
-    public void A_far_name_finds_nothing(string typed) => Assert.Null(Suggestion.For(typed, s_known));
+    public void A_dissimilar_name_gets_no_suggestion(string typed) => Assert.Null(Suggestion.For(typed, s_known));
 
     [Fact]
-    public void A_name_with_the_same_end_is_nearer_than_one_with_other_letters() =>
+    public void A_name_that_is_a_suffix_is_preferred_to_one_with_several_edits() =>
         Assert.Equal("window", Suggestion.For("challengeWindow", ["challengeBond", "window", "fee"]));
 
     [Fact]
@@ -35,7 +35,7 @@ public class SuggestionTests
         Assert.Null(Suggestion.For(new string('a', 65), [new string('a', 65)]));
 
     [Fact]
-    public void The_text_is_ready_to_append()
+    public void The_hint_can_be_appended_to_a_message()
     {
         Assert.Equal(" (did you mean 'volatility'?)", Suggestion.Text("volatilty", s_known));
         Assert.Equal("", Suggestion.Text("zzzzzz", s_known));

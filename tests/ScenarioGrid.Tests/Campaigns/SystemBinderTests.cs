@@ -8,7 +8,7 @@ namespace ScenarioGrid.Tests.Campaigns;
 public class SystemBinderTests
 {
     [Fact]
-    public void Bootstrap_markets_with_as_many_bars_are_recorded_together()
+    public void Bootstrap_markets_with_matching_bars_share_their_sampling_order()
     {
         var series = Read("""
                 eth: {kind: bootstrap-market, series: luna-2022}
@@ -18,7 +18,7 @@ public class SystemBinderTests
                 replayed: {kind: replay-market, series: luna-2022}
             """);
 
-        // The default, twelve bars of four hours, has as many bars as those of Luna, but of another length.
+        // The default series has twelve four-hour bars. The Luna series have twelve bars of a different length.
         Assert.Same(series["eth"]!.Order, series["btc"]!.Order);
         Assert.NotSame(series["eth"]!.Order, series["own"]!.Order);
         Assert.NotSame(series["eth"]!.Order, series["replayed"]!.Order);
@@ -27,7 +27,7 @@ public class SystemBinderTests
     }
 
     [Fact]
-    public void Markets_without_a_series_share_that_of_the_default()
+    public void A_market_without_a_series_is_linked_using_the_default_series()
     {
         var series = Read("""
                 eth: {kind: bootstrap-market}
@@ -38,7 +38,7 @@ public class SystemBinderTests
     }
 
     [Fact]
-    public void More_names_than_a_kind_takes_are_refused()
+    public void A_slot_with_too_many_instances_is_rejected()
     {
         var problems = new Problems();
         var venues = Enumerable.Range(0, 7).Select(v => $"v{v}").ToArray();
@@ -50,7 +50,7 @@ public class SystemBinderTests
     }
 
     [Fact]
-    public void Names_that_tables_cannot_tell_apart_are_refused()
+    public void Instances_with_the_same_column_names_are_rejected()
     {
         var problems = new Problems();
         Assert.Null(CampaignFile.Read(WorldBinderTests.Text("", "\n    ETH: {kind: gbm-market}"),
@@ -61,7 +61,7 @@ public class SystemBinderTests
     [Theory]
     [InlineData("1h", null)]
     [InlineData("[1h, 20h]", "twap.window is 20 h, longer than the horizon of 12 h: no such window ends in the run")]
-    public void A_window_longer_than_the_scenario_is_warned_of(string window, string? warning)
+    public void A_window_longer_than_the_horizon_causes_a_warning(string window, string? warning)
     {
         var isSwept = window[0] == '[';
         var campaign = Written.Campaign($$"""

@@ -7,7 +7,7 @@ namespace ScenarioGrid.Tests.Campaigns;
 public class WiringTests
 {
     [Fact]
-    public void A_list_skips_what_an_instance_does_not_have_and_keeps_its_places()
+    public void A_list_port_skips_instances_without_an_optional_route_and_keeps_their_indices()
     {
         var (campaign, problems) = Read("[bare, chained]");
         Assert.Equal("", problems);
@@ -17,19 +17,19 @@ public class WiringTests
     }
 
     [Fact]
-    public void A_list_that_needs_its_port_says_who_lacks_it()
+    public void Each_listed_instance_that_lacks_a_required_port_is_reported()
     {
-        var told = Read("[bare, oracle, eth]").Problems.Split('\n');
-        Assert.Equal(2, told.Length);
-        Assert.Contains("'oracle' is a twap-oracle, which has no output 'averageBuyPrice'", told[0],
+        var errors = Read("[bare, oracle, eth]").Problems.Split('\n');
+        Assert.Equal(2, errors.Length);
+        Assert.Contains("'oracle' is a twap-oracle, which has no output 'averageBuyPrice'", errors[0],
             StringComparison.Ordinal);
-        Assert.Contains("'eth' is a merton-jump-market, which has no output 'averageBuyPrice'", told[1],
+        Assert.Contains("'eth' is a merton-jump-market, which has no output 'averageBuyPrice'", errors[1],
             StringComparison.Ordinal);
     }
 
-    /// <summary>A lender whose oracle reads oracles of oracles begins with as much collateral as any.</summary>
+    /// <summary>A lender that reads a chain of oracles starts with the same collateral value as any other.</summary>
     [Fact]
-    public void Everybody_has_seen_the_start_of_all_he_reads_when_a_scenario_begins()
+    public void Initial_values_propagate_through_all_inputs_before_the_first_tick()
     {
         var campaign = Written.Campaign("""
             version: 1
@@ -59,17 +59,14 @@ public class WiringTests
         Assert.InRange(far / near, 0.99, 1.01);
     }
 
-    /// <summary>Places in the list that read by this route, and what they read.</summary>
+    /// <summary>Returns the list indices of the router that are wired by a route, and the ports they read.</summary>
     private static (int Item, string Port)[] WiresOf(Campaign campaign, string route)
     {
         var router = Enumerable.Range(0, campaign.Instances.Count).Single(i => campaign.Instances[i].Name == "router");
-        return
-        [
-            .. new Wiring(campaign.Instances).Inputs
-                .Where(w => w.To.Instance == router)
-                .Where(w => campaign.Instances[router].Kind.Ports[w.To.Port].Route!.ToString() == route)
-                .Select(w => (w.To.Item, campaign.Instances[w.From.Instance].Kind.Ports[w.From.Port].Name)),
-        ];
+        var inputs = new Wiring(campaign.Instances).Inputs
+            .Where(w => w.To.Instance == router)
+            .Where(w => campaign.Instances[router].Kind.Ports[w.To.Port].Route!.ToString() == route);
+        return [.. inputs.Select(w => (w.To.Item, campaign.Instances[w.From.Instance].Kind.Ports[w.From.Port].Name))];
     }
 
     private static (Campaign? Campaign, string Problems) Read(string venues)

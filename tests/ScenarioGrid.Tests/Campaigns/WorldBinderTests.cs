@@ -8,51 +8,51 @@ namespace ScenarioGrid.Tests.Campaigns;
 public class WorldBinderTests
 {
     [Fact]
-    public void Each_uncertainty_comes_alone_and_then_all_together()
+    public void Uncertainties_are_varied_one_at_a_time_and_then_all_together()
     {
-        var worlds = Read("""
+        var cases = Read("""
             across:
               pool.liquidity: [20M USD, 10M USD]
               price-jump.severity: [1, 1.5]
             """).Worlds;
-        Assert.True(worlds.IsAsked);
-        Assert.Equal([20e6, 1], worlds.Expected);
+        Assert.True(cases.IsAsked);
+        Assert.Equal([20e6, 1], cases.Expected);
         Assert.Equal(["pool.liquidity 10M USD", "price-jump.severity 1.5", "all of it at its worst"],
-            worlds.All.Select(w => w.Name));
-        Assert.Equal([10e6, 1], worlds.All[0].Settings!);
-        Assert.Equal([20e6, 1.5], worlds.All[1].Settings!);
-        Assert.Null(worlds.All[2].Settings);
+            cases.All.Select(w => w.Name));
+        Assert.Equal([10e6, 1], cases.All[0].Settings!);
+        Assert.Equal([20e6, 1.5], cases.All[1].Settings!);
+        Assert.Null(cases.All[2].Settings);
     }
 
     [Fact]
-    public void Uncertainties_come_together_as_listed_before_the_worst_of_all()
+    public void Listed_stress_cases_precede_the_combined_worst_case()
     {
-        var worlds = Read("""
+        var cases = Read("""
             across:
               pool.liquidity: [20M USD, 10M USD]
               price-jump.severity: [1, 1.5]
               worlds: [{pool.liquidity: 15M USD, price-jump.severity: 1.2}]
             """).Worlds;
         Assert.Equal(["pool.liquidity 15M USD, price-jump.severity 1.2", "all of it at its worst"],
-            worlds.All.Skip(2).Select(w => w.Name));
-        Assert.Equal([15e6, 1.2], worlds.All[2].Settings!);
+            cases.All.Skip(2).Select(w => w.Name));
+        Assert.Equal([15e6, 1.2], cases.All[2].Settings!);
     }
 
     [Fact]
-    public void A_product_has_every_combination_but_the_expected_one()
+    public void A_product_design_has_every_combination_except_the_base_case()
     {
-        var worlds = Read("""
+        var cases = Read("""
             across:
               design: product
               pool.liquidity: [20M USD, 10M USD]
               price-jump.severity: [1, 1.5]
             """).Worlds;
-        Assert.Equal(3, worlds.All.Count);
-        Assert.Equal([10e6, 1.5], worlds.All[^1].Settings!);
+        Assert.Equal(3, cases.All.Count);
+        Assert.Equal([10e6, 1.5], cases.All[^1].Settings!);
     }
 
     [Fact]
-    public void A_sample_has_so_many_worlds_between_the_levels_whatever_the_seed()
+    public void Sampled_stress_cases_lie_between_the_levels_and_do_not_depend_on_the_seed()
     {
         const string Lines = """
             across:
@@ -60,21 +60,21 @@ public class WorldBinderTests
               pool.liquidity: {from: 20M USD, to: 10M USD, steps: 2}
               price-jump.severity: [1, 1.5]
             """;
-        var worlds = Read(Lines).Worlds.All;
-        Assert.Equal(16, worlds.Count);
-        Assert.All(worlds, w => Assert.InRange(w.Settings![0], 10e6, 20e6));
-        Assert.All(worlds, w => Assert.InRange(w.Settings![1], 1, 1.5));
-        Assert.Equal(worlds.Select(w => w.Name), Read($"seed: 99\n{Lines}").Worlds.All.Select(w => w.Name));
+        var cases = Read(Lines).Worlds.All;
+        Assert.Equal(16, cases.Count);
+        Assert.All(cases, w => Assert.InRange(w.Settings![0], 10e6, 20e6));
+        Assert.All(cases, w => Assert.InRange(w.Settings![1], 1, 1.5));
+        Assert.Equal(cases.Select(w => w.Name), Read($"seed: 99\n{Lines}").Worlds.All.Select(w => w.Name));
     }
 
     [Fact]
-    public void A_sample_of_few_choices_has_each_world_once() => Assert.Equal(
+    public void Sampling_discrete_levels_gives_no_duplicate_stress_cases() => Assert.Equal(
         ["pool.fee 5 bps", "pool.fee 60 bps"],
         Read("across: {sample: {design: sobol, points: 16}, pool.fee: [5 bps, 30 bps, 60 bps]}").Worlds.All
             .Select(w => w.Name).Order(StringComparer.Ordinal));
 
     [Fact]
-    public void A_correlation_may_be_chance()
+    public void A_correlation_can_be_an_uncertainty()
     {
         var campaign = Read("across: {correlation.btc.eth: [0.9]}", "\n    btc: {kind: gbm-market}",
             "\n  correlations: [{between: [eth, btc], correlation: 0.5}]");
@@ -87,9 +87,9 @@ public class WorldBinderTests
     [Theory]
     [InlineData(1)]
     [InlineData(40)]
-    public void Correlations_that_no_prices_can_have_together_are_refused_however_many_levels_they_have(int levels)
+    public void Jointly_infeasible_correlations_are_rejected_for_any_number_of_levels(int levels)
     {
-        // Either may be 0.72 alone, while btc and sol stay at -0.2.
+        // Either correlation can be 0.72 on its own while that of btc and sol stays at -0.2, but not both.
         var list = string.Join(", ", Enumerable.Range(0, levels).Select(l =>
             (0.72 * (l + 1) / levels).ToString("R", CultureInfo.InvariantCulture)));
         var problems = new Problems();
@@ -103,27 +103,27 @@ public class WorldBinderTests
     }
 
     [Fact]
-    public void Without_a_word_of_what_may_come_it_is_what_nobody_decides_and_worse()
+    public void A_campaign_without_uncertainties_gets_default_stress_cases()
     {
-        var worlds = Read("").Worlds;
-        Assert.False(worlds.IsAsked);
+        var cases = Read("").Worlds;
+        Assert.False(cases.IsAsked);
         Assert.Equal(
             ["harsher shocks", "thinner pools", "more debt", "slower keepers", "all of it a fifth worse",
-                "all of it half worse"], worlds.All.Select(w => w.Name).Order(Comparer<string>.Create((a, b) =>
+                "all of it half worse"], cases.All.Select(w => w.Name).Order(Comparer<string>.Create((a, b) =>
                 Array.IndexOf(Order, a) - Array.IndexOf(Order, b))));
-        var liquidity = worlds.Axes.ToList().FindIndex(a => a.Name == "pool.liquidity");
-        Assert.Equal(20e6 / 1.5, worlds.All.Single(w => w.Name == "thinner pools").Settings![liquidity], 1e-6);
-        Assert.Equal(20e6, worlds.All.Single(w => w.Name == "more debt").Settings![liquidity]);
+        var liquidity = cases.Axes.ToList().FindIndex(a => a.Name == "pool.liquidity");
+        Assert.Equal(20e6 / 1.5, cases.All.Single(w => w.Name == "thinner pools").Settings![liquidity], 1e-6);
+        Assert.Equal(20e6, cases.All.Single(w => w.Name == "more debt").Settings![liquidity]);
     }
 
     [Theory]
     [InlineData("across: {}")]
     [InlineData("thresholds: []")]
-    public void No_worse_worlds_are_made_where_they_are_not_wanted_or_nothing_can_break(string line) =>
+    public void Default_stress_cases_are_omitted_if_disabled_or_if_there_are_no_limits(string line) =>
         Assert.Empty(Read(line).Worlds.All);
 
     [Fact]
-    public void What_is_decided_is_not_chance() => Assert.DoesNotContain(
+    public void A_swept_parameter_is_not_a_default_uncertainty() => Assert.DoesNotContain(
         Read("sweep: {pool.liquidity: [20M USD, 30M USD]}").Worlds.Axes, a => a.Name == "pool.liquidity");
 
     [Theory]
@@ -145,7 +145,7 @@ public class WorldBinderTests
     [InlineData("across: {eth: other}", "a list of instances that may take its place")]
     [InlineData("across: {eth: [{a: b}]}", "names of instances")]
     [InlineData("sweep: {twap.window: [1m]}\nacross: {twap: [twap]}", "twap.window is decided")]
-    public void Choice_and_chance_are_kept_apart(string lines, string message)
+    public void Invalid_decision_variables_and_uncertainties_are_rejected(string lines, string message)
     {
         var problems = new Problems();
         Assert.Null(CampaignFile.Read(Text(lines), ComponentCatalog.Default, problems));
@@ -153,7 +153,7 @@ public class WorldBinderTests
     }
 
     [Fact]
-    public void The_settings_of_today_are_a_cell()
+    public void The_current_configuration_is_matched_to_its_grid_cell()
     {
         const string Sweep = "sweep: {pool.fee: [5 bps, 30 bps], vaults.liquidationThreshold: [70 %, 80 %, 85 %]}\n";
         Assert.Equal(4, Read(Sweep + "current: {pool.fee: 30 bps, vaults.liquidationThreshold: 80 %}").Current);

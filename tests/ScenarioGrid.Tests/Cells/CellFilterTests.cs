@@ -24,15 +24,15 @@ public class CellFilterTests
         var problems = new Problems();
         var overrides = CellFilter.Overrides(whole, [filter], problems);
         var root = (SpecMap)SpecReader.Read("campaign", System.Text.Encoding.UTF8.GetBytes(whole.Text), problems)!;
-        var cut = CampaignOverrides.Read("campaign", root, overrides, ComponentCatalog.Default, problems);
+        var filtered = CampaignOverrides.Read("campaign", root, overrides, ComponentCatalog.Default, problems);
         Assert.Equal("", problems.ToString());
 
-        // What is run elsewhere is read from the text.
-        var again = CampaignFile.Read(cut!.Text, ComponentCatalog.Default, problems)!;
-        var (from, to) = (new CellGrid(whole.Sweep, whole.Seed), new CellGrid(again.Sweep, again.Seed));
+        // Workers read the campaign from its text, so the filter must survive a round trip.
+        var reparsed = CampaignFile.Read(filtered!.Text, ComponentCatalog.Default, problems)!;
+        var (from, to) = (new CellGrid(whole.Sweep, whole.Seed), new CellGrid(reparsed.Sweep, reparsed.Seed));
         Assert.Equal(cells, to.Count);
-        Assert.Equal(from.Settings(whole.Current!.Value)[..2], to.Settings(again.Current!.Value)[..2]);
-        Assert.Equal(name, again.NameOf(to.Swept));
+        Assert.Equal(from.Settings(whole.Current!.Value)[..2], to.Settings(reparsed.Current!.Value)[..2]);
+        Assert.Equal(name, reparsed.NameOf(to.Swept));
         Assert.All(Enumerable.Range(0, cells), c => Assert.Contains(
             Enumerable.Range(0, (int)from.Count), w => from.Settings(w)[..2].SequenceEqual(to.Settings(c)[..2])));
     }

@@ -20,7 +20,7 @@ public class CellGridTests
         """;
 
     [Fact]
-    public void Cells_that_are_listed_are_run_alone_with_the_settings_they_have_in_the_whole()
+    public void Only_the_listed_cells_are_run_and_they_keep_their_settings()
     {
         var (whole, few) = (Written.Campaign(Text.Replace(", ONLY", "", StringComparison.Ordinal)),
             Written.Campaign(Text.Replace("ONLY", "only: [0, 7, 11, 12]", StringComparison.Ordinal)));
@@ -37,7 +37,7 @@ public class CellGridTests
     [InlineData("[3, 1]", "ORDER")]
     [InlineData("[]", "ORDER")]
     [InlineData("[13]", "INT_RANGE")]
-    public void Cells_out_of_order_or_beyond_the_sweep_are_refused(string only, string code)
+    public void Cells_out_of_order_or_beyond_the_sweep_are_rejected(string only, string code)
     {
         var problems = new Problems();
 

@@ -5,14 +5,14 @@ namespace ScenarioGrid.Tests.Data;
 
 public class PriceBarsTests
 {
-    /// <summary>Closes whose returns are ln 2, ln 1/2, ln 2, ln 4: in logs of 2 that is 1, -1, 1, 2.</summary>
+    /// <summary>Closes whose returns are ln 2, ln 1/2, ln 2 and ln 4, or 1, -1, 1 and 2 in units of ln 2.</summary>
     private static readonly double[] Closes = [100, 200, 100, 200, 800];
 
     [Fact]
-    public void Moments_are_those_of_the_record_itself()
+    public void Returns_have_the_population_moments_computed_by_hand()
     {
-        // In logs of 2: mean 3/4, squared deviations (1 + 49 + 1 + 25)/16 = 76/16 over 4, fourth powers
-        // (1 + 2401 + 1 + 625)/256 = 3028/256 over 4; kurtosis (757/256)/(19/16)^2 = 757/361.
+        // In units of ln 2, the mean is 3/4 and the variance is (1 + 49 + 1 + 25) / 16 / 4 = 19/16. The fourth
+        // central moment is (1 + 2401 + 1 + 625) / 256 / 4 = 757/256, so the kurtosis is 757/361.
         var statistics = new Sample(Bars("a.csv", 3600, Closes).Returns());
         var ln2 = Math.Log(2);
         Assert.Equal(4, statistics.Paths);
@@ -23,9 +23,9 @@ public class PriceBarsTests
     }
 
     [Fact]
-    public void Numbers_agree_with_those_computed_with_40_digits()
+    public void Return_statistics_match_a_40_digit_reference()
     {
-        // By mpmath, as numpy's std, min, max and scipy's kurtosis of the differences of the logs define them.
+        // Computed with mpmath from the log-returns, using the definitions of numpy (std) and scipy (kurtosis).
         var statistics = new Sample(Bars("a.csv", 3600, Wave(0)).Returns());
         Assert.Equal(2.127527632623707652, Math.Sqrt(statistics.Variance * 8760), 1e-12);
         Assert.Equal(-0.05826890812397577552, statistics.Least, 1e-15);
@@ -34,7 +34,7 @@ public class PriceBarsTests
     }
 
     [Fact]
-    public void A_step_over_missing_bars_is_no_return_of_a_bar()
+    public void A_return_that_spans_missing_bars_is_omitted()
     {
         var bars = Bars("a.csv", 60, Closes, skip: 2);
         Assert.Equal((5L - 1, 1L), (bars.Rows.Count, bars.Missing));
@@ -42,9 +42,9 @@ public class PriceBarsTests
     }
 
     [Fact]
-    public void Correlation_is_over_the_closes_that_both_have()
+    public void Correlation_uses_only_the_times_common_to_both_series()
     {
-        // By mpmath, as numpy's corrcoef of the differences of the logs at common times defines it.
+        // Computed with mpmath from the log-returns at common times, using the definition of numpy's corrcoef.
         var (first, second) = (Bars("a.csv", 3600, Wave(0)), Bars("b.csv", 3600, Wave(0.7), skip: 20));
         var (own, others) = first.CommonReturns(second, overGaps: false);
         Assert.Equal(37, own.Length);
@@ -56,7 +56,7 @@ public class PriceBarsTests
     }
 
     [Fact]
-    public void A_record_goes_with_itself_and_against_its_inverse()
+    public void A_series_has_correlation_1_with_itself_and_minus_1_with_its_inverse()
     {
         var bars = Bars("a.csv", 60, Closes);
         var inverse = Bars("b.csv", 60, [.. Closes.Select(c => 1 / c)]);
@@ -65,7 +65,7 @@ public class PriceBarsTests
     }
 
     [Fact]
-    public void Records_with_nothing_in_common_are_refused_in_one_line()
+    public void Series_with_different_bars_or_too_little_overlap_are_rejected()
     {
         var bars = Bars("a.csv", 60, Closes);
         Assert.Equal("b.csv: bars of 120 s, but a.csv has bars of 60 s; use files with bars of one length",
@@ -78,7 +78,7 @@ public class PriceBarsTests
     private static string Problem(PriceBars first, PriceBars second) =>
         Assert.Throws<PriceFileException>(() => first.CommonReturns(second, overGaps: false)).Message;
 
-    /// <summary>Forty closes 100 + k mod 7 + phase (k mod 5), exact in binary but for the phase.</summary>
+    /// <summary>Returns forty closes 100 + (k mod 7) + phase (k mod 5). Only the phase can cause rounding.</summary>
     private static double[] Wave(double phase) =>
         [.. Enumerable.Range(0, 40).Select(k => 100 + k % 7 + phase * (k % 5))];
 

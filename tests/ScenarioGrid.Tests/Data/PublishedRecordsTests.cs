@@ -6,8 +6,10 @@ using ScenarioGrid.Tests.Campaigns;
 
 namespace ScenarioGrid.Tests.Data;
 
-/// <summary>Statistics of two records of hourly prices that may not be shipped: whoever has them names their folder in
-/// <c>SCENARIOGRID_RECORDS</c>, as eth.csv (Gemini) and btc.csv (Bitfinex).</summary>
+/// <summary>
+/// Tests on two hourly price histories that cannot be redistributed. To run them, set <c>SCENARIOGRID_RECORDS</c> to a
+/// folder with eth.csv (Gemini) and btc.csv (Bitfinex).
+/// </summary>
 public class PublishedRecordsTests
 {
     private static readonly Dictionary<string, ReferenceCase> Rows = ReferenceCase
@@ -23,8 +25,10 @@ public class PublishedRecordsTests
         Holds("E20", returns.Paths, volatility, returns.Least, returns.Greatest, returns.ExcessKurtosis);
     }
 
-    /// <summary>The four closes behind the lowest and the highest return: 2020-03-12 9:00 and 10:00, 2020-03-13 2:00
-    /// and 3:00, as in the record of Gemini that CryptoDataDownload publishes.</summary>
+    /// <summary>
+    /// Uses the four closes that give the lowest and highest return (2020-03-12 9:00 and 10:00, 2020-03-13 2:00 and
+    /// 3:00), from the Gemini history that CryptoDataDownload publishes.
+    /// </summary>
     [Fact]
     public void The_worst_and_the_best_hour_of_ether_have_the_published_returns()
     {
@@ -38,9 +42,9 @@ public class PublishedRecordsTests
         Assert.Equal(published[3], returns.Greatest, row.Tolerance);
     }
 
-    /// <summary>Eleven hours of bitcoin are missing; the source does not say whether returns over them count.</summary>
+    /// <summary>Eleven hours of BTC prices are missing, and the source does not state how it treats them.</summary>
     [SkippableFact]
-    public void Returns_of_bitcoin_go_with_them_as_published()
+    public void Returns_of_bitcoin_and_ether_have_the_published_correlation()
     {
         var (ether, bitcoin) = (Record("eth"), Record("btc"));
         double Correlation(bool overGaps)
@@ -59,7 +63,7 @@ public class PublishedRecordsTests
     private static PriceBars Record(string asset)
     {
         var folder = Environment.GetEnvironmentVariable("SCENARIOGRID_RECORDS");
-        Skip.If(folder is null, "SCENARIOGRID_RECORDS names no folder of records");
+        Skip.If(folder is null, "SCENARIOGRID_RECORDS is not set");
         return PriceFile.Read(Path.Combine(folder!, asset + ".csv"), new PriceFileOptions());
     }
 }

@@ -2,7 +2,7 @@ using ScenarioGrid.Models.Kernel;
 
 namespace ScenarioGrid.Tests.Laws;
 
-/// <summary>A step makes no garbage: measured when everything is loaded.</summary>
+/// <summary>The property that a step does not allocate, measured after a warm-up run.</summary>
 internal sealed class StepAllocatesNothing : Law
 {
     public override string Name => "no allocation in a step";
@@ -11,26 +11,26 @@ internal sealed class StepAllocatesNothing : Law
 
     public override string? BrokenBy(ComponentKind kind, int seed)
     {
-        // The runtime itself may allocate once on this thread, so what counts is what every run allocates.
-        var law = Trials.Of(kind, seed).Case;
-        var runs = Enumerable.Range(0, 4).Select(_ => Measure(law)).ToArray();
+        // The runtime may allocate occasionally on this thread, so the minimum over several runs is used.
+        var testCase = Trials.Of(kind, seed).Case;
+        var runs = Enumerable.Range(0, 4).Select(_ => Measure(testCase)).ToArray();
         var (bytes, first) = runs.Skip(1).MinBy(r => r.Bytes);
         return bytes == 0 ? null
-            : $"  {bytes} bytes over {law.Ticks} ticks, the first in tick {first}\n{law.Describe()}";
+            : $"  {bytes} bytes over {testCase.Ticks} ticks, the first in tick {first}\n{testCase.Describe()}";
     }
 
-    private static (long Bytes, int First) Measure(LawCase law)
+    private static (long Bytes, int First) Measure(LawCase testCase)
     {
         var (bytes, first) = (0L, -1);
-        new LawRun(law, law.Paths)
+        new LawRun(testCase, testCase.Paths)
         {
             Stepping = (component, tick) =>
             {
                 var before = GC.GetAllocatedBytesForCurrentThread();
                 component.Step(tick);
-                var made = GC.GetAllocatedBytesForCurrentThread() - before;
-                first = made > 0 && first < 0 ? tick.Index : first;
-                bytes += made;
+                var allocated = GC.GetAllocatedBytesForCurrentThread() - before;
+                first = allocated > 0 && first < 0 ? tick.Index : first;
+                bytes += allocated;
             },
         }.Record();
         return (bytes, first);

@@ -2,7 +2,7 @@ using ScenarioGrid.Models.Kernel;
 
 namespace ScenarioGrid.Tests.Laws;
 
-/// <summary>No clock, no shared state, no randomness of its own.</summary>
+/// <summary>The property that runs are reproducible: no clock, shared state or private randomness is used.</summary>
 internal sealed class SameBitsAgain : Law
 {
     public override string Name => "same bits again";
@@ -10,14 +10,16 @@ internal sealed class SameBitsAgain : Law
     public override string? BrokenBy(ComponentKind kind, int seed)
     {
         var trial = Trials.Of(kind, seed);
-        var law = trial.Case;
-        return Parted(law, "first run and second run",
-            trial.Recording.Against(new LawRun(law, law.Paths).Record()));
+        var testCase = trial.Case;
+        return Parted(testCase, "first run and second run",
+            trial.Recording.Against(new LawRun(testCase, testCase.Paths).Record()));
     }
 }
 
-/// <summary>A path is addressed by its number, so blocks may be cut anywhere; an instance is used for block after
-/// block.</summary>
+/// <summary>
+/// The property that results do not depend on how paths are split into blocks, even though one instance is reused for
+/// all blocks.
+/// </summary>
 internal sealed class SameBitsUnderBlockSplits : Law
 {
     private const int Paths = 64;
@@ -28,17 +30,18 @@ internal sealed class SameBitsUnderBlockSplits : Law
 
     public override string? BrokenBy(ComponentKind kind, int seed)
     {
-        var law = LawCase.DrawUsual(kind, seed, Paths);
-        var whole = new LawRun(law, Paths).Record();
+        var testCase = LawCase.DrawUsual(kind, seed, Paths);
+        var whole = new LawRun(testCase, Paths).Record();
         return new[] { Vec.Widest, 2 * Vec.Widest }
-            .Select(block => Parted(law, $"one block of {Paths} and blocks of {block}",
-                whole.Against(new LawRun(law, block).Record())))
+            .Select(block => Parted(testCase, $"one block of {Paths} and blocks of {block}",
+                whole.Against(new LawRun(testCase, block).Record())))
             .FirstOrDefault(b => b is not null);
     }
 }
 
-/// <summary>Lanes are the whole state: saved at any tick and put into a fresh instance, the run goes on
-/// alike.</summary>
+/// <summary>
+/// The property that lanes hold all state, so a run restored into a new instance at any tick continues identically.
+/// </summary>
 internal sealed class SameBitsFromCheckpoint : Law
 {
     public override string Name => "same bits from a checkpoint";
@@ -46,15 +49,17 @@ internal sealed class SameBitsFromCheckpoint : Law
     public override string? BrokenBy(ComponentKind kind, int seed)
     {
         var trial = Trials.Of(kind, seed);
-        var law = trial.Case;
-        var at = 1 + law.Random(1).Next(law.Ticks - 1);
-        return Parted(law, $"without and with a checkpoint before tick {at}",
-            trial.Recording.Against(new LawRun(law, law.Paths) { RestoreAt = at }.Record()));
+        var testCase = trial.Case;
+        var at = 1 + testCase.Random(1).Next(testCase.Ticks - 1);
+        return Parted(testCase, $"without and with a checkpoint before tick {at}",
+            trial.Recording.Against(new LawRun(testCase, testCase.Paths) { RestoreAt = at }.Record()));
     }
 }
 
-/// <summary>A start sets and never adds: it runs in passes, so that earlier stages see the start of later
-/// ones.</summary>
+/// <summary>
+/// The property that Start is idempotent. It runs in several passes, so that earlier stages can read the initial values
+/// of later ones.
+/// </summary>
 internal sealed class SameBitsFromLaterStart : Law
 {
     public override string Name => "a start may run again";
@@ -64,13 +69,13 @@ internal sealed class SameBitsFromLaterStart : Law
     public override string? BrokenBy(ComponentKind kind, int seed)
     {
         var trial = Trials.Of(kind, seed);
-        var law = trial.Case;
-        return Parted(law, "with three and with four passes of the start",
-            trial.Recording.Against(new LawRun(law, law.Paths) { StartPasses = 4 }.Record()));
+        var testCase = trial.Case;
+        return Parted(testCase, "with three and with four initialisation passes",
+            trial.Recording.Against(new LawRun(testCase, testCase.Paths) { StartPasses = 4 }.Record()));
     }
 }
 
-/// <summary>What happens on one path changes no bit of another, nor do the paths that share its vector.</summary>
+/// <summary>The property that paths are independent, including those that share a SIMD vector.</summary>
 internal sealed class PathsAreApart : Law
 {
     public override string Name => "no path reads another";
@@ -80,16 +85,16 @@ internal sealed class PathsAreApart : Law
     public override string? BrokenBy(ComponentKind kind, int seed)
     {
         var trial = Trials.Of(kind, seed);
-        var law = trial.Case;
+        var testCase = trial.Case;
         var plain = trial.Recording;
         var other = InputSignals.Draw(
-            kind, law.ListCounts, law.Random(2).Next(), law.Ticks, law.TickSeconds, law.Paths);
-        var mixed = new LawRun(law, law.Paths, law.Inputs.WithOddPathsOf(other)).Record();
+            kind, testCase.ListCounts, testCase.Random(2).Next(), testCase.Ticks, testCase.TickSeconds, testCase.Paths);
+        var mixed = new LawRun(testCase, testCase.Paths, testCase.Inputs.WithOddPathsOf(other)).Record();
 
-        // Vectors cut elsewhere than the engine cuts them give a path other neighbours, and the same random numbers.
-        var shift = 1 + law.Random(3).Next(Vec.Widest - 1);
-        var later = new LawRun(law, law.Paths, law.Inputs.Later(shift)) { FirstPath = shift }.Record();
-        return Parted(law, "even paths, when only the inputs of odd paths change", plain.Against(mixed, pathStep: 2))
-            ?? Parted(law, $"in vectors from path 0 and from path {shift}", plain.Against(later, shift: shift));
+        // Shifting the vector boundaries gives each path different neighbours but the same random numbers.
+        var shift = 1 + testCase.Random(3).Next(Vec.Widest - 1);
+        var later = new LawRun(testCase, testCase.Paths, testCase.Inputs.Later(shift)) { FirstPath = shift }.Record();
+        return Parted(testCase, "even paths, with only the odd paths' inputs changed", plain.Against(mixed, 2))
+            ?? Parted(testCase, $"vectors from path 0 and from path {shift}", plain.Against(later, shift: shift));
     }
 }

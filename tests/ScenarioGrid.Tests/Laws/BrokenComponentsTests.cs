@@ -3,12 +3,12 @@ using ScenarioGrid.Tests.Laws.Broken;
 
 namespace ScenarioGrid.Tests.Laws;
 
-/// <summary>A law that catches nothing proves nothing: each is shown a component broken on purpose.</summary>
+/// <summary>Tests that each property check detects a deliberately broken component.</summary>
 public class BrokenComponentsTests
 {
     private static readonly ComponentCatalog Catalog = new(typeof(Sound).Assembly);
 
-    // A breach can imply others: what differs from run to run also differs from split to split.
+    // One defect can violate several properties. For example, shared state also makes block sizes matter.
     [Theory]
     [InlineData("sound")]
     [InlineData("broken-shared-state", "same bits again", "same bits under any block split",
@@ -23,10 +23,10 @@ public class BrokenComponentsTests
     [InlineData("broken-ledger", "value is conserved")]
     [InlineData("broken-allocation", "no allocation in a step")]
     [InlineData("broken-parameters", "every parameter matters")]
-    public void Each_law_catches_its_broken_component(string kind, params string[] laws)
+    public void Each_property_check_detects_its_broken_component(string kind, params string[] properties)
     {
         var caught = Law.All.Where(l => l.Breach(Catalog.Components[kind]) is not null).Select(l => l.Name);
-        Assert.Equal(laws, caught);
+        Assert.Equal(properties, caught);
     }
 
     [Theory]
@@ -34,17 +34,18 @@ public class BrokenComponentsTests
     [InlineData("broken-dial", "the dial exists", "severity 0 is no shock", "values are finite")]
     [InlineData("broken-shock", "severity 0 is no shock", "values are finite", "same value again", "no allocation",
         "every parameter matters")]
-    public void Each_law_catches_its_broken_shock(string kind, params string[] laws)
+    public void Each_property_check_detects_its_broken_shock(string kind, params string[] properties)
     {
         var caught = ShockLaws.All.Where(l => l.Value(Catalog.Shocks[kind], Catalog) is not null).Select(l => l.Key);
-        Assert.Equal(laws, caught);
+        Assert.Equal(properties, caught);
     }
 
     [Fact]
-    public void A_breach_names_the_kind_the_law_the_place_and_how_to_see_it_again()
+    public void A_violation_names_the_kind_the_property_the_location_and_how_to_reproduce_it()
     {
         var breach = Law.Named("outputs within declared bounds").Breach(Catalog.Components["broken-bounds"])!;
-        Assert.StartsWith("broken-bounds breaks the law \"outputs within declared bounds\"\n  share = 1.00", breach,
+        Assert.StartsWith(
+            "broken-bounds violates the property \"outputs within declared bounds\"\n  share = 1.00", breach,
             StringComparison.Ordinal);
         Assert.Contains("at tick ", breach, StringComparison.Ordinal);
         Assert.Contains(", path ", breach, StringComparison.Ordinal);
@@ -53,7 +54,7 @@ public class BrokenComponentsTests
     }
 
     [Fact]
-    public void A_dead_parameter_and_twin_choices_are_named()
+    public void An_unused_parameter_and_equivalent_choices_are_reported()
     {
         var breach = Law.Named("every parameter matters").Breach(Catalog.Components["broken-parameters"])!;
         Assert.Contains("parameter rate moves no output or push", breach, StringComparison.Ordinal);

@@ -3,7 +3,9 @@ using Xunit.Sdk;
 
 namespace ScenarioGrid.Tests.Laws;
 
-/// <summary>Laws of one kind run one after another, as they share its scenarios; any order is right.</summary>
+/// <summary>
+/// A test orderer that groups tests by kind, so that they can share cached scenarios. The order affects only speed.
+/// </summary>
 public sealed class ByKind : ITestCaseOrderer
 {
     public IEnumerable<TTestCase> OrderTestCases<TTestCase>(IEnumerable<TTestCase> testCases)

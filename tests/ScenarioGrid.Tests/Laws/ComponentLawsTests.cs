@@ -2,8 +2,9 @@ using ScenarioGrid.Models.Kernel;
 
 namespace ScenarioGrid.Tests.Laws;
 
-/// <summary>The laws on every component and shock of ScenarioGrid; a new one is under them as soon as it
-/// exists.</summary>
+/// <summary>
+/// Property tests of every component and shock in the catalogue. New kinds are included automatically.
+/// </summary>
 [TestCaseOrderer("ScenarioGrid.Tests.Laws.ByKind", "ScenarioGrid.Tests")]
 public class ComponentLawsTests
 {
@@ -16,63 +17,66 @@ public class ComponentLawsTests
 
     [Theory]
     [MemberData(nameof(ComponentsAndLaws))]
-    public void Every_component_obeys_every_law(string kind, string law)
+    public void Every_component_satisfies_every_property(string kind, string property)
     {
-        var breach = Law.Named(law).Breach(Catalog.Components[kind]);
-        Assert.True(breach is null, breach);
+        var violation = Law.Named(property).Breach(Catalog.Components[kind]);
+        Assert.True(violation is null, violation);
     }
 
     [Theory]
     [MemberData(nameof(ShocksAndLaws))]
-    public void Every_shock_obeys_every_law(string kind, string law)
+    public void Every_shock_satisfies_every_property(string kind, string property)
     {
-        var breach = ShockLaws.All[law](Catalog.Shocks[kind], Catalog);
-        Assert.True(breach is null, breach);
+        var violation = ShockLaws.All[property](Catalog.Shocks[kind], Catalog);
+        Assert.True(violation is null, violation);
     }
 
     [Fact]
     public void No_model_is_left_out_of_the_catalog() => Assert.Empty(Catalog.Skipped);
 
-    /// <summary>An input that nobody offers would always read what it reads without its slot.</summary>
+    /// <summary>An input that no component provides would always have its default value.</summary>
     [Fact]
     public void Every_route_leads_to_a_port_that_some_component_has()
     {
         var ports = Catalog.Components.Values.SelectMany(k => k.Ports).ToLookup(p => p.Name, p => p.Kind);
+        bool HasCounterpart(PortInfo port) => ports[port.Route!.Port].Any(found => port.Kind == LaneKind.Push
+            ? found is LaneKind.Inbox or LaneKind.Dial
+            : found is LaneKind.Output or LaneKind.Push);
         Assert.Empty(
             from kind in Catalog.Components.Values
             from port in kind.Ports.Where(p => p.Kind is LaneKind.Input or LaneKind.Push)
-            where !ports[port.Route!.Port].Any(found => port.Kind == LaneKind.Push
-                ? found is LaneKind.Inbox or LaneKind.Dial
-                : found is LaneKind.Output or LaneKind.Push)
+            where !HasCounterpart(port)
             select $"{kind.Name}.{port.Name}: no component has the port of '{port.Route}'");
     }
 
-    /// <summary>Where paths are too few an interval ends at the bound of its measure, and reports print it.</summary>
+    /// <summary>With too few paths, a confidence interval ends at the port's bound, which reports then print.</summary>
     [Fact]
-    public void No_huge_number_stands_for_a_bound_that_a_port_does_not_have() => Assert.Empty(
+    public void No_port_uses_a_huge_number_in_place_of_an_infinite_bound() => Assert.Empty(
         from kind in Catalog.Components.Values
         from port in kind.Ports
         where new[] { port.Low, port.High }.Any(bound => double.IsFinite(bound) && Math.Abs(bound) > 1e18)
         select $"{kind.Name}.{port.Name}");
 
     [Fact]
-    public void Defaults_keep_the_rules_between_parameters()
+    public void Default_parameter_values_satisfy_their_bounds_and_constraints()
     {
-        var broken = Catalog.Components.Values.Concat(Catalog.Shocks.Values).SelectMany(kind =>
-            kind.Check([.. kind.Parameters.Select(p => p.Default)])
-                .Select(b => $"{kind.Name}.{b.Parameter}: {b.Message}")
-                .Concat(kind.Parameters.Where(p => p.Default < p.Low || p.Default > p.High)
-                    .Where(p => !(p.AllowsNone && p.Default is Quantity.None))
-                    .Select(p => $"{kind.Name}.{p.Name}: its default is out of bounds")));
-        Assert.Empty(broken);
+        foreach (var kind in Catalog.Components.Values.Concat(Catalog.Shocks.Values))
+        {
+            var violations = kind.Check([.. kind.Parameters.Select(p => p.Default)]);
+            Assert.Empty(violations.Select(v => $"{kind.Name}.{v.Parameter}: {v.Message}"));
+
+            var outOfBounds = kind.Parameters.Where(p => p.Default < p.Low || p.Default > p.High)
+                .Where(p => !(p.AllowsNone && p.Default is Quantity.None));
+            Assert.Empty(outOfBounds.Select(p => $"{kind.Name}.{p.Name}: its default is out of bounds"));
+        }
     }
 
-    private static TheoryData<string, string> Pairs(IEnumerable<string> kinds, IEnumerable<string> laws)
+    private static TheoryData<string, string> Pairs(IEnumerable<string> kinds, IEnumerable<string> properties)
     {
         var pairs = new TheoryData<string, string>();
-        foreach (var (kind, law) in kinds.Order(StringComparer.Ordinal).SelectMany(k => laws.Select(l => (k, l))))
+        foreach (var (kind, property) in kinds.Order(StringComparer.Ordinal).SelectMany(k => properties.Select(l => (k, l))))
         {
-            pairs.Add(kind, law);
+            pairs.Add(kind, property);
         }
 
         return pairs;

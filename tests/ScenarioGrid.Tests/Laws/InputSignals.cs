@@ -2,11 +2,12 @@ using ScenarioGrid.Models.Kernel;
 
 namespace ScenarioGrid.Tests.Laws;
 
-/// <summary>Plausible values for everything a component is fed: inputs, inboxes, dials and factors, path by
-/// path.</summary>
+/// <summary>
+/// Plausible random values on each path for a component's inputs, inboxes, stress inputs and risk factors.
+/// </summary>
 /// <remarks>
-/// All prices of a path follow one random walk and reserves agree with it, so that a component meets a market and not
-/// noise. A path's values depend on the seed and the path only.
+/// All prices of a path follow one random walk and reserves are consistent with it, so the inputs resemble a market
+/// rather than independent noise. The values of a path depend only on the seed and the path number.
 /// </remarks>
 internal sealed class InputSignals
 {
@@ -18,9 +19,9 @@ internal sealed class InputSignals
     private InputSignals(ComponentKind kind, bool[] present, int paths, double[][][] values) =>
         (_kind, _present, _paths, _values) = (kind, present, paths, values);
 
-    /// <summary>Signals for so many paths and ticks.</summary>
-    /// <param name="kind">Whose ports.</param>
-    /// <param name="listCounts">Lanes of every port.</param>
+    /// <summary>Generates signals for the given numbers of paths and ticks.</summary>
+    /// <param name="kind">The kind whose ports are fed.</param>
+    /// <param name="listCounts">The number of lanes of each port.</param>
     /// <param name="seed">Seed of the whole scenario.</param>
     /// <param name="ticks">Ticks of the scenario.</param>
     /// <param name="seconds">Length of a tick.</param>
@@ -36,19 +37,18 @@ internal sealed class InputSignals
         var latency = 1 + random.Next(2);
         var calm = random.NextDouble();
 
-        // In half of the scenarios all paths start alike, as those of a campaign do; in the others they have nothing
-        // in common.
+        // In half of the scenarios, all paths share an initial state, as in a campaign. Otherwise they are independent.
         (double, double)? common = random.Next(2) == 0 ? null
             : (Math.Pow(10, 5 * random.NextDouble()), Math.Pow(10, 2 + 5 * random.NextDouble()));
         var values = kind.Ports.Select((port, i) => Enumerable.Range(0, IsFed(port) ? listCounts[i] * port.Rows : 0)
             .Select(_ => new double[ticks * paths]).ToArray()).ToArray();
         for (var path = 0; path < paths; path++)
         {
-            var own = new Random(unchecked(seed * 7919 + path));
-            var world = new SignalWorld(own, seconds, calm, latency, common);
+            var pathRandom = new Random(unchecked(seed * 7919 + path));
+            var generator = new SignalWorld(pathRandom, seconds, calm, latency, common);
             for (var tick = 0; tick < ticks; tick++)
             {
-                world.Advance();
+                generator.Advance();
                 for (var port = 0; port < values.Length; port++)
                 {
                     var info = kind.Ports[port];
@@ -56,7 +56,7 @@ internal sealed class InputSignals
                     {
                         var lane = values[port][row];
                         var last = tick == 0 ? double.NaN : lane[(tick - 1) * paths + path];
-                        lane[tick * paths + path] = world.Next(info, row / info.Rows, row % info.Rows, last);
+                        lane[tick * paths + path] = generator.Next(info, row / info.Rows, row % info.Rows, last);
                     }
                 }
             }
@@ -65,18 +65,20 @@ internal sealed class InputSignals
         return new InputSignals(kind, present, paths, values);
     }
 
-    /// <summary>True when a port is fed from outside and its slot is filled.</summary>
+    /// <summary>Returns true if a port is fed externally and its slot is filled.</summary>
     public bool Feeds(int port) => _present[port] && IsFed(_kind.Ports[port]);
 
-    /// <summary>What a row of a lane reads at a tick, for paths from <paramref name="firstPath"/> on. Where parameters
-    /// make more rows than usual, the first come round again.</summary>
+    /// <summary>
+    /// Returns a row's values at a tick, starting at <paramref name="firstPath"/>. If parameters give the lane more
+    /// rows than usual, the rows repeat.
+    /// </summary>
     public ReadOnlySpan<double> At(int port, int item, int row, int tick, int firstPath, int paths)
     {
         var rows = _kind.Ports[port].Rows;
         return _values[port][item * rows + row % rows].AsSpan(tick * _paths + firstPath, paths);
     }
 
-    /// <summary>These signals on even paths, and those of another draw on odd ones.</summary>
+    /// <summary>Returns a copy whose odd paths are taken from other signals.</summary>
     public InputSignals WithOddPathsOf(InputSignals other)
     {
         var mixed = _values.Select((port, p) => port.Select((lane, item) =>
@@ -85,7 +87,7 @@ internal sealed class InputSignals
         return new InputSignals(_kind, _present, _paths, mixed);
     }
 
-    /// <summary>These signals with so many paths left out at the front; the last ones come round again.</summary>
+    /// <summary>Returns a copy that is rotated to start the given number of paths later.</summary>
     public InputSignals Later(int paths)
     {
         var later = _values.Select(port => port.Select(lane => lane.Select((_, i) =>
@@ -93,7 +95,7 @@ internal sealed class InputSignals
         return new InputSignals(_kind, _present, _paths, later);
     }
 
-    /// <summary>All values that a path reads at a tick, for messages.</summary>
+    /// <summary>Formats the inputs of a path at a tick for a failure message.</summary>
     public string Describe(int tick, int path) => string.Join(", ", Enumerable.Range(0, _kind.Ports.Count)
         .Where(Feeds).Select(p =>
             FormattableString.Invariant($"{_kind.Ports[p].Name} = {_values[p][0][tick * _paths + path]:R}")));

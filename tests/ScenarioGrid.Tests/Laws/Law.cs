@@ -2,10 +2,10 @@ using ScenarioGrid.Models.Kernel;
 
 namespace ScenarioGrid.Tests.Laws;
 
-/// <summary>What every component obeys, whatever it models.</summary>
+/// <summary>A property that every component must satisfy, checked on random scenarios.</summary>
 internal abstract class Law
 {
-    /// <summary>All laws of components.</summary>
+    /// <summary>All component properties.</summary>
     public static IReadOnlyList<Law> All { get; } =
     [
         new SameBitsAgain(), new SameBitsUnderBlockSplits(), new SameBitsFromCheckpoint(), new SameBitsFromLaterStart(),
@@ -13,30 +13,29 @@ internal abstract class Law
         new StepAllocatesNothing(), new EveryParameterMatters(),
     ];
 
-    /// <summary>The law as a sentence.</summary>
+    /// <summary>The name of the property in test output.</summary>
     public abstract string Name { get; }
 
-    /// <summary>Random scenarios to try.</summary>
+    /// <summary>Number of random scenarios to check.</summary>
     public virtual int Scenarios => 8;
 
-    /// <summary>What the kind does against the law in this scenario, or null.</summary>
+    /// <summary>Checks one scenario, and returns a description of the violation or null.</summary>
     public abstract string? BrokenBy(ComponentKind kind, int seed);
 
-    /// <summary>A law by its name.</summary>
+    /// <summary>Returns the property with the given name.</summary>
     public static Law Named(string name) => All.Single(l => l.Name == name);
 
-    /// <summary>The first breach in all scenarios, told so that it can be seen again; null when the law
-    /// holds.</summary>
+    /// <summary>Checks all scenarios. Returns the first violation with a command that reproduces it, or null.</summary>
     public string? Breach(ComponentKind kind)
     {
         var only = Environment.GetEnvironmentVariable("LAWS_SEED");
         var seeds = only is null ? Enumerable.Range(1, Scenarios) : [int.Parse(only)];
         foreach (var seed in seeds)
         {
-            if (Try(kind, seed) is { } breach)
+            if (Try(kind, seed) is { } violation)
             {
-                return $"{kind.Name} breaks the law \"{Name}\"\n{breach}\n  repeat: LAWS_SEED={seed} dotnet test "
-                    + $"tests/ScenarioGrid.Tests --filter \"DisplayName~{kind.Name}\"";
+                return $"{kind.Name} violates the property \"{Name}\"\n{violation}\n  repeat: LAWS_SEED={seed} "
+                    + $"dotnet test tests/ScenarioGrid.Tests --filter \"DisplayName~{kind.Name}\"";
             }
         }
 
@@ -51,11 +50,11 @@ internal abstract class Law
         }
         catch (Exception e) when (e is not Xunit.Sdk.XunitException)
         {
-            return $"  scenario {seed} ended with {e}";
+            return $"  scenario {seed} threw {e}";
         }
     }
 
-    /// <summary>Tells where two runs part.</summary>
-    protected static string? Parted(LawCase law, string what, Difference? difference) => difference is null ? null
-        : $"  {what}: {difference}\n{law.Describe(Math.Max(difference.Tick, 0), difference.Path)}";
+    /// <summary>Describes where two runs diverge, or returns null if they do not.</summary>
+    protected static string? Parted(LawCase testCase, string what, Difference? difference) => difference is null ? null
+        : $"  {what}: {difference}\n{testCase.Describe(Math.Max(difference.Tick, 0), difference.Path)}";
 }

@@ -3,21 +3,23 @@ using ScenarioGrid.Models.Kernel;
 
 namespace ScenarioGrid.Tests.Laws;
 
-/// <summary>Runs a scenario of one component the way the engine does: bound once, started per block, inputs
-/// shared.</summary>
+/// <summary>
+/// A run of one component that mimics the engine: the instance is bound once and started for each block, and its inputs
+/// share their storage with source lanes.
+/// </summary>
 internal sealed class LawRun
 {
-    private readonly LawCase _law;
+    private readonly LawCase _case;
     private readonly InputSignals _inputs;
     private readonly int _blockPaths;
     private Lane[][] _sources = [];
 
-    /// <param name="law">The scenario.</param>
+    /// <param name="testCase">The scenario.</param>
     /// <param name="blockPaths">Paths of a block.</param>
-    /// <param name="inputs">What to feed, when not what the scenario says.</param>
-    public LawRun(LawCase law, int blockPaths, InputSignals? inputs = null)
+    /// <param name="inputs">Signals that replace those of the scenario, or null.</param>
+    public LawRun(LawCase testCase, int blockPaths, InputSignals? inputs = null)
     {
-        (_law, _blockPaths, _inputs) = (law, blockPaths, inputs ?? law.Inputs);
+        (_case, _blockPaths, _inputs) = (testCase, blockPaths, inputs ?? testCase.Inputs);
         Instance = Bind();
     }
 
@@ -27,28 +29,28 @@ internal sealed class LawRun
     /// <summary>Called after the start of each block.</summary>
     public Action? AfterStart { get; init; }
 
-    /// <summary>Called around each step: it must step the component itself.</summary>
+    /// <summary>A callback that replaces each step. It must step the component itself.</summary>
     public Action<Component, Tick>? Stepping { get; init; }
 
     /// <summary>Number of the first path of the scenario.</summary>
     public int FirstPath { get; init; }
 
-    /// <summary>How often a block is started before its first tick.</summary>
+    /// <summary>Number of initialisation passes before the first tick of a block.</summary>
     public int StartPasses { get; init; } = 3;
 
-    /// <summary>Tick before which the instance is saved and put into a fresh one; -1 for never.</summary>
+    /// <summary>The tick before which the state is saved and restored into a new instance, or -1 for none.</summary>
     public int RestoreAt { get; init; } = -1;
 
     /// <summary>Runs all blocks.</summary>
     public Recording Record()
     {
-        var recording = new Recording(_law, Instance);
-        for (var first = 0; first < _law.Paths; first += _blockPaths)
+        var recording = new Recording(_case, Instance);
+        for (var first = 0; first < _case.Paths; first += _blockPaths)
         {
             Start(first);
             AfterStart?.Invoke();
             recording.Take(0, Instance, first);
-            for (var index = 0; index < _law.Ticks; index++)
+            for (var index = 0; index < _case.Ticks; index++)
             {
                 Step(index, first);
                 recording.Take(index + 1, Instance, first);
@@ -58,26 +60,29 @@ internal sealed class LawRun
         return recording;
     }
 
-    /// <summary>Runs in one block until others see something else than in a recording; false when they never do.
-    /// What only changes a state has not moved anything yet.</summary>
+    /// <summary>
+    /// Runs all paths in one block, and returns true as soon as an output or push differs from a recording. Differences
+    /// in private state are ignored.
+    /// </summary>
     public bool IsSeenToPartFrom(Recording other)
     {
         Start(0);
-        var parts = !other.IsSeenAs(0, Instance);
-        for (var index = 0; index < _law.Ticks && !parts; index++)
+        var differs = !other.IsSeenAs(0, Instance);
+        for (var index = 0; index < _case.Ticks && !differs; index++)
         {
             Step(index, 0);
-            parts = !other.IsSeenAs(index + 1, Instance);
+            differs = !other.IsSeenAs(index + 1, Instance);
         }
 
-        return parts;
+        return differs;
     }
 
-    /// <summary>Starts in passes, as a scenario does: first on nothing, then on what the others show at their
-    /// start.</summary>
+    /// <summary>
+    /// Initialises a block in passes, as the engine does: first with default inputs, then with their initial values.
+    /// </summary>
     public void Start(int firstPath)
     {
-        var tick = _law.TickAt(0, FirstPath + firstPath, _blockPaths);
+        var tick = _case.TickAt(0, FirstPath + firstPath, _blockPaths);
         Instance.Reset();
         foreach (var source in _sources.SelectMany(s => s))
         {
@@ -92,7 +97,7 @@ internal sealed class LawRun
         }
     }
 
-    /// <summary>Makes one tick.</summary>
+    /// <summary>Advances by one tick.</summary>
     public void Step(int index, int firstPath)
     {
         if (index == RestoreAt)
@@ -104,7 +109,7 @@ internal sealed class LawRun
 
         Feed(index, firstPath, LaneKind.Input, LaneKind.Inbox, LaneKind.Dial, LaneKind.Factor);
         Echo();
-        var tick = _law.TickAt(index, FirstPath + firstPath, _blockPaths);
+        var tick = _case.TickAt(index, FirstPath + firstPath, _blockPaths);
         if (Stepping is null)
         {
             Instance.Component.Step(tick);
@@ -117,11 +122,11 @@ internal sealed class LawRun
 
     private Instance Bind()
     {
-        var instance = _law.Bind(_blockPaths);
+        var instance = _case.Bind(_blockPaths);
         _sources = new Lane[instance.Lanes.Length][];
         for (var port = 0; port < _sources.Length; port++)
         {
-            var info = _law.Kind.Ports[port];
+            var info = _case.Kind.Ports[port];
             _sources[port] = info.Kind == LaneKind.Input ? [.. instance.Lanes[port].Select(Attach)] : [];
 
             Lane Attach(Lane input)
@@ -140,7 +145,7 @@ internal sealed class LawRun
     {
         for (var port = 0; port < _sources.Length; port++)
         {
-            if (!kinds.Contains(_law.Kind.Ports[port].Kind) || !_inputs.Feeds(port))
+            if (!kinds.Contains(_case.Kind.Ports[port].Kind) || !_inputs.Feeds(port))
             {
                 continue;
             }
@@ -157,12 +162,12 @@ internal sealed class LawRun
         }
     }
 
-    /// <summary>A venue reports that it did some of the last order.</summary>
+    /// <summary>Simulates a venue that reports a partial fill of the previous order.</summary>
     private void Echo()
     {
         for (var port = 0; port < _sources.Length; port++)
         {
-            if (_law.Kind.Ports[port] is not { Kind: LaneKind.Push } push || push.Route!.Port is not ("sell" or "buy"))
+            if (_case.Kind.Ports[port] is not { Kind: LaneKind.Push } push || push.Route!.Port is not ("sell" or "buy"))
             {
                 continue;
             }
@@ -188,7 +193,7 @@ internal sealed class LawRun
     {
         for (var port = 0; port < _sources.Length; port++)
         {
-            if (_law.Kind.Ports[port] is { Kind: LaneKind.Input, Route: { } route } && route.Port == name
+            if (_case.Kind.Ports[port] is { Kind: LaneKind.Input, Route: { } route } && route.Port == name
                 && route.Slots.SequenceEqual(push.Route!.Slots))
             {
                 return _sources[port][item];

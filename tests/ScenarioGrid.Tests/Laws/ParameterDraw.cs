@@ -3,16 +3,15 @@ using ScenarioGrid.Models.Kernel;
 
 namespace ScenarioGrid.Tests.Laws;
 
-/// <summary>Random parameter values of a kind: inside their bounds and in keeping with the rules between
-/// them.</summary>
+/// <summary>The generator of random parameter values that satisfy a kind's bounds and constraints.</summary>
 internal static class ParameterDraw
 {
-    /// <summary>Most rows above the least that a structural size may ask for: laws need no large blocks.</summary>
+    /// <summary>Maximum excess of a size parameter over its minimum, which keeps the tests fast.</summary>
     private const int RowsMore = 8;
 
     private static readonly ConcurrentDictionary<Type, double[]> Caps = new();
 
-    /// <summary>Values that break no rule.</summary>
+    /// <summary>Generates values that satisfy all constraints.</summary>
     public static double[] Values(ComponentKind kind, Random random)
     {
         var values = kind.Parameters.Select((_, i) => Value(kind, i, random)).ToArray();
@@ -24,7 +23,7 @@ internal static class ParameterDraw
                 return values;
             }
 
-            // Rules are mended where they are broken; what resists goes back to the default.
+            // Redraw the parameters that violate a constraint. Every eighth attempt uses their defaults instead.
             foreach (var i in broken.Select(b => b < 0 ? random.Next(values.Length) : b))
             {
                 values[i] = attempt % 8 == 7 ? kind.Parameters[i].Default : Value(kind, i, random);
@@ -34,7 +33,7 @@ internal static class ParameterDraw
         return [.. kind.Parameters.Select(p => p.Default)];
     }
 
-    /// <summary>The same values with another one for a parameter, or null when the rules leave no other.</summary>
+    /// <summary>Returns a copy with one parameter redrawn, or null if no other valid value is found.</summary>
     public static double[]? Other(ComponentKind kind, double[] values, int parameter, Random random)
     {
         for (var attempt = 0; attempt < 30; attempt++)
@@ -49,7 +48,7 @@ internal static class ParameterDraw
         return null;
     }
 
-    /// <summary>The same values with this one for a parameter, or null when that breaks a rule.</summary>
+    /// <summary>Returns a copy with one parameter replaced, or null if that violates a constraint.</summary>
     public static double[]? With(ComponentKind kind, double[] values, int parameter, double value)
     {
         double[] other = [.. values];
@@ -57,7 +56,7 @@ internal static class ParameterDraw
         return kind.Check(other).Any() ? null : other;
     }
 
-    /// <summary>True for a parameter that sets the number of rows of a lane.</summary>
+    /// <summary>Returns true for a parameter that sets the number of rows of a lane.</summary>
     public static bool IsStructural(ComponentKind kind, int parameter) =>
         Cap(kind, parameter) < kind.Parameters[parameter].High;
 
@@ -90,19 +89,26 @@ internal static class ParameterDraw
         return p.Whole ? Math.Round(value) : value;
     }
 
-    private static double Near(double value, double low, double high, Random random) => value == 0
-        ? Math.Min(high, 1) * random.NextDouble() * random.NextDouble() * (low < 0 && random.Next(2) == 0 ? -1 : 1)
-        : value * Math.Pow(10, random.NextDouble() - 0.5);
+    private static double Near(double value, double low, double high, Random random)
+    {
+        if (value != 0)
+        {
+            return value * Math.Pow(10, random.NextDouble() - 0.5);
+        }
+
+        var magnitude = Math.Min(high, 1) * random.NextDouble() * random.NextDouble();
+        return low < 0 && random.Next(2) == 0 ? -magnitude : magnitude;
+    }
 
     private static double Anywhere(double low, double high, Random random)
     {
-        var least = low > 0 ? low : high * 1e-6;
-        return low < 0 || high / least < 100
+        var min = low > 0 ? low : high * 1e-6;
+        return low < 0 || high / min < 100
             ? low + (high - low) * random.NextDouble()
-            : least * Math.Pow(high / least, random.NextDouble());
+            : min * Math.Pow(high / min, random.NextDouble());
     }
 
-    /// <summary>Upper bounds, lowered where a parameter sets the number of rows of a lane.</summary>
+    /// <summary>Returns the upper bounds, reduced for parameters that set the number of rows of a lane.</summary>
     private static double[] StructuralCaps(ComponentKind kind)
     {
         double[] defaults = [.. kind.Parameters.Select(p => p.Default)];

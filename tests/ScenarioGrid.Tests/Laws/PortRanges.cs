@@ -2,13 +2,13 @@ using ScenarioGrid.Models.Kernel;
 
 namespace ScenarioGrid.Tests.Laws;
 
-/// <summary>What an input may read: the range that the outputs of its name declare in the catalog.</summary>
+/// <summary>The valid ranges of inputs, derived from the bounds of outputs with the same name.</summary>
 internal static class PortRanges
 {
     private static readonly ILookup<string, PortInfo> Outputs = ComponentCatalog.Default.Components.Values
         .SelectMany(k => k.Ports).Where(p => p.Kind == LaneKind.Output).ToLookup(p => p.Name, StringComparer.Ordinal);
 
-    /// <summary>Lowest and highest value that makes sense for a port fed from outside.</summary>
+    /// <summary>Returns the lowest and highest valid value of a port that is fed externally.</summary>
     public static (double Low, double High) Of(string name, PortInfo port)
     {
         var (low, high) = (port.Low, port.High);

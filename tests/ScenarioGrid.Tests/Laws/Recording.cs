@@ -3,18 +3,18 @@ using ScenarioGrid.Models.Kernel;
 
 namespace ScenarioGrid.Tests.Laws;
 
-/// <summary>Every value that a component kept, published or pushed: after its start and after each tick.</summary>
+/// <summary>A recording of a component's state, outputs and pushes after initialisation and every tick.</summary>
 internal sealed class Recording
 {
     private readonly double[][] _ticks;
-    private readonly int[] _seen;
+    private readonly int[] _publicRows;
 
-    public Recording(LawCase law, Instance instance)
+    public Recording(LawCase testCase, Instance instance)
     {
-        Paths = law.Paths;
+        Paths = testCase.Paths;
         Rows = [.. RowsOf(instance)];
-        _seen = [.. Enumerable.Range(0, Rows.Length).Where(r => Rows[r].Info.Kind != LaneKind.State)];
-        _ticks = [.. Enumerable.Range(0, law.Ticks + 1).Select(_ => new double[Rows.Length * law.Paths])];
+        _publicRows = [.. Enumerable.Range(0, Rows.Length).Where(r => Rows[r].Info.Kind != LaneKind.State)];
+        _ticks = [.. Enumerable.Range(0, testCase.Ticks + 1).Select(_ => new double[Rows.Length * testCase.Paths])];
     }
 
     /// <summary>A row of an owned lane.</summary>
@@ -24,13 +24,13 @@ internal sealed class Recording
 
     public int Paths { get; }
 
-    /// <summary>Records so far: 1 for the start, and 1 for each tick.</summary>
+    /// <summary>Number of records: one for the initial state and one for each tick.</summary>
     public int Length => _ticks.Length;
 
-    /// <summary>One row at a record, [paths]; record 0 is the start, record t + 1 the end of tick t.</summary>
+    /// <summary>Returns one row for all paths. Record 0 is the initial state, and t + 1 is the end of tick t.</summary>
     public ReadOnlySpan<double> At(int record, int row) => _ticks[record].AsSpan(row * Paths, Paths);
 
-    /// <summary>Takes the lanes of a block as they are.</summary>
+    /// <summary>Records the current lane values of a block.</summary>
     public void Take(int record, Instance instance, int firstPath)
     {
         for (var row = 0; row < Rows.Length; row++)
@@ -41,10 +41,10 @@ internal sealed class Recording
         }
     }
 
-    /// <summary>The first place where two recordings have different bits, or null.</summary>
+    /// <summary>Returns the first bitwise difference between two recordings, or null.</summary>
     /// <param name="other">A recording of the same ticks and paths.</param>
     /// <param name="pathStep">1 to compare every path, 2 for the even ones only.</param>
-    /// <param name="shift">Paths by which the other recording begins later.</param>
+    /// <param name="shift">The number of the path at which the other recording starts.</param>
     public Difference? Against(Recording other, int pathStep = 1, int shift = 0)
     {
         if (!Rows.Select(r => (r.Port, r.Item, r.Index))
@@ -72,7 +72,7 @@ internal sealed class Recording
         return null;
     }
 
-    /// <summary>True when an instance with all paths shows others the values of a record.</summary>
+    /// <summary>Returns true if the outputs and pushes of an instance that holds all paths equal a record.</summary>
     public bool IsSeenAs(int record, Instance instance)
     {
         var next = 0;
@@ -87,8 +87,8 @@ internal sealed class Recording
             {
                 for (var row = 0; row < lane.Rows; row++, next++)
                 {
-                    if (next == _seen.Length
-                        || !At(record, _seen[next]).SequenceEqual(lane.AllRows.Slice(row * Paths, Paths)))
+                    if (next == _publicRows.Length
+                        || !At(record, _publicRows[next]).SequenceEqual(lane.AllRows.Slice(row * Paths, Paths)))
                     {
                         return false;
                     }
@@ -96,20 +96,22 @@ internal sealed class Recording
             }
         }
 
-        return next == _seen.Length;
+        return next == _publicRows.Length;
     }
 
-    /// <summary>How a row is called in messages.</summary>
+    /// <summary>Returns the name of a row for messages.</summary>
     public string NameOf(int row) => Rows[row] is var r && r.Index > 0 ? $"{r.Info.Name}[{r.Index}]" : r.Info.Name;
 
-    private static IEnumerable<Row> RowsOf(Instance instance) => instance.Lanes.SelectMany((lanes, port) =>
-        instance.Kind.Ports[port].Kind is LaneKind.State or LaneKind.Output or LaneKind.Push
-            ? lanes.SelectMany((lane, item) => Enumerable.Range(0, lane.Rows)
-                .Select(row => new Row(port, instance.Kind.Ports[port], item, row)))
-            : []);
+    private static IEnumerable<Row> RowsOf(Instance instance) =>
+        from port in instance.Lanes.Index()
+        let info = instance.Kind.Ports[port.Index]
+        where info.Kind is LaneKind.State or LaneKind.Output or LaneKind.Push
+        from lane in port.Item.Index()
+        from row in Enumerable.Range(0, lane.Item.Rows)
+        select new Row(port.Index, info, lane.Index, row);
 }
 
-/// <summary>Where two runs part.</summary>
+/// <summary>The first difference between two runs.</summary>
 internal sealed record Difference(int Tick, string Port, int Path, double Left, double Right)
 {
     public override string ToString() => FormattableString.Invariant(

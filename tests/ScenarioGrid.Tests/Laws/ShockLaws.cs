@@ -2,12 +2,12 @@ using ScenarioGrid.Models.Kernel;
 
 namespace ScenarioGrid.Tests.Laws;
 
-/// <summary>What every shock obeys.</summary>
+/// <summary>The properties that every shock must satisfy.</summary>
 internal static class ShockLaws
 {
     private const int Scenarios = 200;
 
-    /// <summary>All laws of shocks by name: each gives what is wrong, or null.</summary>
+    /// <summary>The property checks by name. Each returns a description of a violation, or null.</summary>
     public static IReadOnlyDictionary<string, Func<ComponentKind, ComponentCatalog, string?>> All { get; } =
         new Dictionary<string, Func<ComponentKind, ComponentCatalog, string?>>(StringComparer.Ordinal)
         {
@@ -23,7 +23,7 @@ internal static class ShockLaws
     {
         var neutrals = Dials(kind, catalog).Select(d => d.Initial).Distinct().ToArray();
         return neutrals.Length == 1 ? null
-            : $"{kind.Name} turns {kind.Shock!.Dial}; its neutral values are [{string.Join(", ", neutrals)}], not one";
+            : $"{kind.Name}: {kind.Shock!.Dial} must have one neutral value, but has [{string.Join(", ", neutrals)}]";
     }
 
     private static string? ZeroIsNeutral(ComponentKind kind, ComponentCatalog catalog)
@@ -56,18 +56,18 @@ internal static class ShockLaws
 
     private static string? EveryParameterMatters(ComponentKind kind, ComponentCatalog catalog)
     {
-        var dead = Enumerable.Range(0, kind.Parameters.Count).Where(p => !Enumerable.Range(1, Scenarios).Any(seed =>
+        var unused = Enumerable.Range(0, kind.Parameters.Count).Where(p => !Enumerable.Range(1, Scenarios).Any(seed =>
         {
             var random = new Random(seed);
             var values = ParameterDraw.Values(kind, random);
             return ParameterDraw.Other(kind, values, p, random) is { } other
                 && Times(random).Any(t => kind.CreateShock(values).At(t, 1) != kind.CreateShock(other).At(t, 1));
         })).Select(p => kind.Parameters[p].Name).ToArray();
-        return dead.Length == 0 ? null
-            : $"{kind.Name}: nothing changes with {string.Join(", ", dead)} in {Scenarios} scenarios";
+        return unused.Length == 0 ? null
+            : $"{kind.Name}: nothing changes with {string.Join(", ", unused)} in {Scenarios} scenarios";
     }
 
-    private static string? First(ComponentKind kind, Func<Shock, double, double, string?> broken)
+    private static string? First(ComponentKind kind, Func<Shock, double, double, string?> check)
     {
         for (var seed = 1; seed <= Scenarios; seed++)
         {
@@ -76,11 +76,11 @@ internal static class ShockLaws
             var shock = kind.CreateShock(values);
             foreach (var seconds in Times(random))
             {
-                if (broken(shock, seconds, 2 * random.NextDouble()) is { } breach)
+                if (check(shock, seconds, 2 * random.NextDouble()) is { } violation)
                 {
-                    var told = kind.Parameters.Select((p, i) =>
+                    var parameters = kind.Parameters.Select((p, i) =>
                         FormattableString.Invariant($"{p.Name} = {values[i]:R}"));
-                    return $"{kind.Name}: {breach}\n  scenario {seed}: {string.Join(", ", told)}";
+                    return $"{kind.Name}: {violation}\n  scenario {seed}: {string.Join(", ", parameters)}";
                 }
             }
         }
@@ -88,7 +88,7 @@ internal static class ShockLaws
         return null;
     }
 
-    /// <summary>From the onset to a hundred days after it, close together at first.</summary>
+    /// <summary>Draws log-uniform times from the onset to a hundred days after it.</summary>
     private static double[] Times(Random random) =>
         [0, .. Enumerable.Range(0, 23).Select(_ => Math.Floor(Math.Pow(8_640_000, random.NextDouble()))), 8_640_000];
 

@@ -3,15 +3,17 @@ using ScenarioGrid.Models.Kernel;
 
 namespace ScenarioGrid.Tests.Laws;
 
-/// <summary>The world around a component on one path: one price, reserves that agree with it, and habits for all
-/// else.</summary>
+/// <summary>
+/// The generator of a component's inputs on one path: a price, reserves that are consistent with it, and simple random
+/// processes for all other ports.
+/// </summary>
 internal sealed class SignalWorld
 {
     private const int ItemsMax = 16;
 
     private static readonly string[] SignedFlows = ["netFlow", "liquidityFlow"];
 
-    /// <summary>Totals since the start: they only grow.</summary>
+    /// <summary>Names of cumulative ports, whose values never decrease.</summary>
     private static readonly string[] Totals = ["stolen", "slashed", "badDebt", "griefBurn"];
 
     private readonly Random _random;
@@ -25,9 +27,9 @@ internal sealed class SignalWorld
 
     /// <param name="random">Random numbers of this path.</param>
     /// <param name="seconds">Length of a tick.</param>
-    /// <param name="calm">0 for a busy scenario, 1 for one in which hardly anything flows or breaks.</param>
+    /// <param name="calm">From 0 for a busy scenario to 1 for one with few flows and failures.</param>
     /// <param name="latency">Ticks until the result of an order can be read.</param>
-    /// <param name="common">Price and base reserve that all paths start at, or null for a world of its own.</param>
+    /// <param name="common">The initial price and base reserve of all paths, or null to draw them.</param>
     public SignalWorld(Random random, double seconds, double calm, int latency, (double Price, double Reserve)? common)
     {
         _random = random;
@@ -52,11 +54,11 @@ internal sealed class SignalWorld
         _reserve = Math.Clamp(_reserve * Math.Exp(0.01 * Normal()), 1e2, 1e7);
     }
 
-    /// <summary>The value of a port in this tick.</summary>
-    /// <param name="port">Input, inbox, dial or factor.</param>
-    /// <param name="item">Which instance of a list it comes from.</param>
-    /// <param name="row">Which of its values.</param>
-    /// <param name="last">Its value in the last tick; not a number in the first.</param>
+    /// <summary>Generates the value of a port for this tick.</summary>
+    /// <param name="port">An input, inbox, stress input or risk factor.</param>
+    /// <param name="item">The index of the source instance in a list slot.</param>
+    /// <param name="row">The row of the lane.</param>
+    /// <param name="last">The value in the previous tick, or NaN in the first tick.</param>
     public double Next(PortInfo port, int item, int row, double last)
     {
         var name = port.Route?.Port ?? port.Name;
@@ -99,11 +101,13 @@ internal sealed class SignalWorld
         _ => Slow(last, 1, 1e9),
     };
 
-    /// <summary>Base reserve of the constant product that is as deep as a venue with a ladder: four times its
-    /// own.</summary>
+    /// <summary>
+    /// Returns the base reserve of a constant-product pool that is as deep as a venue with a liquidity ladder. It is
+    /// four times the venue's own reserve.
+    /// </summary>
     private double Depth(int item) => 4 * _reserve * _share[item];
 
-    /// <summary>What others send: mostly nothing, at times a lot.</summary>
+    /// <summary>Generates an inflow, which is usually zero and occasionally large.</summary>
     private double Flow(PortInfo port, string name)
     {
         if (Chance(0.3 + 0.68 * _idle))
@@ -112,14 +116,17 @@ internal sealed class SignalWorld
         }
 
         var isSigned = SignedFlows.Contains(name);
-        var amount = port.Unit == Fraction.Info ? _random.NextDouble()
-            : port.Unit == Token.Info ? _reserve * LogUniform(1e-6, 0.3)
-            : port.Unit == Usd.Info ? Math.Min(_reserve * _price * LogUniform(1e-6, 0.3), 1e9)
-            : LogUniform(1e-2, 1e4);
+        var amount = port.Unit switch
+        {
+            var unit when unit == Fraction.Info => _random.NextDouble(),
+            var unit when unit == Token.Info => _reserve * LogUniform(1e-6, 0.3),
+            var unit when unit == Usd.Info => Math.Min(_reserve * _price * LogUniform(1e-6, 0.3), 1e9),
+            _ => LogUniform(1e-2, 1e4),
+        };
         return isSigned && Chance(0.5) ? -amount : amount;
     }
 
-    /// <summary>A shock comes now and then, holds, and goes.</summary>
+    /// <summary>Generates a stress input that is occasionally shocked and later returns to neutral.</summary>
     private double Dial(PortInfo port, double last)
     {
         var neutral = port.Initial;
@@ -133,14 +140,24 @@ internal sealed class SignalWorld
             return last;
         }
 
-        return neutral != 0 ? LogUniform(0.05, 20)
-            : port.Unit == Fraction.Info ? _random.NextDouble()
-            : 0.3 * Normal();
+        if (neutral != 0)
+        {
+            return LogUniform(0.05, 20);
+        }
+
+        return port.Unit == Fraction.Info ? _random.NextDouble() : 0.3 * Normal();
     }
 
-    private double Flag(double last) => double.IsNaN(last) || last < 0.5
-        ? Chance(double.IsNaN(last) ? 0.95 : 0.3) ? 1 : 0
-        : Chance(0.002 + 0.05 * (1 - _idle)) ? 0 : 1;
+    private double Flag(double last)
+    {
+        if (last >= 0.5)
+        {
+            return Chance(0.002 + 0.05 * (1 - _idle)) ? 0 : 1;
+        }
+
+        var setProbability = double.IsNaN(last) ? 0.95 : 0.3;
+        return Chance(setProbability) ? 1 : 0;
+    }
 
     private double Share(double last)
     {

@@ -3,10 +3,10 @@ using ScenarioGrid.Models.Kernel;
 
 namespace ScenarioGrid.Tests.Laws;
 
-/// <summary>The scenarios of one kind, each drawn and run once for all laws that look at it.</summary>
+/// <summary>A cache of one kind's scenarios, so that each is generated and run once for all properties.</summary>
 internal sealed class Trials
 {
-    /// <summary>Kinds kept: the one under test, and one broken on purpose beside it.</summary>
+    /// <summary>Number of cached kinds: the one under test and a deliberately broken one tested in parallel.</summary>
     private const int KindsMost = 2;
 
     private static readonly List<Trials> Kept = [];
@@ -16,7 +16,7 @@ internal sealed class Trials
 
     private Trials(ComponentKind kind) => _kind = kind;
 
-    /// <summary>The scenario of the usual size with this number, its length drawn too.</summary>
+    /// <summary>Returns the standard-size scenario with the given number.</summary>
     public static Trial Of(ComponentKind kind, int seed) => Of(kind)._trials.GetOrAdd(seed, s =>
         new Trial(() => LawCase.DrawUsual(kind, s)));
 
@@ -33,7 +33,7 @@ internal sealed class Trials
     }
 }
 
-/// <summary>A scenario and what a plain run of it in one block gives.</summary>
+/// <summary>A scenario and the recording of its reference run in a single block.</summary>
 internal sealed class Trial
 {
     private readonly Lazy<LawCase> _case;

@@ -3,7 +3,7 @@ using ScenarioGrid.Scenarios;
 
 namespace ScenarioGrid.Tests.Laws;
 
-/// <summary>No lane is ever infinite or not a number.</summary>
+/// <summary>The property that no lane is ever infinite or NaN.</summary>
 internal sealed class ValuesAreFinite : Law
 {
     public override string Name => "values are finite";
@@ -16,20 +16,23 @@ internal sealed class ValuesAreFinite : Law
     }
 }
 
-/// <summary>Outputs stay inside what they declare by [Bounds], from the start on.</summary>
+/// <summary>The property that outputs stay within their declared bounds, including their initial values.</summary>
 internal sealed class OutputsWithinBounds : Law
 {
     public override string Name => "outputs within declared bounds";
 
     public override int Scenarios => 24;
 
-    public override string? BrokenBy(ComponentKind kind, int seed) => ValueScan.First(Trials.Of(kind, seed),
-        (port, value) => !(value >= port.Low && value <= port.High),
-        port => FormattableString.Invariant($"is outside [{port.Low:R}, {port.High:R}]"),
-        port => !double.IsInfinity(port.Low) || !double.IsInfinity(port.High));
+    public override string? BrokenBy(ComponentKind kind, int seed) => ValueScan.First(
+        Trials.Of(kind, seed), (port, value) => !(value >= port.Low && value <= port.High), DescribeBounds, IsBounded);
+
+    private static string DescribeBounds(PortInfo port) =>
+        FormattableString.Invariant($"is outside [{port.Low:R}, {port.High:R}]");
+
+    private static bool IsBounded(PortInfo port) => !double.IsInfinity(port.Low) || !double.IsInfinity(port.High);
 }
 
-/// <summary>What lanes hold changes by what enters and leaves, tick by tick and path by path.</summary>
+/// <summary>The property that balances change by exactly their inflows minus outflows, per tick and path.</summary>
 internal sealed class ValueIsConserved : Law
 {
     public override string Name => "value is conserved";
@@ -38,25 +41,25 @@ internal sealed class ValueIsConserved : Law
 
     public override string? BrokenBy(ComponentKind kind, int seed)
     {
-        var law = Trials.Of(kind, seed).Case;
-        Ledger[] ledgers = [];
+        var testCase = Trials.Of(kind, seed).Case;
+        Ledger[] checks = [];
         LawRun? run = null;
-        run = new LawRun(law, law.Paths)
+        run = new LawRun(testCase, testCase.Paths)
         {
             AfterStart = () =>
             {
-                ledgers = [.. Ledger.Of(run!.Instance)];
-                foreach (var ledger in ledgers)
+                checks = [.. Ledger.Of(run!.Instance)];
+                foreach (var check in checks)
                 {
-                    ledger.Open();
+                    check.Open();
                 }
             },
             Stepping = (component, tick) =>
             {
                 component.Step(tick);
-                foreach (var ledger in ledgers)
+                foreach (var check in checks)
                 {
-                    ledger.Check(tick, int.MaxValue);
+                    check.Check(tick, int.MaxValue);
                 }
             },
         };
@@ -67,33 +70,34 @@ internal sealed class ValueIsConserved : Law
         }
         catch (ScenarioFault fault)
         {
-            return $"  {fault.Message}\n{law.Describe(fault.TickIndex, fault.Path)}";
+            return $"  {fault.Message}\n{testCase.Describe(fault.TickIndex, fault.Path)}";
         }
     }
 }
 
-/// <summary>Looks at every value of a run.</summary>
+/// <summary>A scan over every recorded value of a run.</summary>
 internal static class ValueScan
 {
-    /// <summary>The first value that is wrong, described; null when none is.</summary>
+    /// <summary>Returns a description of the first invalid value, or null if there is none.</summary>
     public static string? First(
-        Trial trial, Func<PortInfo, double, bool> isWrong, Func<PortInfo, string> say,
-        Func<PortInfo, bool>? looksAt = null)
+        Trial trial, Func<PortInfo, double, bool> isWrong, Func<PortInfo, string> describe,
+        Func<PortInfo, bool>? filter = null)
     {
-        var (law, recording) = (trial.Case, trial.Recording);
+        var (testCase, recording) = (trial.Case, trial.Recording);
         for (var record = 0; record < recording.Length; record++)
         {
             for (var row = 0; row < recording.Rows.Length; row++)
             {
                 var port = recording.Rows[row].Info;
-                var values = looksAt is null || looksAt(port) ? recording.At(record, row) : [];
+                var values = filter is null || filter(port) ? recording.At(record, row) : [];
                 for (var path = 0; path < values.Length; path++)
                 {
                     if (isWrong(port, values[path]))
                     {
-                        var place = record == 0 ? "the start" : $"tick {record - 1}";
+                        var location = record == 0 ? "the start" : $"tick {record - 1}";
                         return FormattableString.Invariant($"  {recording.NameOf(row)} = {values[path]:R}")
-                            + $" at {place}, path {path}, {say(port)}\n{law.Describe(Math.Max(record - 1, 0), path)}";
+                            + $" at {location}, path {path}, {describe(port)}\n"
+                            + testCase.Describe(Math.Max(record - 1, 0), path);
                     }
                 }
             }

@@ -1,4 +1,4 @@
-# More paths than any machine holds.
+# More paths than the maximum.
 version: 1
 campaign: b06-paths-range
 seed: 20200312

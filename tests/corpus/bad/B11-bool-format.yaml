@@ -1,4 +1,4 @@
-# A truth value of YAML 1.1.
+# A Boolean value in YAML 1.1 syntax.
 version: 1
 campaign: b11-bool-format
 seed: 20200312

@@ -1,4 +1,4 @@
-# Three oracles that read each other: nobody knows a price.
+# Three oracles that read each other, so none has a price source.
 version: 1
 campaign: b13-price-ring
 seed: 20200312

@@ -1,4 +1,4 @@
-# A reference to an instance that is not there.
+# A reference to an instance that does not exist.
 version: 1
 campaign: b14-unknown-ref
 seed: 20200312

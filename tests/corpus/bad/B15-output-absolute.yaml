@@ -1,4 +1,4 @@
-# A campaign, and so a run folder, outside of the folder of runs.
+# A campaign name that would put its run folder outside the runs folder.
 version: 1
 campaign: /etc/cron.d/x
 seed: 20200312

@@ -1,4 +1,4 @@
-# One letter beyond ASCII does not excuse the rest of a name.
+# A name with a non-ASCII letter and path separators.
 version: 1
 campaign: "../../../escaped/ü"
 seed: 20200312

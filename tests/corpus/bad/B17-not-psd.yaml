@@ -1,4 +1,4 @@
-# Correlations that no three prices can have; smallest eigenvalue 1 - 2 * 0.605.
+# A correlation matrix that is not positive semidefinite: smallest eigenvalue 1 - 2 * 0.605.
 version: 1
 campaign: b17-not-psd
 seed: 20200312

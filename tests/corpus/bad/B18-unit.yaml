@@ -1,4 +1,4 @@
-# A duration without a unit, with a misspelt one and with one of money.
+# A duration without a unit, with a misspelt one and with a currency.
 version: 1
 campaign: b18-unit
 seed: 20200312

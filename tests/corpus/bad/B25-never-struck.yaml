@@ -1,4 +1,4 @@
-# An attack that begins 12 days after the end: its threshold would pass, although nothing was tried.
+# An attack that begins 12 days after the end: its limit would pass although the attack never ran.
 version: 1
 campaign: rollup-lending
 seed: 7

@@ -1,4 +1,4 @@
-# Two thieves who each sell all that is taken from one bridge.
+# Two sales that would each sell all the funds stolen from one bridge.
 version: 1
 campaign: b26-loot-twice
 seed: 20200312

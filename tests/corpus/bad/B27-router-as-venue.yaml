@@ -1,4 +1,4 @@
-# Routers where legs are booked in the next tick: the portfolio would trade for nothing, the outer router sell thrice.
+# A router used as a venue reports fills too late: the portfolio would trade for free and the outer router sell thrice.
 version: 1
 campaign: b27-router-as-venue
 seed: 20200312

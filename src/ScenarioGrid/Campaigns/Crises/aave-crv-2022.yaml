@@ -1,13 +1,13 @@
 id: A3
 about: >-
-  22 November 2022: some 40M USD of CRV were borrowed on Aave to press the price, which was squeezed upwards instead;
-  the position could not be closed on thin books in time and left 1.6 to 2M USD of bad debt.
+  22 November 2022: about 40M USD of CRV was borrowed on Aave to push the price down, but a short squeeze drove it up.
+  The order books were too thin to close the position in time, which left 1.6 to 2M USD of bad debt.
 source: >-
-  arXiv 2212.07306, hackernoon. The rise of 70 % from the low is unverified; the thinning of the books is an own
-  assumption.
+  arXiv 2212.07306, hackernoon. The rise of 70 % from the low is unverified. The loss of depth is assumed, not
+  calibrated.
 roles:
-  debt: market of the borrowed token, which the lender names as borrowed
-  venues: venues of the token
+  debt: market of the borrowed token (the lender's borrowed slot)
+  venues: venues that trade the token
 stress:
   - {shock: price-jump, market: debt, size: 70 %, fall: 4h, recovery: 2d}
   - {shock: liquidity-flight, venue: venues, fraction: 50 %, halfLife: 2h, for: 12h, recovery: 2d}

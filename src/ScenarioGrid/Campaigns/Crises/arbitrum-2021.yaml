@@ -1,6 +1,6 @@
 id: O1a
 about: >-
-  14 September 2021: the sequencer of Arbitrum stopped for 45 minutes.
+  14 September 2021: the Arbitrum sequencer stopped for 45 minutes.
 source: offchain.medium.com, Offchain Labs.
 roles:
   chain: chain or sequencer that stops

@@ -1,7 +1,7 @@
 id: O1b
 about: >-
-  9 January 2022: the sequencer of Arbitrum stopped for some seven hours (ten by another count), its backup too; 284
-  transactions waited.
+  9 January 2022: the Arbitrum sequencer and its backup stopped for about seven hours (ten according to another source),
+  delaying 284 transactions.
 source: medium.com/offchainlabs, cointelegraph.
 roles:
   chain: chain or sequencer that stops

@@ -1,6 +1,6 @@
 id: O1c
 about: >-
-  15 December 2023: the sequencer of Arbitrum stopped for 78 minutes under a flood of inscriptions.
+  15 December 2023: the Arbitrum sequencer stopped for 78 minutes during a surge of inscription transactions.
 source: cointelegraph, bitkan.
 roles:
   chain: chain or sequencer that stops

@@ -1,17 +1,19 @@
 id: S6
 about: >-
-  5 to 11 November 2022: ETH fell 36 % and BTC 27 % from high to low in five days, SOL 60 % in the week, FTT 90 %. 6bn
-  USD were withdrawn in 72 hours until withdrawals were halted on 8 November; depth within 2 % fell by 57 % (Kraken), 25
-  % (Binance) and 18 % (Coinbase), and that of BTC was still 40 % lower three months later.
+  5 to 11 November 2022: ETH fell 36 % and BTC 27 % from high to low in five days. SOL fell 60 % in the week and FTT
+  90 %. Customers withdrew 6bn USD in 72 hours before withdrawals were halted on 8 November. Depth within 2 % of the
+  price fell by 57 % (Kraken), 25 % (Binance) and 18 % (Coinbase), and BTC depth was still 40 % lower three months
+  later.
 source: >-
-  Hourly closes of Gemini and Bitfinex; The Block 188845 (Kaiko); forklog and cointime.ai. SOL and FTT are taken as one
-  fall each; the weight of the correlation is an own assumption, the swings of BTC are by its worst hour.
+  Hourly closes of Gemini and Bitfinex; The Block 188845 (Kaiko); forklog and cointime.ai. SOL and FTT are each modelled
+  as a single fall. The correlation weight is assumed, not calibrated. The volatility of BTC is derived from its worst
+  hour.
 roles:
   eth: market of ether
   btc: market of bitcoin
   sol: market of SOL
   ftt: market of the exchange's own token
-  venues: venues whose makers leave
+  venues: venues whose market makers withdraw
 stress:
   - {shock: price-path, market: eth, shape: ftx-2022}
   - {shock: price-path, market: btc, shape: ftx-2022, asset: btc}

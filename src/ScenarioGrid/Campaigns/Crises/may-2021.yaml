@@ -1,11 +1,11 @@
 id: S2
 about: >-
-  18 and 19 May 2021: ETH fell 45 % and BTC 35 % from high to low within a day; gas rose from 88 to 299 gwei on daily
-  average and was back at 127 a day later. 377M USD were liquidated on 19 May (Aave 170M, Compound 147M, Maker 60M),
-  1.17bn over the whole move.
+  18 and 19 May 2021: ETH fell 45 % and BTC 35 % from high to low within a day. The daily average gas price rose from 88
+  to 299 gwei and was back at 127 a day later. Liquidations totalled 377M USD on 19 May (Aave 170M, Compound 147M, Maker
+  60M) and 1.17bn USD over the whole decline.
 source: >-
   Hourly closes of Gemini (ETH) and Bitfinex (BTC); gas from Etherscan; Cointelegraph Consulting and Covalent, "tsunami
-  of liquidations". The weight of the correlation is an own assumption, the swings of BTC are by its worst
+  of liquidations". The correlation weight is assumed, not calibrated. The volatility of BTC is derived from its worst
   hour.
 roles:
   eth: market of ether

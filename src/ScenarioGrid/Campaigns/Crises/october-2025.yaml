@@ -1,19 +1,20 @@
 id: S8
 about: >-
-  10 October 2025, 20:50 to 21:30 UTC: BTC fell 12 to 14 %, ETH 12 to 16 %, SOL 31 %, smaller tokens 70 to 90 %. 6.93bn
-  USD were liquidated in 40 minutes, 3.21bn of it in one, 19.1bn and 1.6M accounts in a day; the books were 98 % thinner
-  at worst; USDe stood at 0.65 on one venue; withdrawals were blocked for 100 minutes and positions deleveraged.
+  10 October 2025, 20:50 to 21:30 UTC: BTC fell 12 to 14 %, ETH 12 to 16 %, SOL 31 % and smaller tokens 70 to 90 %.
+  Liquidations reached 6.93bn USD in 40 minutes (3.21bn in one minute), and 19.1bn USD across 1.6M accounts in a day.
+  Order-book depth fell by up to 98 %, and USDe traded at 0.65 on one venue. Withdrawals were blocked for 100 minutes
+  and positions were auto-deleveraged.
 source: >-
-  followin.io, Amberdata, CoinShares, krishnannair.com, spectropunk. The recoveries, the weight of the correlation and
-  the rush on the chain are own assumptions.
+  followin.io, Amberdata, CoinShares, krishnannair.com, spectropunk. The recovery times, the correlation weight and the
+  surge in gas demand are assumed, not calibrated.
 roles:
   btc: market of bitcoin
   eth: market of ether
   sol: market of SOL
   alts: markets of smaller tokens
   usde: market of USDe
-  venues: venues whose makers leave
-  chain: chain that users rush to
+  venues: venues whose market makers withdraw
+  chain: chain that becomes congested
 stress:
   - {shock: price-jump, market: btc, size: -14 %, fall: 40m, recovery: 1d}
   - {shock: price-jump, market: eth, size: -16 %, fall: 40m, recovery: 1d}

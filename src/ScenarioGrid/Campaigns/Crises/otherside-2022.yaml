@@ -1,11 +1,12 @@
 id: G1
 about: >-
-  30 April and 1 May 2022: a sale of land filled Ethereum. The base fee stood above 800 gwei on daily average; some
-  55,490 ETH of gas were paid in under three hours, and 14,000 transactions failed. 71,718 ETH were burned that day, and
-  for four hours more than was issued.
+  30 April and 1 May 2022: a sale of virtual land congested Ethereum. The daily average base fee exceeded 800 gwei.
+  About 55,490 ETH was paid for gas in under three hours, and 14,000 transactions failed. 71,718 ETH was burned that
+  day, and for four hours the burn exceeded issuance.
 source: >-
-  Coin Metrics SOTN 153, Bitcoin Suisse. Demand of 40 times for three hours is a harsh reading: from 20 gwei and at the
-  elasticity 1/2 it takes the daily average of gas to some 4,000 gwei; severity 0.78 meets the published 800.
+  Coin Metrics SOTN 153, Bitcoin Suisse. A 40-fold demand for three hours is a conservative interpretation. Starting
+  from 20 gwei with an elasticity of 1/2, it raises the daily average gas price to about 4,000 gwei. A severity of 0.78
+  matches the published 800 gwei.
 roles:
   chain: Ethereum
 stress:

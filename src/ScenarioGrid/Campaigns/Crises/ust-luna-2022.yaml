@@ -1,18 +1,18 @@
 id: S3
 about: >-
-  7 to 13 May 2022: UST went from 0.9857 (8 May) to about 0.6 (10 May) and 0.2998 (11 May); LUNA from over 80 USD to
-  0.69 in five days and under 0.01 after; ETH fell 42 %, BTC 33 %. Anchor lost 16 % of 14bn USD in two days; 250M USD of
-  UST liquidity left Curve before sales of 85M and 350M USD.
+  7 to 13 May 2022: UST fell from 0.9857 (8 May) to about 0.6 (10 May) and 0.2998 (11 May). LUNA fell from over 80 USD
+  to 0.69 in five days, and then below 0.01. ETH fell 42 % and BTC 33 %. Anchor lost 16 % of its 14bn USD of deposits in
+  two days. 250M USD of UST liquidity was withdrawn from Curve before sales of 85M and 350M USD.
 source: >-
-  Hourly closes of Gemini and Bitfinex; ViaBTC, DefiLlama wiki and press of May 2022 for UST, LUNA, Anchor and Curve.
-  The hours within the days, the share of the liquidity that left and the weight of the correlation are own assumptions,
-  the swings of BTC are by its worst hour.
+  Hourly closes of Gemini and Bitfinex; ViaBTC, DefiLlama wiki and press reports of May 2022 for UST, LUNA, Anchor and
+  Curve. The timing within each day, the share of liquidity withdrawn and the correlation weight are assumed, not
+  calibrated. The volatility of BTC is derived from its worst hour.
 roles:
   eth: market of ether
   btc: market of bitcoin
-  ust: market of the coin that loses its peg
-  luna: market of the token that backs it
-  pools: venues of the coin
+  ust: market of the stablecoin that loses its peg
+  luna: market of the token that backs the stablecoin
+  pools: venues that trade the stablecoin
 stress:
   - {shock: price-path, market: eth, shape: luna-2022}
   - {shock: price-path, market: btc, shape: luna-2022, asset: btc}

@@ -2,7 +2,7 @@ using ScenarioGrid.Models.Kernel;
 
 namespace ScenarioGrid.Tests.Laws.Broken;
 
-/// <summary>Counts over all instances of the process: a second run goes on where the first ended.</summary>
+/// <summary>A component with a static counter, so a second run continues where the first ended.</summary>
 [Component("broken-shared-state", Family = "Lending")]
 public sealed class BrokenSharedState : Component
 {
@@ -13,7 +13,7 @@ public sealed class BrokenSharedState : Component
     public override void Step(in Tick tick) => Count.Span.Fill(++_count);
 }
 
-/// <summary>Reads its paths by their place in the block instead of their number.</summary>
+/// <summary>A component that identifies paths by their index in the block instead of their number.</summary>
 [Component("broken-block-split", Family = "Lending")]
 public sealed class BrokenBlockSplit : Component
 {
@@ -28,7 +28,7 @@ public sealed class BrokenBlockSplit : Component
     }
 }
 
-/// <summary>Keeps state outside its lanes: a checkpoint loses it.</summary>
+/// <summary>A component that keeps state outside its lanes, which a checkpoint loses.</summary>
 [Component("broken-checkpoint", Family = "Lending")]
 public sealed class BrokenCheckpoint : Component
 {
@@ -45,7 +45,7 @@ public sealed class BrokenCheckpoint : Component
     }
 }
 
-/// <summary>Adds its opening to what is there already.</summary>
+/// <summary>A component whose Start adds to the initial balance instead of setting it.</summary>
 [Component("broken-start", Family = "Lending")]
 public sealed class BrokenStart : Component
 {
@@ -64,7 +64,7 @@ public sealed class BrokenStart : Component
     }
 }
 
-/// <summary>Draws only when no path of the vector can do without, although some of them need it.</summary>
+/// <summary>A component that skips a whole vector if a random condition holds on any one of its paths.</summary>
 [Component("broken-neighbours", Family = "Lending")]
 public sealed class BrokenNeighbours : Component
 {
@@ -83,7 +83,7 @@ public sealed class BrokenNeighbours : Component
     }
 }
 
-/// <summary>Takes a shortcut for all paths of a vector when one path allows it.</summary>
+/// <summary>A component that updates all paths of a vector if the input of any one of them is high.</summary>
 [Component("broken-path-mixing", Family = "Lending")]
 public sealed class BrokenPathMixing : Component
 {

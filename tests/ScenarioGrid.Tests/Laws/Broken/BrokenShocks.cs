@@ -2,7 +2,7 @@ using ScenarioGrid.Models.Kernel;
 
 namespace ScenarioGrid.Tests.Laws.Broken;
 
-/// <summary>Carries the dial that the shocks of this folder turn.</summary>
+/// <summary>A component with the stress input that the test shocks target.</summary>
 [Component("dialled", Family = "Lending")]
 public sealed class Dialled : Component
 {
@@ -13,7 +13,7 @@ public sealed class Dialled : Component
     public override void Step(in Tick tick) => LawMultiple.Span.CopyTo(Seen.Span);
 }
 
-/// <summary>A shock that obeys every law.</summary>
+/// <summary>A shock that satisfies every property.</summary>
 [Shock("sound-shock", "target", "lawMultiple")]
 public sealed class SoundShock(SoundShock.Parameters p) : Shock
 {
@@ -25,15 +25,17 @@ public sealed class SoundShock(SoundShock.Parameters p) : Shock
     public override double At(double seconds, double severity) => 1 + severity * p.Size;
 }
 
-/// <summary>Turns a dial that no component has.</summary>
+/// <summary>A shock that targets a stress input that no component has.</summary>
 [Shock("broken-dial", "target", "noSuchDial")]
 public sealed class BrokenDial : Shock
 {
     public override double At(double seconds, double severity) => double.NaN;
 }
 
-/// <summary>Still shocks at severity 0, is infinite at the onset, differs from call to call, allocates, and ignores
-/// its size.</summary>
+/// <summary>
+/// A shock that is active at severity 0, is infinite at its onset, varies between calls, allocates, and ignores its
+/// size.
+/// </summary>
 [Shock("broken-shock", "target", "lawMultiple")]
 public sealed class BrokenShock(BrokenShock.Parameters p) : Shock
 {

@@ -2,7 +2,7 @@ using ScenarioGrid.Models.Kernel;
 
 namespace ScenarioGrid.Tests.Laws.Broken;
 
-/// <summary>Divides by a flow that is 0 most of the time.</summary>
+/// <summary>A component that divides by a flow that is usually 0.</summary>
 [Component("broken-division", Family = "Lending")]
 public sealed class BrokenDivision : Component
 {
@@ -19,7 +19,7 @@ public sealed class BrokenDivision : Component
     }
 }
 
-/// <summary>Publishes a share that may exceed the whole.</summary>
+/// <summary>A component that publishes a share that can exceed 1.</summary>
 [Component("broken-bounds", Family = "Lending")]
 public sealed class BrokenBounds : Component
 {
@@ -34,7 +34,7 @@ public sealed class BrokenBounds : Component
     }
 }
 
-/// <summary>Pays out a little more than it books as paid.</summary>
+/// <summary>A component that pays out slightly more than it reports.</summary>
 [Component("broken-ledger", Family = "Lending")]
 public sealed class BrokenLedger : Component
 {
@@ -52,7 +52,7 @@ public sealed class BrokenLedger : Component
     }
 }
 
-/// <summary>Makes an array at every tick.</summary>
+/// <summary>A component that allocates an array in every tick.</summary>
 [Component("broken-allocation", Family = "Lending")]
 public sealed class BrokenAllocation : Component
 {
@@ -61,7 +61,7 @@ public sealed class BrokenAllocation : Component
     public override void Step(in Tick tick) => new double[tick.Paths].CopyTo(Sum.Span);
 }
 
-/// <summary>Has a rate that nothing reads, and two policies that do the same.</summary>
+/// <summary>A component with an unused parameter and two equivalent choices.</summary>
 [Component("broken-parameters", Family = "Lending")]
 public sealed class BrokenParameters(BrokenParameters.Parameters p) : Component
 {

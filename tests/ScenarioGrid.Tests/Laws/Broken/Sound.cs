@@ -2,8 +2,9 @@ using ScenarioGrid.Models.Kernel;
 
 namespace ScenarioGrid.Tests.Laws.Broken;
 
-/// <summary>A store of dollars that obeys every law: the others of this folder differ from it by one fault
-/// each.</summary>
+/// <summary>
+/// A USD balance that satisfies every property. It is the control for the broken components in this folder.
+/// </summary>
 [Component("sound", Family = "Lending")]
 public sealed class Sound(Sound.Parameters p) : Component
 {
