@@ -34,8 +34,8 @@ public class CasesTests
     }
 
     [Theory]
-    [InlineData("severity", "nobody decides price-path.severity: put it under across")]
-    [InlineData("never-struck", "HORIZON: it begins 14 d after")]
+    [InlineData("severity", "price-path.severity is an uncertainty, not a decision; move it under across")]
+    [InlineData("never-struck", "HORIZON: this stress starts after 14 d")]
     public void Sweeping_an_uncertainty_or_scheduling_a_stress_after_the_horizon_is_an_error(
         string name, string message)
     {

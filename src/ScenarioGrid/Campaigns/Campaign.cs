@@ -60,9 +60,9 @@ public sealed record Campaign
     /// <summary>Returns the display name of a cell that is a preset or the current configuration, or null.</summary>
     public string? NameOf(long cell) => (Sweep.PackageOf(cell), Current == cell) switch
     {
-        ({ } package, true) => $"{package}, today",
-        (var package, false) => package,
-        _ => "today",
+        ({ } preset, true) => $"{preset}, current",
+        (var preset, false) => preset,
+        _ => "current",
     };
 
     /// <summary>The stress cases, which exclude the base case.</summary>

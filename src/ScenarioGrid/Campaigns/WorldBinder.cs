@@ -149,7 +149,7 @@ internal sealed class WorldBinder(BoundSystem system, Sweep sweep, KeyReader key
             }
         }
 
-        return axes.Count > 1 ? [.. cases, new World("all of it at its worst", null)] : cases;
+        return axes.Count > 1 ? [.. cases, new World("all uncertainties at their worst", null)] : cases;
     }
 
     /// <summary>Creates a stress case for every combination of levels.</summary>
@@ -224,10 +224,10 @@ internal sealed class WorldBinder(BoundSystem system, Sweep sweep, KeyReader key
         double[] With(Func<Chance, double> value) => [.. uncertainties.Select(value)];
         List<World> cases = [.. uncertainties.GroupBy(c => c.World).Select(g => new World(
             g.Key, With(c => c.World == g.Key ? c.Half : c.Expected)))];
-        cases.Add(new World("all of it a fifth worse", With(c => c.Fifth)));
+        cases.Add(new World("moderate combined stress", With(c => c.Fifth)));
         if (cases.Count > 2)
         {
-            cases.Add(new World("all of it half worse", With(c => c.Half)));
+            cases.Add(new World("severe combined stress", With(c => c.Half)));
         }
 
         return new Worlds([.. uncertainties.Select(c => c.Axis)], With(c => c.Expected), cases, IsAsked: false);
@@ -246,7 +246,8 @@ internal sealed class WorldBinder(BoundSystem system, Sweep sweep, KeyReader key
                 var axis = AxisOf(name, AxisTarget.Calendar, StressTime.SeverityField,
                     StressBinder.Field(StressTime.SeverityField));
                 yield return isAttack
-                    ? new Chance(axis, "richer attackers", time.Severity, time.Severity * Fifth, time.Severity * Half)
+                    ? new Chance(axis, "larger attacker budgets", time.Severity, time.Severity * Fifth,
+                        time.Severity * Half)
                     : new Chance(axis, "harsher shocks", time.Severity, time.Severity * ShockFifth,
                         time.Severity * ShockHalf);
             }

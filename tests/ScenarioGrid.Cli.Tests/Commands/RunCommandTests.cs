@@ -47,7 +47,7 @@ public class RunCommandTests(SmallRun run)
     [Theory]
     [InlineData("twap.window=7m", "twap.window has no level '7m' (levels: 1m, 5m, 30m)")]
     [InlineData("twap.windw=5m", "'twap.windw' is not swept (did you mean 'twap.window'?)")]
-    [InlineData("twap.window", "'twap.window' is no filter; write setting=level")]
+    [InlineData("twap.window", "'twap.window' is invalid; write setting=level")]
     public async Task A_filter_that_fits_no_cell_is_refused(string filter, string why) => Assert.Contains(why,
         (await ConsoleRun.Of("run", SmallRun.File, "--runs", run.Root, "--cells", filter)).Expect(Exit.Usage).Error,
             StringComparison.Ordinal);

@@ -40,7 +40,7 @@ public class ValidateCommandTests
         using var folder = new TempFolder();
         await File.WriteAllBytesAsync(folder["big.yaml"], new byte[300 * 1024]);
         var ended = (await ConsoleRun.Of("validate", folder["big.yaml"])).Expect(Exit.Usage);
-        Assert.Equal($"{folder["big.yaml"]}:1:1: SPEC_SIZE: 307200 bytes, limit 262144",
+        Assert.Equal($"{folder["big.yaml"]}:1:1: SPEC_SIZE: the file has 307200 bytes; the maximum is 262144",
             Assert.Single(ended.ErrorLines));
     }
 
@@ -108,7 +108,7 @@ public class ValidateCommandTests
 
     [Theory]
     [InlineData("paths", "write name=value")]
-    [InlineData("pol.fee=1 bps", "names no key, instance or stress entry")]
+    [InlineData("pol.fee=1 bps", "does not match any key, instance or stress entry")]
     public async Task An_override_that_fits_nothing_is_refused(string set, string why)
     {
         var ended = (await ConsoleRun.Of("validate", SmallRun.File, "--set", set)).Expect(Exit.Usage);

@@ -99,7 +99,7 @@ public sealed class VerdictTests(SmallRun small) : IDisposable
     {
         var ended = await ConsoleRun.Of("run", VerdictFile, "--cells", "b.liquidity=20M USD", "--runs", Runs);
 
-        Assert.Contains(", today)", ended.Expect(Exit.Threshold).Out, StringComparison.Ordinal);
+        Assert.Contains(", current)", ended.Expect(Exit.Threshold).Out, StringComparison.Ordinal);
     }
 
     [Fact]

@@ -54,7 +54,8 @@ public sealed class CampaignFrontTests : IAsyncLifetime
         var refused = await Refused("INVALID", () => _cluster.Front.Submit(
             new CampaignSubmission(Text.Replace("seed:", "sead:", StringComparison.Ordinal), 64, Id: "invalid"),
             Caller.Local));
-        Assert.Contains("UNKNOWN_KEY: 'sead' (did you mean 'seed'?)", refused.Message, StringComparison.Ordinal);
+        Assert.Contains(
+            "UNKNOWN_KEY: unknown key 'sead' (did you mean 'seed'?)", refused.Message, StringComparison.Ordinal);
         await Refused("UNKNOWN_CAMPAIGN", () => _cluster.Front.Status("invalid", Caller.Local));
     }
 

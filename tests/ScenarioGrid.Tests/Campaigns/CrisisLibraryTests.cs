@@ -46,7 +46,8 @@ public partial class CrisisLibraryTests
         var stressed = Statistics(campaign);
         var disabled = Statistics(Read($"    - {{at: 2h, crisis: {name}, name: it, severity: 0, {roles}}}"));
         Assert.All(calm, m => Assert.Equal(m.Value, disabled[m.Key]));
-        Assert.All(disabled.Where(m => m.Key.EndsWith(".cost", StringComparison.Ordinal)), m => Assert.Equal(0, m.Value));
+        Assert.All(
+            disabled.Where(m => m.Key.EndsWith(".cost", StringComparison.Ordinal)), m => Assert.Equal(0, m.Value));
         Assert.Contains(stressed, m => m.Value != disabled[m.Key]);
     }
 

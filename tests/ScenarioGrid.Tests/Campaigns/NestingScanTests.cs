@@ -4,7 +4,7 @@ namespace ScenarioGrid.Tests.Campaigns;
 
 public class NestingScanTests
 {
-    private const string TooDeep = "YAML_DEPTH: nesting deeper than 32";
+    private const string TooDeep = "YAML_DEPTH: lists and maps are nested more than 32 levels deep";
 
     private enum Level
     {

@@ -87,16 +87,16 @@ public class NumberTextTests
     }
 
     [Theory]
-    [InlineData("0", "INT_RANGE: paths must be 1..10000000")]
-    [InlineData("-1", "INT_RANGE: paths must be 1..10000000")]
-    [InlineData("10000001", "INT_RANGE: paths must be 1..10000000")]
-    [InlineData("99999999999999999999", "INT_RANGE: paths must be 1..10000000")]
+    [InlineData("0", "INT_RANGE: paths must be between 1 and 10000000")]
+    [InlineData("-1", "INT_RANGE: paths must be between 1 and 10000000")]
+    [InlineData("10000001", "INT_RANGE: paths must be between 1 and 10000000")]
+    [InlineData("99999999999999999999", "INT_RANGE: paths must be between 1 and 10000000")]
     [InlineData("1.5", "NUMBER_FORMAT: write plain decimal digits")]
     [InlineData("1e3", "NUMBER_FORMAT: write plain decimal digits")]
     [InlineData("007", "NUMBER_FORMAT: write plain decimal digits")]
     [InlineData("1.5k", "NUMBER_FORMAT: write plain decimal digits")]
     [InlineData("4 k", "NUMBER_FORMAT: write plain decimal digits")]
-    [InlineData("9223372036854775807M", "INT_RANGE: paths must be 1..10000000")]
+    [InlineData("9223372036854775807M", "INT_RANGE: paths must be between 1 and 10000000")]
     [InlineData("", "NUMBER_FORMAT: write plain decimal digits")]
     [InlineData(".inf", "NOT_FINITE: paths must be a finite number")]
     public void An_invalid_integer_is_an_error(string text, string expected)

@@ -19,7 +19,7 @@ public class PackageBinderTests
         Assert.Equal([5e-4, 0.7, 0.5], grid.Settings(0));
         Assert.Equal([1e-3, 0.83, 0.4], grid.Settings(6));
         Assert.Equal([7e-4, 0.83, 0.5], grid.Settings(7));
-        Assert.Equal("package gauntlet-2024", campaign.NameOf(6));
+        Assert.Equal("preset gauntlet-2024", campaign.NameOf(6));
         Assert.Null(campaign.NameOf(5));
     }
 
@@ -51,7 +51,7 @@ public class PackageBinderTests
             current: {pool.fee: 30 bps, vaults.liquidationThreshold: 80 %}
             """);
         Assert.Equal(6, grid.Count);
-        Assert.Equal("package known, package same, today", campaign.NameOf(4));
+        Assert.Equal("preset known, preset same, current", campaign.NameOf(4));
     }
 
     [Theory]
@@ -63,7 +63,7 @@ public class PackageBinderTests
     {
         var (campaign, grid) = Read(sweep + "current: {pool.fee: 10.01 bps}");
         Assert.Equal((cell, cell + 1), (campaign.Current, grid.Count));
-        Assert.Equal("today", campaign.NameOf(cell));
+        Assert.Equal("current", campaign.NameOf(cell));
         Assert.Equal(1.001e-3, grid.Settings(cell)[0], 1e-12);
     }
 
@@ -91,15 +91,15 @@ public class PackageBinderTests
     [InlineData("packages: {a: {pool.fee: [5 bps]}}", ":15:26: SHAPE", "fee takes one value")]
     [InlineData("packages: {a: 5}", ":15:15: SHAPE", "a takes a map of settings")]
     [InlineData("packages: {a: {}}", ":15:15: EMPTY", "a has no settings")]
-    [InlineData("packages: {2024: {pool.fee: 5 bps}}", ":15:12: NAME", "'2024' is no name")]
+    [InlineData("packages: {2024: {pool.fee: 5 bps}}", ":15:12: NAME", "'2024' is not a valid name")]
     [InlineData("packages: {a: {vaults.ratioHigh: 1.1}}", ":15:34: RANGE", "with these settings ratioHigh is 1.1")]
     [InlineData("current: {vaults.closeFactr: 5 %}", ":15:11: UNKNOWN_PARAMETER", "did you mean 'closeFactor'?")]
     [InlineData("objectives: {a: minimise vaults.badDebt.mean}\npackages: {a: {eth.volatility: 9 %/yr}}",
-        ":16:16: CHOICE_OR_CHANCE", "nobody decides eth.volatility")]
+        ":16:16: CHOICE_OR_CHANCE", "eth.volatility is an uncertainty")]
     [InlineData("across: {pool.fee: [5 bps]}\npackages: {a: {pool.fee: 9 bps}}", ":16:16: CHOICE_OR_CHANCE",
-        "pool.fee stands under across too")]
+        "pool.fee is also listed under across")]
     [InlineData("sweep: {pool.fee: {from: 5 bps, to: 9 bps, steps: 5000000}}\npackages: {a: {pool.fee: 1 bps}}",
-        ":16:15: GRID_SIZE", "5,000,001 cells with those of packages, limit 5,000,000")]
+        ":16:15: GRID_SIZE", "5,000,001 configurations with presets; the limit is 5,000,000")]
     public void An_invalid_preset_is_reported_once_with_its_location(string lines, string location, string message)
     {
         var problems = new Problems();

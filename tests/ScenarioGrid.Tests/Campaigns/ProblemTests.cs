@@ -6,8 +6,8 @@ public class ProblemTests
 {
     [Fact]
     public void A_diagnostic_prints_its_location_code_and_message() => Assert.Equal(
-        "campaign.yaml:42:7: DUPLICATE_KEY: 'vol' first set at line 12",
-        new Problem("campaign.yaml", 42, 7, "DUPLICATE_KEY", "'vol' first set at line 12").ToString());
+        "campaign.yaml:42:7: DUPLICATE_KEY: 'vol' is already set at line 12",
+        new Problem("campaign.yaml", 42, 7, "DUPLICATE_KEY", "'vol' is already set at line 12").ToString());
 
     [Fact]
     public void Input_that_moves_the_cursor_or_reorders_text_is_escaped() => Assert.Equal(

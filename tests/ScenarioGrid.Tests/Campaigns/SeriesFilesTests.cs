@@ -233,7 +233,7 @@ public sealed class SeriesFilesTests : IDisposable
 
     [Fact]
     public void Bars_and_ticks_must_be_multiples_of_each_other() => Assert.Contains(
-        "bars of 43200 s and ticks of 700 s do not fit",
+        "bars of 43200 s and ticks of 700 s do not align",
         Bind(Markets("replay-market", "ftx-2022"), null, "scenario.tick=700s", "scenario.horizon=7000s").Errors,
         StringComparison.Ordinal);
 

@@ -6,14 +6,14 @@ namespace ScenarioGrid.Tests.Campaigns;
 /// <summary>Tests that a slot reference resolves to exactly one instance in every configuration.</summary>
 public class SlotNamesTests
 {
-    private const string Several = "router.venues names 2 instances; write them by their own names: pool, deep";
+    private const string Several = "router.venues refers to 2 instances; name them directly: pool, deep";
 
     [Theory]
     [InlineData("stress: [{at: 0h, shock: liquidity-flight, venue: router.venues}]", "venue: " + Several)]
     [InlineData("stress: [{at: 0h, shock: price-jump, market: router.venues.market}]", "market: " + Several)]
     [InlineData("stress: [{at: 0h, crisis: black-thursday-2020, venues: [router.venues]}]", "venues: " + Several)]
     [InlineData("stress: [{at: 0h, crisis: mango-2022, oracle: [twap, deepTwap], lending: vaults, chain: l1}]",
-        "oracle: the twap-manipulation of mango-2022 strikes one; add the crisis once more for another")]
+        "oracle: the twap-manipulation of mango-2022 takes one target; add the crisis once for each target")]
     public void A_reference_to_several_instances_is_rejected(string rest, string expected) =>
         Assert.Equal(expected, Problem("", "  " + rest));
 
@@ -30,22 +30,22 @@ public class SlotNamesTests
 
     [Fact]
     public void A_reference_that_is_unresolved_in_some_configurations_is_rejected() => Assert.Equal(
-        "with vaults.oracle = feed: liquidity-flight follows vaults.oracle.venue, which names nobody", Problem("",
+        "with vaults.oracle = feed: liquidity-flight refers to vaults.oracle.venue, which is not set", Problem("",
             "  stress: [{at: 0h, shock: liquidity-flight, venue: vaults.oracle.venue}]\n"
             + "sweep: {vaults.oracle: [twap, feed]}"));
 
     [Theory]
     [InlineData("more: {kind: optimal-router, venues: [twap.venue, pool]}", "",
-        "more.venues names pool twice, as twap.venue and pool; leave one out")]
+        "more.venues names pool twice, as twap.venue and pool; remove one")]
     [InlineData("more: {kind: optimal-router, venues: [twap.venue, deep]}", "sweep: {twap.venue: [pool, deep]}",
-        "with twap.venue = deep: more.venues names deep twice, as twap.venue and deep; leave one out")]
+        "with twap.venue = deep: more.venues names deep twice, as twap.venue and deep; remove one")]
     [InlineData("", "  stress: [{at: 0h, crisis: black-thursday-2020, venues: [pool, pool]}]",
-        "venues names pool twice; leave one out")]
+        "venues names pool twice; remove one")]
     [InlineData("", "  stress: [{at: 0h, crisis: black-thursday-2020, venues: [pool, twap.venue]}]",
-        "venues names pool twice; leave one out")]
+        "venues names pool twice; remove one")]
     [InlineData("", "  stress: [{at: 0h, crisis: black-thursday-2020, venues: [deep, twap.venue]}]\n"
         + "sweep: {twap.venue: [pool, deep]}",
-        "with twap.venue = deep: deep and twap.venue are both deep, which would be struck twice")]
+        "with twap.venue = deep: deep and twap.venue are both deep, which would be shocked twice")]
     public void An_instance_cannot_be_listed_twice(string instance, string rest, string expected) =>
         Assert.Equal(expected, Problem(instance, rest));
 
@@ -57,20 +57,20 @@ public class SlotNamesTests
     [InlineData("g: {kind: pause-guard, oracle: feed, targets: vaults}", "", "")]
     [InlineData("g: {kind: risk-steward, venue: pool}", "",
         "a risk-steward needs lenders: the name of one or more instances")]
-    [InlineData("g: {kind: optimal-router, venues: []}", "", "venues names nobody; name at least one instance")]
+    [InlineData("g: {kind: optimal-router, venues: []}", "", "venues is empty; name at least one instance")]
     [InlineData("g: {kind: pause-guard, market: eth, targets: []}", "",
-        "targets names nobody; name at least one instance")]
+        "targets is empty; name at least one instance")]
     [InlineData("", "  stress: [{crisis: mango-2022, oracle: twap}]",
-        "crisis mango-2022 strikes nothing so far: name lending and chain too")]
+        "crisis mango-2022 has no effect with these roles alone; also set lending and chain")]
     [InlineData("", "  stress: [{crisis: black-thursday-2020, eth: eth, venues: []}]",
-        "venues names nobody; name at least one instance, or leave it out")]
+        "venues is empty; name at least one instance, or leave it out")]
     public void Missing_or_empty_required_slots_are_reported(string instance, string rest, string expected) =>
         Assert.Equal(expected, Problem(instance, rest));
 
     /// <summary>The router is unused in the base case, but the lender uses it in one configuration.</summary>
     [Fact]
     public void A_substitute_must_be_compatible_in_every_configuration() => Assert.StartsWith(
-        "with vaults.router = router: more cannot take the place of router: vaults.router: 'more' is a liquidity-",
+        "with vaults.router = router: more cannot replace router: vaults.router: 'more' is a liquidity-",
         Problem("more: {kind: liquidity-rebalancer, venues: [pool, deep]}",
             "sweep: {vaults.router: [pool, router]}\nacross: {router: [more]}\n"
             + "thresholds: [vaults.badDebt.mean < 1 USD]"),
@@ -78,12 +78,13 @@ public class SlotNamesTests
 
     [Theory]
     [InlineData("vaults-oracle: {kind: push-feed, market: eth}",
-        "vaults-oracle.lag and vaults.oracle.lag would be one column of the results; give vaults-oracle another name")]
+        "vaults-oracle.lag and vaults.oracle.lag would have the same column name in the results; rename vaults-oracle")]
     [InlineData("price: {kind: constant-product-venue, market: eth}\n    r: {kind: optimal-router, venues: price}\n"
         + "    r-cost: {kind: gbm-market}",
-        "r.cost.price and r-cost.price would be one column of the results; give r another name")]
+        "r.cost.price and r-cost.price would have the same column name in the results; rename r")]
     public void Measures_with_the_same_column_name_are_rejected(string instances, string expected) =>
-        Assert.Equal(expected, Problem(instances, "thresholds: [vaults.oracle.lag.mean < 0.1, vaults.oracle.lag.p95 < 1]"));
+        Assert.Equal(
+            expected, Problem(instances, "thresholds: [vaults.oracle.lag.mean < 0.1, vaults.oracle.lag.p95 < 1]"));
 
     /// <summary>Returns the error messages of a campaign, or an empty string if it is valid.</summary>
     internal static string Problem(string instance, string rest)

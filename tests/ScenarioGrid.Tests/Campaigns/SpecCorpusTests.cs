@@ -64,5 +64,5 @@ public class SpecCorpusTests
 
     [Fact]
     public void A_file_of_300_KiB_is_rejected_as_too_large() => Assert.Equal(
-        "f:1:1: SPEC_SIZE: 307200 bytes, limit 262144", Spec.Read(new byte[300 * 1024]).Problems);
+        "f:1:1: SPEC_SIZE: the file has 307200 bytes; the maximum is 262144", Spec.Read(new byte[300 * 1024]).Problems);
 }

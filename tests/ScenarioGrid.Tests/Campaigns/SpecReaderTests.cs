@@ -75,22 +75,23 @@ public class SpecReaderTests
     [InlineData("a: {<<: {b: 1}}", "f:1:5: YAML_MERGE: merge keys are not accepted")]
     [InlineData("? [a]\n: 1", "f:1:3: YAML_KEY: a key must be a plain name")]
     [InlineData(": 1", "f:1:1: YAML_KEY: a key must be a plain name")]
-    [InlineData("a: 1\nb: 2\na: 3", "f:3:1: DUPLICATE_KEY: 'a' first set at line 1")]
-    [InlineData("a: 1\n'a': 3", "f:2:1: DUPLICATE_KEY: 'a' first set at line 1")]
-    [InlineData("{x: {a: 1, b: 2, b: 3}}", "f:1:18: DUPLICATE_KEY: 'b' first set at line 1")]
-    [InlineData("v\u0430ult: 1", "f:1:1: ID_CHARS: 'v\u0430ult' has non-ASCII U+0430")]
-    [InlineData("a\U0001F600: 1", "f:1:1: ID_CHARS: 'a\U0001F600' has non-ASCII U+1F600")]
-    [InlineData("\"a\\tb\": 1", "f:1:1: ID_CHARS: 'a\\u0009b' has control character U+0009")]
+    [InlineData("a: 1\nb: 2\na: 3", "f:3:1: DUPLICATE_KEY: 'a' is already set at line 1")]
+    [InlineData("a: 1\n'a': 3", "f:2:1: DUPLICATE_KEY: 'a' is already set at line 1")]
+    [InlineData("{x: {a: 1, b: 2, b: 3}}", "f:1:18: DUPLICATE_KEY: 'b' is already set at line 1")]
+    [InlineData("v\u0430ult: 1", "f:1:1: ID_CHARS: 'v\u0430ult' contains the non-ASCII character U+0430")]
+    [InlineData("a\U0001F600: 1", "f:1:1: ID_CHARS: 'a\U0001F600' contains the non-ASCII character U+1F600")]
+    [InlineData("\"a\\tb\": 1", "f:1:1: ID_CHARS: 'a\\u0009b' contains the control character U+0009")]
     [InlineData("a: \"x\\0\"", "f:1:4: CONTROL_CHAR: character U+0000 is not allowed")]
     [InlineData("a: 1\n\u0085b: 2", "f:2:1: CONTROL_CHAR: character U+0085 is not allowed")]
     [InlineData("a: x\u001b[2J", "f:1:5: CONTROL_CHAR: character U+001B is not allowed")]
     [InlineData("a: x\u2028b: y", "f:1:5: CONTROL_CHAR: character U+2028 is not allowed")]
-    [InlineData("", "f:1:1: EMPTY: no scenario in file")]
-    [InlineData("# only\n\n# comments", "f:1:1: EMPTY: no scenario in file")]
-    [InlineData("...\n", "f:1:1: EMPTY: no scenario in file")]
-    [InlineData("---\n", "f:1:1: EMPTY: no scenario in file")]
-    [InlineData("\t\n", "f:1:1: EMPTY: no scenario in file")]
-    [InlineData("a:\n\tb: 1\n \tc: 2", "f:2:1: YAML: tab used for indentation\nf:3:2: YAML: tab used for indentation")]
+    [InlineData("", "f:1:1: EMPTY: the file contains no campaign")]
+    [InlineData("# only\n\n# comments", "f:1:1: EMPTY: the file contains no campaign")]
+    [InlineData("...\n", "f:1:1: EMPTY: the file contains no campaign")]
+    [InlineData("---\n", "f:1:1: EMPTY: the file contains no campaign")]
+    [InlineData("\t\n", "f:1:1: EMPTY: the file contains no campaign")]
+    [InlineData("a:\n\tb: 1\n \tc: 2",
+        "f:2:1: YAML: tab used for indentation; use spaces\nf:3:2: YAML: tab used for indentation; use spaces")]
     public void Unsupported_YAML_is_reported_with_its_location(string text, string expected) =>
         Assert.Equal(expected, Spec.Read(text).Problems);
 
@@ -113,8 +114,9 @@ public class SpecReaderTests
     {
         var (root, problems) = Spec.Read("vol: 1\nvol: 2\ngas: !x 3\n\u00e9: 4\n<<: {}\nfee: 5\n");
         Assert.Equal(
-            "f:2:1: DUPLICATE_KEY: 'vol' first set at line 1\nf:3:6: YAML_TAG: tags are not accepted\n"
-            + "f:4:1: ID_CHARS: '\u00e9' has non-ASCII U+00E9\nf:5:1: YAML_MERGE: merge keys are not accepted",
+            "f:2:1: DUPLICATE_KEY: 'vol' is already set at line 1\nf:3:6: YAML_TAG: tags are not accepted\n"
+            + "f:4:1: ID_CHARS: '\u00e9' contains the non-ASCII character U+00E9\n"
+            + "f:5:1: YAML_MERGE: merge keys are not accepted",
             problems);
         Assert.Equal("{vol: '1', gas: '3', \u00e9: '4', fee: '5'}", Spec.Show(root));
     }
@@ -141,7 +143,8 @@ public class SpecReaderTests
     {
         var text = "a: 1\n#".PadRight(262_144, '#');
         Assert.Equal("", Spec.Read(text).Problems);
-        Assert.Equal("f:1:1: SPEC_SIZE: 262145 bytes, limit 262144", Spec.Read(text + "#").Problems);
+        Assert.Equal(
+            "f:1:1: SPEC_SIZE: the file has 262145 bytes; the maximum is 262144", Spec.Read(text + "#").Problems);
     }
 
     [Fact]

@@ -98,8 +98,8 @@ public class StressTimesTests
     }
 
     [Theory]
-    [InlineData("jitter: 1h", "", "the attack theft follows fall, whose jitter differs from path to path")]
-    [InlineData("jitter: 0s", "across: {fall.jitter: [0s, 1h]}", "the attack theft follows fall, whose jitter")]
+    [InlineData("jitter: 1h", "", "the attack theft follows fall, whose onset is random")]
+    [InlineData("jitter: 0s", "across: {fall.jitter: [0s, 1h]}", "the attack theft follows fall, whose onset")]
     [InlineData("jitter: 0s", "across: {theft.jitter: [0s, 1h]}", "has no parameter 'jitter'")]
     [InlineData("jitter: 0s", "across: {fall.at: [0s, 1h], theft.at: [0s, 1h]}", "")]
     public void An_attack_cannot_follow_an_entry_with_jitter_in_any_stress_case(
@@ -115,12 +115,12 @@ public class StressTimesTests
     }
 
     [Theory]
-    [InlineData("- {at: 1d, shock: price-jump, market: eth}", "", "HORIZON: it begins 24 h after the start")]
+    [InlineData("- {at: 1d, shock: price-jump, market: eth}", "", "HORIZON: this stress starts after 24 h")]
     [InlineData("- {at: 23h, shock: price-jump, market: eth, with: [{at: 1h, shock: volatility, market: eth}]}", "",
-        "it begins 24 h after the start, and the scenario ends after 24 h: it would never strike")]
-    [InlineData("- {at: 1h, crisis: steth-2022, eth: eth}", "", "it begins 29.04 d after the start")]
+        "this stress starts after 24 h, too late for the horizon of 24 h")]
+    [InlineData("- {at: 1h, crisis: steth-2022, eth: eth}", "", "this stress starts after 29.04 d")]
     [InlineData("- {name: a, at: 1h, shock: price-jump, market: eth}\n- {after: a, at: 20h, shock: price-jump, "
-        + "market: eth}", "across: {a.at: [1h, 4h]}", "it begins 24 h after the start")]
+        + "market: eth}", "across: {a.at: [1h, 4h]}", "this stress starts after 24 h")]
     [InlineData("- {at: 1430m, shock: price-jump, market: eth}", "", "")]
     public void A_stress_that_starts_after_the_horizon_in_any_stress_case_is_an_error(
         string stress, string across, string message)
@@ -139,11 +139,11 @@ public class StressTimesTests
     [InlineData("- {after: late, shock: price-jump, market: eth}\n- {name: late, shock: price-jump, market: eth}",
         "after 'late': no entry above has that name")]
     [InlineData("- {name: a, shock: price-jump, market: eth, with: [{after: a, shock: price-jump, market: eth}]}",
-        "stands under with, so it follows a; leave after out")]
+        "is under 'with', so it already follows a; remove 'after'")]
     [InlineData("- {name: a, shock: price-jump, market: eth, scale: 0}", "scale")]
     [InlineData("- {crisis: black-thursday-2021, eth: eth}", "there is no crisis 'black-thursday-2021' (did you mean "
         + "'black-thursday-2020'?)")]
-    [InlineData("- {crisis: black-thursday-2020}", "crisis black-thursday-2020 strikes nothing: name an instance for")]
+    [InlineData("- {crisis: black-thursday-2020}", "crisis black-thursday-2020 has no target; name an instance for")]
     [InlineData("- {crisis: black-thursday-2020, eth: oth}", "eth 'oth' is not defined (did you mean 'eth'?)")]
     [InlineData("- {crisis: black-thursday-2020, chain: eth}",
         "'eth' is a merton-jump-market, which gas-demand cannot")]

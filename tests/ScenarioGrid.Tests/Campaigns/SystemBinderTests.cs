@@ -55,12 +55,13 @@ public class SystemBinderTests
         var problems = new Problems();
         Assert.Null(CampaignFile.Read(WorldBinderTests.Text("", "\n    ETH: {kind: gbm-market}"),
             ComponentCatalog.Default, problems));
-        Assert.Contains("ETH and eth would have the same columns", problems.ToString(), StringComparison.Ordinal);
+        Assert.Contains("ETH and eth would have the same column names", problems.ToString(), StringComparison.Ordinal);
     }
 
     [Theory]
     [InlineData("1h", null)]
-    [InlineData("[1h, 20h]", "twap.window is 20 h, longer than the horizon of 12 h: no such window ends in the run")]
+    [InlineData("[1h, 20h]",
+        "twap.window is 20 h, longer than the horizon of 12 h, so the window never completes during the run")]
     public void A_window_longer_than_the_horizon_causes_a_warning(string window, string? warning)
     {
         var isSwept = window[0] == '[';

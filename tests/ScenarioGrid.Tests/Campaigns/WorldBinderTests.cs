@@ -17,7 +17,7 @@ public class WorldBinderTests
             """).Worlds;
         Assert.True(cases.IsAsked);
         Assert.Equal([20e6, 1], cases.Expected);
-        Assert.Equal(["pool.liquidity 10M USD", "price-jump.severity 1.5", "all of it at its worst"],
+        Assert.Equal(["pool.liquidity 10M USD", "price-jump.severity 1.5", "all uncertainties at their worst"],
             cases.All.Select(w => w.Name));
         Assert.Equal([10e6, 1], cases.All[0].Settings!);
         Assert.Equal([20e6, 1.5], cases.All[1].Settings!);
@@ -33,7 +33,7 @@ public class WorldBinderTests
               price-jump.severity: [1, 1.5]
               worlds: [{pool.liquidity: 15M USD, price-jump.severity: 1.2}]
             """).Worlds;
-        Assert.Equal(["pool.liquidity 15M USD, price-jump.severity 1.2", "all of it at its worst"],
+        Assert.Equal(["pool.liquidity 15M USD, price-jump.severity 1.2", "all uncertainties at their worst"],
             cases.All.Skip(2).Select(w => w.Name));
         Assert.Equal([15e6, 1.2], cases.All[2].Settings!);
     }
@@ -99,7 +99,7 @@ public class WorldBinderTests
                 "\n  correlations: [{between: [eth, btc], correlation: 0}, {between: [eth, sol], correlation: 0}, "
                     + "{between: [btc, sol], correlation: -0.2}]"),
             ComponentCatalog.Default, problems));
-        Assert.Contains("no prices can have", problems.ToString(), StringComparison.Ordinal);
+        Assert.Contains("not positive semidefinite", problems.ToString(), StringComparison.Ordinal);
     }
 
     [Fact]
@@ -108,8 +108,8 @@ public class WorldBinderTests
         var cases = Read("").Worlds;
         Assert.False(cases.IsAsked);
         Assert.Equal(
-            ["harsher shocks", "thinner pools", "more debt", "slower keepers", "all of it a fifth worse",
-                "all of it half worse"], cases.All.Select(w => w.Name).Order(Comparer<string>.Create((a, b) =>
+            ["harsher shocks", "thinner pools", "more debt", "slower keepers", "moderate combined stress",
+                "severe combined stress"], cases.All.Select(w => w.Name).Order(Comparer<string>.Create((a, b) =>
                 Array.IndexOf(Order, a) - Array.IndexOf(Order, b))));
         var liquidity = cases.Axes.ToList().FindIndex(a => a.Name == "pool.liquidity");
         Assert.Equal(20e6 / 1.5, cases.All.Single(w => w.Name == "thinner pools").Settings![liquidity], 1e-6);
@@ -128,23 +128,26 @@ public class WorldBinderTests
 
     [Theory]
     [InlineData("sweep: {price-jump.severity: [0.2, 1]}\nobjectives: {a: minimise vaults.badDebt.mean}",
-        "nobody decides price-jump.severity")]
+        "price-jump.severity is an uncertainty")]
     [InlineData("sweep: {eth.volatility: [50 %/yr]}\nobjectives: {a: minimise vaults.badDebt.mean}",
-        "nobody decides eth.volatility")]
-    [InlineData("sweep: {pool.fee: [5 bps]}\nacross: {pool.fee: [30 bps]}", "pool.fee stands under sweep too")]
+        "eth.volatility is an uncertainty")]
+    [InlineData("sweep: {pool.fee: [5 bps]}\nacross: {pool.fee: [30 bps]}", "pool.fee is also listed under sweep")]
     [InlineData("across: {design: some, pool.fee: [30 bps]}", "it must be one of one-by-one, product")]
-    [InlineData("across: {design: product, sample: {design: sobol, points: 4}, pool.fee: [1 bps]}", "leave one of")]
-    [InlineData("across: {sample: {design: sobol, points: 4000}, pool.fee: [1 bps]}", "4000 worlds, limit 1000")]
-    [InlineData("across: {correlation.btc.eth: [0.9]}", "the scenario has no 'correlation.btc.eth'")]
-    [InlineData("across: {pool.fee: {from: 1 bps, to: 30 bps, steps: 1200}}", "1200 worlds, limit 1000")]
+    [InlineData("across: {design: product, sample: {design: sobol, points: 4}, pool.fee: [1 bps]}", "remove one of")]
+    [InlineData("across: {sample: {design: sobol, points: 4000}, pool.fee: [1 bps]}",
+        "4000 stress cases exceed the maximum of 1000")]
+    [InlineData("across: {correlation.btc.eth: [0.9]}", "the scenario does not declare 'correlation.btc.eth'")]
+    [InlineData("across: {pool.fee: {from: 1 bps, to: 30 bps, steps: 1200}}",
+        "1200 stress cases exceed the maximum of 1000")]
     [InlineData("across: {pool.fee: {from: 1 bps, to: 30 bps, steps: 2000000000}}", "steps")]
     [InlineData("across: {eth: [nobody]}", "instance 'nobody' is not defined")]
-    [InlineData("across: {eth: [pool]}", "pool cannot take the place of eth: a constant-product-venue is no market")]
-    [InlineData("across: {eth: [eth]}", "eth cannot take the place of eth: it is there already")]
-    [InlineData("across: {eth: []}", "nobody is named who may take the place of eth")]
-    [InlineData("across: {eth: other}", "a list of instances that may take its place")]
+    [InlineData("across: {eth: [pool]}",
+        "pool cannot replace eth: a constant-product-venue is not in the market stage")]
+    [InlineData("across: {eth: [eth]}", "eth cannot replace eth: they are the same instance")]
+    [InlineData("across: {eth: []}", "the list of substitutes for eth is empty")]
+    [InlineData("across: {eth: other}", "a list of substitute instances")]
     [InlineData("across: {eth: [{a: b}]}", "names of instances")]
-    [InlineData("sweep: {twap.window: [1m]}\nacross: {twap: [twap]}", "twap.window is decided")]
+    [InlineData("sweep: {twap.window: [1m]}\nacross: {twap: [twap]}", "twap.window is a decision variable")]
     public void Invalid_decision_variables_and_uncertainties_are_rejected(string lines, string message)
     {
         var problems = new Problems();
@@ -163,8 +166,8 @@ public class WorldBinderTests
     }
 
     private static readonly string[] Order =
-        ["harsher shocks", "thinner pools", "more debt", "slower keepers", "all of it a fifth worse",
-            "all of it half worse"];
+        ["harsher shocks", "thinner pools", "more debt", "slower keepers", "moderate combined stress",
+            "severe combined stress"];
 
     internal static Campaign Read(string lines, string instance = "", string scenario = "") =>
         Written.Campaign(Text(lines, instance, scenario));

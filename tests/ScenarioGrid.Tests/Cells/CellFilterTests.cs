@@ -14,10 +14,10 @@ public class CellFilterTests
         """;
 
     [Theory]
-    [InlineData("pool.fee=5 bps", 6, "package a")]
-    [InlineData("pool.fee=30 bps", 5, "today")]
-    [InlineData("vaults.gasPolicy=dynamic", 10, "package b")]
-    [InlineData("vaults.liquidationThreshold=80%", 3, "today")]
+    [InlineData("pool.fee=5 bps", 6, "preset a")]
+    [InlineData("pool.fee=30 bps", 5, "current")]
+    [InlineData("vaults.gasPolicy=dynamic", 10, "preset b")]
+    [InlineData("vaults.liquidationThreshold=80%", 3, "current")]
     public void The_current_configuration_and_matching_presets_remain(string filter, int cells, string? name)
     {
         var whole = WorldBinderTests.Read(Lines);

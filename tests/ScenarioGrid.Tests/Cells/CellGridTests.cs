@@ -29,7 +29,7 @@ public class CellGridTests
         Assert.Equal((13, 12, 4, 3), (all.Count, all.Swept, some.Count, some.Swept));
         Assert.Equal(
             new long[] { 0, 7, 11, 12 }.Select(all.Settings), Enumerable.Range(0, 4).Select(c => some.Settings(c)));
-        Assert.Equal(["package known", "today", "package large"], new long[] { 1, 2, 3 }.Select(few.NameOf));
+        Assert.Equal(["preset known", "current", "preset large"], new long[] { 1, 2, 3 }.Select(few.NameOf));
         Assert.False(some.IsFullGrid);
     }
 

@@ -41,7 +41,7 @@ public class CheckFileTests
     [InlineData("invariants:", "fair: [flop]\ninvariants:", "there is no action 'flop' (did you mean 'flip'?)")]
     [InlineData("invariants:", "symmetry: [x]\ninvariants:", "there is no array 'x'")]
     [InlineData("invariants:", "deadlock: falt\ninvariants:", "deadlock must be 'fault', or be left out")]
-    [InlineData("actions:", "action:", "UNKNOWN_KEY: 'action' (did you mean 'actions'?)")]
+    [InlineData("actions:", "action:", "UNKNOWN_KEY: unknown key 'action' (did you mean 'actions'?)")]
     [InlineData("version: 1", "version: 2", "1:10:")]
     [InlineData("not many(N)", "on[N + 1]", "on[4] does not exist")]
     [InlineData("not many(N)", "on[x + 4]", "on[4..7] does not exist")]

@@ -5,7 +5,7 @@ namespace ScenarioGrid.Tests.Laws;
 /// <summary>The property that runs are reproducible: no clock, shared state or private randomness is used.</summary>
 internal sealed class SameBitsAgain : Law
 {
-    public override string Name => "same bits again";
+    public override string Name => "runs are reproducible";
 
     public override string? BrokenBy(ComponentKind kind, int seed)
     {
@@ -24,7 +24,7 @@ internal sealed class SameBitsUnderBlockSplits : Law
 {
     private const int Paths = 64;
 
-    public override string Name => "same bits under any block split";
+    public override string Name => "block size does not matter";
 
     public override int Scenarios => 4;
 
@@ -44,7 +44,7 @@ internal sealed class SameBitsUnderBlockSplits : Law
 /// </summary>
 internal sealed class SameBitsFromCheckpoint : Law
 {
-    public override string Name => "same bits from a checkpoint";
+    public override string Name => "checkpoints restore exactly";
 
     public override string? BrokenBy(ComponentKind kind, int seed)
     {
@@ -62,7 +62,7 @@ internal sealed class SameBitsFromCheckpoint : Law
 /// </summary>
 internal sealed class SameBitsFromLaterStart : Law
 {
-    public override string Name => "a start may run again";
+    public override string Name => "start is idempotent";
 
     public override int Scenarios => 4;
 
@@ -78,7 +78,7 @@ internal sealed class SameBitsFromLaterStart : Law
 /// <summary>The property that paths are independent, including those that share a SIMD vector.</summary>
 internal sealed class PathsAreApart : Law
 {
-    public override string Name => "no path reads another";
+    public override string Name => "paths are independent";
 
     public override int Scenarios => 12;
 

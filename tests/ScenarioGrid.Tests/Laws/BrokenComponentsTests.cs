@@ -11,13 +11,13 @@ public class BrokenComponentsTests
     // One defect can violate several properties. For example, shared state also makes block sizes matter.
     [Theory]
     [InlineData("sound")]
-    [InlineData("broken-shared-state", "same bits again", "same bits under any block split",
-        "same bits from a checkpoint", "a start may run again", "no path reads another")]
-    [InlineData("broken-block-split", "same bits under any block split", "no path reads another")]
-    [InlineData("broken-checkpoint", "same bits from a checkpoint")]
-    [InlineData("broken-start", "a start may run again")]
-    [InlineData("broken-path-mixing", "no path reads another")]
-    [InlineData("broken-neighbours", "no path reads another")]
+    [InlineData("broken-shared-state", "runs are reproducible", "block size does not matter",
+        "checkpoints restore exactly", "start is idempotent", "paths are independent")]
+    [InlineData("broken-block-split", "block size does not matter", "paths are independent")]
+    [InlineData("broken-checkpoint", "checkpoints restore exactly")]
+    [InlineData("broken-start", "start is idempotent")]
+    [InlineData("broken-path-mixing", "paths are independent")]
+    [InlineData("broken-neighbours", "paths are independent")]
     [InlineData("broken-division", "values are finite")]
     [InlineData("broken-bounds", "outputs within declared bounds")]
     [InlineData("broken-ledger", "value is conserved")]
@@ -31,9 +31,9 @@ public class BrokenComponentsTests
 
     [Theory]
     [InlineData("sound-shock")]
-    [InlineData("broken-dial", "the dial exists", "severity 0 is no shock", "values are finite")]
-    [InlineData("broken-shock", "severity 0 is no shock", "values are finite", "same value again", "no allocation",
-        "every parameter matters")]
+    [InlineData("broken-dial", "stress input exists", "severity 0 is neutral", "values are finite")]
+    [InlineData("broken-shock", "severity 0 is neutral", "values are finite", "values are deterministic",
+        "no allocation", "every parameter matters")]
     public void Each_property_check_detects_its_broken_shock(string kind, params string[] properties)
     {
         var caught = ShockLaws.All.Where(l => l.Value(Catalog.Shocks[kind], Catalog) is not null).Select(l => l.Key);
@@ -57,7 +57,7 @@ public class BrokenComponentsTests
     public void An_unused_parameter_and_equivalent_choices_are_reported()
     {
         var breach = Law.Named("every parameter matters").Breach(Catalog.Components["broken-parameters"])!;
-        Assert.Contains("parameter rate moves no output or push", breach, StringComparison.Ordinal);
+        Assert.Contains("parameter rate affects no output or push", breach, StringComparison.Ordinal);
         Assert.Contains("parameter policy: trebles and also-trebles never differ", breach, StringComparison.Ordinal);
         Assert.DoesNotContain("doubles and", breach, StringComparison.Ordinal);
     }

@@ -74,7 +74,8 @@ public class ComponentLawsTests
     private static TheoryData<string, string> Pairs(IEnumerable<string> kinds, IEnumerable<string> properties)
     {
         var pairs = new TheoryData<string, string>();
-        foreach (var (kind, property) in kinds.Order(StringComparer.Ordinal).SelectMany(k => properties.Select(l => (k, l))))
+        var sortedKinds = kinds.Order(StringComparer.Ordinal);
+        foreach (var (kind, property) in sortedKinds.SelectMany(k => properties.Select(p => (k, p))))
         {
             pairs.Add(kind, property);
         }

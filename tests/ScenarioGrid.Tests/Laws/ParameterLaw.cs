@@ -27,7 +27,7 @@ internal sealed class EveryParameterMatters : Law
         if (p.Choices is null)
         {
             return attempts.Any(a => Moves(a, parameter)) ? []
-                : [$"parameter {p.Name} moves no output or push"];
+                : [$"parameter {p.Name} affects no output or push"];
         }
 
         // Every pair of choices must give different results in some scenario.

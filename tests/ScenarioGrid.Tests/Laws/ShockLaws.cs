@@ -11,10 +11,10 @@ internal static class ShockLaws
     public static IReadOnlyDictionary<string, Func<ComponentKind, ComponentCatalog, string?>> All { get; } =
         new Dictionary<string, Func<ComponentKind, ComponentCatalog, string?>>(StringComparer.Ordinal)
         {
-            ["the dial exists"] = DialExists,
-            ["severity 0 is no shock"] = ZeroIsNeutral,
+            ["stress input exists"] = DialExists,
+            ["severity 0 is neutral"] = ZeroIsNeutral,
             ["values are finite"] = IsFinite,
-            ["same value again"] = SameAgain,
+            ["values are deterministic"] = SameAgain,
             ["no allocation"] = AllocatesNothing,
             ["every parameter matters"] = EveryParameterMatters,
         };

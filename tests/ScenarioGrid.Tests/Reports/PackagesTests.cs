@@ -36,7 +36,7 @@ public class PackagesTests
         var chart = HeatMapChart.Of(new ReportData(Chosen(54)))!;
         Assert.EndsWith("as in the cell of the grid that is nearest to the choice.", chart.About,
             StringComparison.Ordinal);
-        Assert.Contains("package known", ChartJson.Of(chart.Patches), StringComparison.Ordinal);
+        Assert.Contains("preset known", ChartJson.Of(chart.Patches), StringComparison.Ordinal);
     }
 
     [Fact]
@@ -62,7 +62,7 @@ public class PackagesTests
     public void Every_report_names_them(string format)
     {
         var text = Encoding.UTF8.GetString(Samples.Bytes(ReportFormats.Find(format), Outcome));
-        Assert.All(["package known", "package between", "today"], name =>
+        Assert.All(["preset known", "preset between", "current"], name =>
             Assert.Contains(name, text, StringComparison.Ordinal));
     }
 
@@ -71,7 +71,7 @@ public class PackagesTests
     {
         var data = new ReportData(Outcome);
         var chart = ChartJson.Of(VerdictChart.Of(data, CellTable.Of(data))!.Patches["0"]);
-        Assert.Contains("\"12h\",\"today\",\"package known\",\"package between\"]", chart, StringComparison.Ordinal);
+        Assert.Contains("\"12h\",\"current\",\"preset known\",\"preset between\"]", chart, StringComparison.Ordinal);
     }
 
     private static RunOutcome Chosen(long cell) => Outcome with

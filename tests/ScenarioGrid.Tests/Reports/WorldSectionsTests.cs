@@ -24,10 +24,10 @@ public class WorldSectionsTests
         var outcome = SampleOutcome.In(SampleOutcome.TwoAxes(), ("thinner pools", 0.2));
         var choice = outcome.Frontier.Recommendation!.Cell.Index;
         var today = outcome with { Campaign = outcome.Campaign with { Current = choice } };
-        Assert.StartsWith("\u25c6 today: ", Table(today)!.Element("tbody")!.Value, StringComparison.Ordinal);
-        Assert.Equal("recommended, today", new ReportData(today).StandingOf(choice));
+        Assert.StartsWith("\u25c6 current: ", Table(today)!.Element("tbody")!.Value, StringComparison.Ordinal);
+        Assert.Equal("recommended, current", new ReportData(today).StandingOf(choice));
         var other = new ReportData(outcome with { Campaign = outcome.Campaign with { Current = 0 } });
-        Assert.Matches("^(frontier|dominated), today$", other.StandingOf(0));
+        Assert.Matches("^(frontier|dominated), current$", other.StandingOf(0));
     }
 
     [Fact]

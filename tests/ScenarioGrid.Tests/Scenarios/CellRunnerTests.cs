@@ -40,7 +40,7 @@ public class CellRunnerTests
         var problems = new Problems();
         Assert.Null(CampaignFile.Read(Text("{path: 1, from: 5, to: 5}", 8)
             + "sweep:\n  glitch.path: {from: 1, to: 10, steps: 5}\n", Catalog, problems));
-        Assert.Contains("5 steps make levels between them; steps: 10 makes every whole number a level",
+        Assert.Contains("5 steps give fractional levels; use steps: 10 to include every integer",
             problems.ToString(), StringComparison.Ordinal);
 
         var sampled = Read(Text("{path: 1, from: 5, to: 5}", 8)

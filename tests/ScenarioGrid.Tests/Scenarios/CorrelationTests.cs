@@ -110,7 +110,8 @@ public class CorrelationTests
             Names, [new("eth", "btc", 0.9), new("btc", "sol", 0.9), new("eth", "sol", -0.5)]);
 
         Assert.Null(CorrelationMatrix.Root(matrix));
-        Assert.Equal("smallest eigenvalue -0.55; no prices can have eth with btc 0.9, btc with sol 0.9, "
-            + "eth with sol -0.5 at once; bring them nearer to 0", Correlation.Fault(Names, matrix));
+        Assert.Equal("the correlation matrix is not positive semidefinite (smallest eigenvalue -0.55); "
+            + "move these correlations closer to 0: eth with btc 0.9, btc with sol 0.9, "
+            + "eth with sol -0.5", Correlation.Fault(Names, matrix));
     }
 }

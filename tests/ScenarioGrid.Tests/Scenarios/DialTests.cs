@@ -41,7 +41,7 @@ public class DialTests
         const string Flight = "- {at: 1h, shock: liquidity-flight, venue: pool, fraction: 75 %, halfLife: 0s}";
         Assert.All(Values(Steward, Flight)("steward.share"), share => Assert.Equal(0.343, share, 1e-12));
         var warning = Assert.Single(Written.Campaign(Text(Steward, Flight)).Warnings).Message;
-        Assert.Equal("steward changes nothing at vaults, which has nothing to lower: "
+        Assert.Equal("steward has no effect on vaults, which has no limit to lower; "
             + "set vaults.borrowCap or vaults.supplyCap", warning);
     }
 

@@ -54,7 +54,8 @@ public class ListedMeasureTests
     {
         var problems = new Problems();
         CampaignFile.Read(Text("router.cost.deep.mean", "thin") + Across, ComponentCatalog.Default, problems);
-        Assert.Equal("other cannot take the place of router: router.cost.deep is judged, and other has none",
+        Assert.Equal(
+            "other cannot replace router: an objective or limit uses router.cost.deep, and other has no such measure",
             Assert.Single(problems.Sorted()).Message);
     }
 

@@ -72,7 +72,7 @@ public class ServiceLevelScenarioTests
         CampaignFile.Read(Market.Replace("[sidechain,", "[eth, sidechain,", StringComparison.Ordinal),
             ComponentCatalog.Default, problems);
         var problem = Assert.Single(problems.Sorted());
-        Assert.StartsWith("all.parts: 'eth' is a gbm-market, which tells nothing that a service-level reads; parts ",
+        Assert.StartsWith("all.parts: 'eth' is a gbm-market, which has no output that a service-level reads; parts ",
             problem.Message, StringComparison.Ordinal);
         string[] kinds =
         [

@@ -62,7 +62,7 @@ public class SlotTests
     [InlineData("sweep: {vaults.oracle: [feed, eth], vaults.chain: [l1, l2]}", "with vaults.oracle = eth: ")]
     [InlineData("sweep: {vaults.oracle: [twap, feed], vaults.oracle.window: [10m]}", "with vaults.oracle = feed: "
         + "vaults.oracle.window needs 'window', which a push-feed has not")]
-    [InlineData("sweep: {vaults.chain.blobMax: [9, 3]}", "in some cells blobMax is 3; it must be above blobTarget")]
+    [InlineData("sweep: {vaults.chain.blobMax: [9, 3]}", "in some configurations blobMax is 3; it must be above blobTarget")]
     [InlineData("sweep: {vaults.oracle.windw: [10m]}", "a twap-oracle has no parameter 'windw' (did you mean ")]
     [InlineData("sweep: {vaults.orcle: [twap]}", "did you mean 'oracle'?")]
     [InlineData("sweep: {twap.venue: [pool, feed]}", "; venue takes concentrated-liquidity-venue, constant-product-")]
@@ -77,21 +77,21 @@ public class SlotTests
         var text = Text(sweep: $"sweep: {{vaults.chain: {chains}}}").Replace(
             "{kind: constant-product-venue,", "{kind: constant-product-venue, chain: l1,", StringComparison.Ordinal);
         Assert.Equal(warnings, Written.Campaign(text).Warnings.Count(w => w.Message.StartsWith(
-            "vaults is on l2, but trades at pool on l1 as if both were one chain", StringComparison.Ordinal)));
+            "vaults is on l2 but trades at pool on l1, with no bridge between them", StringComparison.Ordinal)));
     }
 
     [Theory]
     [InlineData("current")]
     [InlineData("across")]
     public void A_slot_that_follows_another_slot_cannot_be_overridden(string key) => Assert.Contains(
-        "feed.chain follows vaults.chain in the scenario; name an instance there to set it apart",
+        "feed.chain refers to vaults.chain in the scenario; to vary it, name an instance there",
         GetOnlyError(Text(sweep: $"{key}: {{feed.chain: l2}}", host: "vaults.chain")), StringComparison.Ordinal);
 
     [Theory]
     [InlineData("vaults.badDebt + pool.tvl + twap.lag", "vaults.badDebt is an amount of money, but twap.lag is a ")]
     [InlineData("vaults.badDebt + pool.lossVersusRebalancin", "did you mean 'lossVersusRebalancing'?")]
-    [InlineData("vaults.badDebt + ", "'' is no measure; write instance.measure.statistic")]
-    [InlineData("pool.slippage + twap.lag", "pool.slippage has no value on paths where nothing happened")]
+    [InlineData("vaults.badDebt + ", "'' is not a measure; write instance.measure.statistic")]
+    [InlineData("pool.slippage + twap.lag", "pool.slippage is undefined on paths where its event does not occur")]
     [InlineData("vaults.orcle.lag", "did you mean 'vaults.oracle'?")]
     public void An_invalid_sum_gives_one_error(string sum, string expected) =>
         Assert.Contains(expected, GetOnlyError(Text(sum: sum)), StringComparison.Ordinal);
@@ -100,7 +100,7 @@ public class SlotTests
     [InlineData("vaults")]
     [InlineData("vaults_badDebt")]
     [InlineData("Path")]
-    public void A_sum_cannot_reuse_an_existing_name(string name) => Assert.Contains("is the name of", GetOnlyError(
+    public void A_sum_cannot_reuse_an_existing_name(string name) => Assert.Contains("already the name of", GetOnlyError(
         Text().Replace("{loss", "{" + name, StringComparison.Ordinal).Replace("loss.es95", name + ".es95",
             StringComparison.Ordinal)), StringComparison.Ordinal);
 

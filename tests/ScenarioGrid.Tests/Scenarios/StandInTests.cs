@@ -26,7 +26,7 @@ public class StandInTests
     {
         var problems = new Problems();
         CampaignFile.Read(Text(Calm, Turbulent, $"across: {{{across}}}"), ComponentCatalog.Default, problems);
-        Assert.Contains("would be in two places at once", Assert.Single(problems.Sorted()).Message,
+        Assert.Contains("is used in two substitutions", Assert.Single(problems.Sorted()).Message,
             StringComparison.Ordinal);
     }
 

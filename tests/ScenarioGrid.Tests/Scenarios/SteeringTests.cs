@@ -114,7 +114,7 @@ public class SteeringTests
 
     [Theory]
     [InlineData("paths: 4096", "paths: 1000", "paths must be a multiple of 512 and at least 4096")]
-    [InlineData("isBelow.prob", "isBelow.sd", "sd cannot be told of paths that are led")]
+    [InlineData("isBelow.prob", "isBelow.sd", "sd cannot be estimated with importance splitting")]
     [InlineData("price falls", "price sinks", "'instance.measure falls'")]
     [InlineData("price falls", "prices", "eth has no measure 'prices'")]
     public void Invalid_rare_event_settings_are_rejected(string written, string wrong, string message)
