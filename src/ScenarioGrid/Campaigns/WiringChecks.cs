@@ -136,6 +136,7 @@ internal sealed class WiringChecks(
             var ports = string.Join(", ", cycle.Select(c => c.Name).Distinct());
             problems.Add(locations[instances[path[0]].Name], "CYCLE",
                 $"{names}: the values forwarded in this cycle ({ports}) have no source outside it");
+        }
     }
 
     /// <summary>Follows successors from a start node, and returns the cycle that it eventually enters.</summary>

@@ -51,7 +51,7 @@ public class DialTests
         var problems = new Problems();
         CampaignFile.Read(Text(Guard.Replace("pool]", "eth]", StringComparison.Ordinal), ""),
             ComponentCatalog.Default, problems);
-        Assert.Contains("'eth' is a gbm-market, which has no inbox or dial 'halted' that a pause-guard needs",
+        Assert.Contains("'eth' is a gbm-market, which has no inbox or stress input 'halted' that a pause-guard needs",
             Assert.Single(problems.Sorted()).Message, StringComparison.Ordinal);
     }
 

@@ -46,7 +46,7 @@ public class RouteScenarioTests
         var problems = new Problems();
         Assert.Null(CampaignFile.Read(Text("way, small").Replace("quoteMarket: eth, ", "", StringComparison.Ordinal),
             ComponentCatalog.Default, problems));
-        Assert.Contains("'curve' names no quoteMarket, which is needed here", problems.ToString(),
+        Assert.Contains("'curve' does not set its quoteMarket, which is needed here", problems.ToString(),
             StringComparison.Ordinal);
     }
 
