@@ -187,10 +187,10 @@ public static class CampaignFile
     /// <summary>Warns about instances that only scale parameters that are 0 or none, and so have no effect.</summary>
     private static void WarnOfIdleDials(BoundSystem system, Axis[] axes, Problems problems)
     {
+        static bool IsDirectPush(PortInfo port) => port.Kind == LaneKind.Push && port.Route!.Slots.Count == 1;
         var pushes =
             from source in system.Instances
-            from port in source.Kind.Ports
-            where port.Kind == LaneKind.Push && port.Route!.Slots.Count == 1
+            from port in source.Kind.Ports.Where(IsDirectPush)
             from targetName in source.Slots.GetValueOrDefault(port.Route!.Slots[0], [])
             select (Source: source, Target: system.Instances.First(i => i.Name == targetName), port.Route!.Port);
         var scalings =

@@ -118,15 +118,20 @@ internal sealed class SlotChecks(
     }
 
     /// <summary>Finds instances that fill a crisis role under two names and so would be shocked twice.</summary>
-    private IEnumerable<(string Code, string Message)> StruckTwice(IReadOnlyList<InstanceSpec> wired) =>
-        from shock in system.Shocks
-        where shock.Time.IsPart
-        let target = SlotNames.Find(wired, shock.Target)
-        where target is not null
-        group shock.Target by (shock.Kind, shock.Values, shock.Time, target.Name) into same
-        let names = same.Distinct().ToArray()
-        where names.Length > 1
-        select ("DUPLICATE", $"{string.Join(" and ", names)} are both {same.Key.Name}, which would be shocked twice");
+    private IEnumerable<(string Code, string Message)> StruckTwice(IReadOnlyList<InstanceSpec> wired)
+    {
+        var namesByShock =
+            from shock in system.Shocks
+            where shock.Time.IsPart
+            let target = SlotNames.Find(wired, shock.Target)
+            where target is not null
+            group shock.Target by (shock.Kind, shock.Values, shock.Time, target.Name);
+        return
+            from same in namesByShock
+            where same.Distinct().Count() > 1
+            let names = string.Join(" and ", same.Distinct())
+            select ("DUPLICATE", $"{names} are both {same.Key.Name}, which would be shocked twice");
+    }
 
     /// <summary>Returns an error if a slot reference is unresolved or its instance lacks a required port.</summary>
     private static IEnumerable<(string Code, string Message)> Missing(

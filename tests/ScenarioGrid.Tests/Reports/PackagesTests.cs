@@ -24,9 +24,9 @@ public class PackagesTests
     public void A_package_that_is_recommended_is_named_first()
     {
         var sentence = FirstSentences.Of(new ReportData(Chosen(54)))[0];
-        Assert.Equal("Take package between: set the window of vaults to 20 minutes and the liquidation threshold to "
+        Assert.Equal("Take preset between: set the window of vaults to 20 minutes and the liquidation threshold to "
             + "78 %.", sentence);
-        Assert.StartsWith("Take package known: set ", FirstSentences.Of(new ReportData(Chosen(9)))[0],
+        Assert.StartsWith("Take preset known: set ", FirstSentences.Of(new ReportData(Chosen(9)))[0],
             StringComparison.Ordinal);
     }
 
@@ -45,7 +45,7 @@ public class PackagesTests
         var data = new ReportData(Outcome);
         Assert.Equal([55, 9, 54], data.Named.Select(c => c.Index));
         Assert.Contains("; today, with ", FirstSentences.Of(data)[1], StringComparison.Ordinal);
-        Assert.Contains("; with package known (the ", FirstSentences.Of(data)[1], StringComparison.Ordinal);
+        Assert.Contains("; with preset known (the ", FirstSentences.Of(data)[1], StringComparison.Ordinal);
         Assert.Contains(data.Others, o =>
             o.Sentence.StartsWith("Cell 54, package between (", StringComparison.Ordinal));
     }
