@@ -47,7 +47,7 @@ public class PackagesTests
         Assert.Contains("; today, with ", FirstSentences.Of(data)[1], StringComparison.Ordinal);
         Assert.Contains("; with preset known (the ", FirstSentences.Of(data)[1], StringComparison.Ordinal);
         Assert.Contains(data.Others, o =>
-            o.Sentence.StartsWith("Cell 54, package between (", StringComparison.Ordinal));
+            o.Sentence.StartsWith("Cell 54, preset between (", StringComparison.Ordinal));
     }
 
     [Fact]
