@@ -1,20 +1,25 @@
 namespace ScenarioGrid.DelaySwitch;
 
-/// <summary>The way from one port to another: decides by seed what happens to each frame on it.</summary>
-/// <remarks>The n-th frame of a link meets the same fate in every run with the same seed and rule.</remarks>
+/// <summary>
+/// A one-way link between two ports. A seeded generator decides whether each frame is delayed, dropped, duplicated or
+/// reordered.
+/// </summary>
+/// <remarks>With the same seed and rule, the n-th frame of a link is treated the same way in every run.</remarks>
 internal sealed class Link(ulong seed)
 {
     private ulong _state = seed;
     private long _lastDue;
 
-    /// <summary>When copies of a frame are due, in ticks of the clock that <paramref name="now"/> is of.</summary>
-    /// <param name="rule">What holds for this link.</param>
-    /// <param name="now">Current time, milliseconds.</param>
-    /// <param name="due">Times of at most two copies.</param>
-    /// <returns>How many copies leave: 0, 1 or 2.</returns>
+    /// <summary>Decides how many copies of a frame are delivered, and when.</summary>
+    /// <param name="rule">The rule for this link.</param>
+    /// <param name="now">The current time, in milliseconds.</param>
+    /// <param name="due">
+    /// Receives the delivery times of up to two copies, on the same clock as <paramref name="now"/>.
+    /// </param>
+    /// <returns>The number of copies to deliver: 0, 1 or 2.</returns>
     public int Decide(Rule rule, long now, Span<long> due)
     {
-        // Four draws for every frame, so that one rule's choice does not shift the others.
+        // Every frame uses exactly four draws, so that one decision does not shift the random numbers of the others.
         double loss = Next(), copy = Next(), reorder = Next(), jitter = Next();
         if (loss < rule.Loss)
         {
@@ -27,8 +32,8 @@ internal sealed class Link(ulong seed)
         }
         else
         {
-            var late = Math.Max(0, rule.DelayMs + (((2 * jitter) - 1) * rule.JitterMs));
-            _lastDue = Math.Max(_lastDue, now + (long)late);
+            var delay = Math.Max(0, rule.DelayMs + (((2 * jitter) - 1) * rule.JitterMs));
+            _lastDue = Math.Max(_lastDue, now + (long)delay);
             due[0] = _lastDue;
         }
 

@@ -2,28 +2,28 @@ using System.Globalization;
 
 namespace ScenarioGrid.DelaySwitch;
 
-/// <summary>What happens to frames from one port to another.</summary>
-/// <param name="From">Name of the port a frame comes from, or *.</param>
-/// <param name="To">Name of the port it goes to, or *.</param>
-/// <param name="DelayMs">How long it is held.</param>
-/// <param name="JitterMs">Half the width of the even spread around the delay.</param>
-/// <param name="Loss">Share that vanishes, 0 to 1.</param>
-/// <param name="Copy">Share that arrives twice, 0 to 1.</param>
-/// <param name="Reorder">Share that overtakes those before it by skipping the delay, 0 to 1.</param>
+/// <summary>The network faults to apply to frames from one port to another.</summary>
+/// <param name="From">Name of the source port, or * for any port.</param>
+/// <param name="To">Name of the destination port, or * for any port.</param>
+/// <param name="DelayMs">The mean delay, in milliseconds.</param>
+/// <param name="JitterMs">Half-width of the uniform jitter around the delay, in milliseconds.</param>
+/// <param name="Loss">Probability that a frame is dropped.</param>
+/// <param name="Copy">Probability that a frame is duplicated.</param>
+/// <param name="Reorder">Probability that a frame skips the delay and overtakes earlier frames.</param>
 internal sealed record Rule(
     string From, string To, double DelayMs, double JitterMs, double Loss, double Copy, double Reorder)
 {
-    /// <summary>A frame passes at once.</summary>
+    /// <summary>The rule that forwards every frame immediately.</summary>
     public static Rule None { get; } = new("*", "*", 0, 0, 0, 0, 0);
 
     /// <summary>Reads lines like <c>tap1 tap2 delay=80 jitter=20 loss=0.1 copy=0.01 reorder=0.05</c>.</summary>
-    /// <exception cref="FormatException">A line says something else.</exception>
+    /// <exception cref="FormatException">A line is malformed.</exception>
     public static Rule[] Read(string text) =>
         [.. text.Split('\n', StringSplitOptions.RemoveEmptyEntries | StringSplitOptions.TrimEntries)
             .Where(line => !line.StartsWith('#'))
             .Select(ReadLine)];
 
-    /// <summary>The last rule that speaks of a pair of ports.</summary>
+    /// <summary>Returns the last rule that matches a pair of ports.</summary>
     public static Rule Of(Rule[] rules, string from, string to) =>
         rules.LastOrDefault(r => (r.From == "*" || r.From == from) && (r.To == "*" || r.To == to)) ?? None;
 

@@ -2,43 +2,43 @@ using System.Buffers.Binary;
 
 namespace ScenarioGrid.DelaySwitch;
 
-/// <summary>An Ethernet switch that learns who is where and holds, loses, copies or reorders frames by rules.</summary>
+/// <summary>A learning Ethernet switch that delays, drops, duplicates or reorders frames according to rules.</summary>
 internal sealed class Switch : IDisposable
 {
-    private const int QueuedMost = 100_000;
+    private const int MaxQueuedFrames = 100_000;
 
     private readonly Tap[] _ports;
     private readonly Link[] _links;
-    private readonly Dictionary<ulong, int> _portOf = [];
+    private readonly Dictionary<ulong, int> _portByAddress = [];
     private readonly PriorityQueue<(int Port, byte[] Frame), (long Due, long Order)> _queue = new();
-    private readonly object _gate = new();
-    private readonly Rule[] _ruleOf;
+    private readonly object _lock = new();
+    private readonly Rule[] _ruleByLink;
     private readonly ManualResetEventSlim _ended = new();
     private long _order;
 
-    /// <summary>A switch with these ports.</summary>
+    /// <summary>Creates a switch with the given ports.</summary>
     public Switch(Tap[] ports, ulong seed)
     {
         _ports = ports;
         _links = [.. Enumerable.Range(0, ports.Length * ports.Length)
             .Select(k => new Link(seed + (0xD1342543DE82EF95 * (ulong)(k + 1))))];
-        _ruleOf = new Rule[_links.Length];
+        _ruleByLink = new Rule[_links.Length];
         Set([]);
     }
 
-    /// <summary>Puts rules in force for frames from now on.</summary>
+    /// <summary>Sets the rules for all subsequent frames.</summary>
     public void Set(Rule[] rules)
     {
-        lock (_gate)
+        lock (_lock)
         {
-            for (var k = 0; k < _ruleOf.Length; k++)
+            for (var k = 0; k < _ruleByLink.Length; k++)
             {
-                _ruleOf[k] = Rule.Of(rules, _ports[k / _ports.Length].Name, _ports[k % _ports.Length].Name);
+                _ruleByLink[k] = Rule.Of(rules, _ports[k / _ports.Length].Name, _ports[k % _ports.Length].Name);
             }
         }
     }
 
-    /// <summary>Starts one thread per port and one that sends.</summary>
+    /// <summary>Starts one receiving thread per port and one sending thread.</summary>
     public void Start()
     {
         for (var port = 0; port < _ports.Length; port++)
@@ -76,19 +76,19 @@ internal sealed class Switch : IDisposable
                 continue;
             }
 
-            lock (_gate)
+            lock (_lock)
             {
                 Forward(from, buffer.AsSpan(0, length).ToArray());
-                Monitor.Pulse(_gate);
+                Monitor.Pulse(_lock);
             }
         }
     }
 
     private void Forward(int from, byte[] frame)
     {
-        var isToMany = (frame[0] & 1) == 1;
-        _portOf[Address(frame.AsSpan(6))] = from;
-        if (!isToMany && _portOf.TryGetValue(Address(frame), out var known))
+        var isMulticast = (frame[0] & 1) == 1;
+        _portByAddress[Address(frame.AsSpan(6))] = from;
+        if (!isMulticast && _portByAddress.TryGetValue(Address(frame), out var known))
         {
             Enqueue(from, known, frame);
             return;
@@ -105,14 +105,14 @@ internal sealed class Switch : IDisposable
 
     private void Enqueue(int from, int to, byte[] frame)
     {
-        if (_queue.Count >= QueuedMost)
+        if (_queue.Count >= MaxQueuedFrames)
         {
             return;
         }
 
         var link = (from * _ports.Length) + to;
         Span<long> due = stackalloc long[2];
-        var copies = _links[link].Decide(_ruleOf[link], Environment.TickCount64, due);
+        var copies = _links[link].Decide(_ruleByLink[link], Environment.TickCount64, due);
         for (var k = 0; k < copies; k++)
         {
             _queue.Enqueue((to, frame), (due[k], _order++));
@@ -121,20 +121,20 @@ internal sealed class Switch : IDisposable
 
     private void Send()
     {
-        lock (_gate)
+        lock (_lock)
         {
             while (true)
             {
                 if (!_queue.TryPeek(out var next, out var when))
                 {
-                    Monitor.Wait(_gate);
+                    Monitor.Wait(_lock);
                     continue;
                 }
 
                 var wait = when.Due - Environment.TickCount64;
                 if (wait > 0)
                 {
-                    Monitor.Wait(_gate, (int)Math.Min(wait, 1000));
+                    Monitor.Wait(_lock, (int)Math.Min(wait, 1000));
                     continue;
                 }
 

@@ -4,23 +4,25 @@ using Microsoft.Win32.SafeHandles;
 
 namespace ScenarioGrid.DelaySwitch;
 
-/// <summary>An Ethernet interface of the kernel whose other end is this process.</summary>
-/// <remarks>It lives as long as this process, also after <c>ip link set NAME netns OTHER</c>.</remarks>
+/// <summary>A TAP device: a virtual Ethernet interface whose frames this process reads and writes.</summary>
+/// <remarks>The interface exists as long as this process, even after <c>ip link set NAME netns OTHER</c>.</remarks>
 internal sealed partial class Tap : IDisposable
 {
-    /// <summary>Longest frame: 1,500 bytes and an Ethernet head with a VLAN tag.</summary>
+    /// <summary>Maximum frame size: 1,500 bytes of payload plus an Ethernet header with a VLAN tag.</summary>
     public const int FrameBytesMax = 1518;
 
     private const nuint SetInterface = 0x400454ca; // TUNSETIFF of linux/if_tun.h
     private const short IsTap = 0x0002; // IFF_TAP
-    private const short WithoutHead = 0x1000; // IFF_NO_PI
+    private const short NoPacketInfo = 0x1000; // IFF_NO_PI
     private const int NameBytes = 16; // IFNAMSIZ
     private const int RequestBytes = 40; // sizeof(struct ifreq) on 64 bit
 
     private readonly SafeFileHandle _handle;
 
-    /// <summary>Makes the interface in the network namespace of this process.</summary>
-    /// <exception cref="Win32Exception">Not root, no /dev/net/tun, or the name is taken.</exception>
+    /// <summary>Creates the interface in the network namespace of this process.</summary>
+    /// <exception cref="Win32Exception">
+    /// The process is not root, /dev/net/tun is missing, or the name is in use.
+    /// </exception>
     public Tap(string name)
     {
         Name = name;
@@ -28,10 +30,10 @@ internal sealed partial class Tap : IDisposable
         Span<byte> request = stackalloc byte[RequestBytes];
         request.Clear();
         System.Text.Encoding.ASCII.GetBytes(name, request[..(NameBytes - 1)]);
-        MemoryMarshal.Write(request[NameBytes..], (short)(IsTap | WithoutHead));
+        MemoryMarshal.Write(request[NameBytes..], (short)(IsTap | NoPacketInfo));
         if (Ioctl(_handle, SetInterface, ref MemoryMarshal.GetReference(request)) < 0)
         {
-            throw new Win32Exception(Marshal.GetLastPInvokeError(), $"cannot make interface {name}");
+            throw new Win32Exception(Marshal.GetLastPInvokeError(), $"cannot create interface {name}");
         }
     }
 
@@ -40,10 +42,10 @@ internal sealed partial class Tap : IDisposable
     public void Dispose() => _handle.Dispose();
 
     /// <summary>Waits for a frame that the kernel sends.</summary>
-    /// <returns>Its length, or -1 when the interface is down.</returns>
+    /// <returns>The frame's length, or -1 if the interface is down.</returns>
     public int Read(Span<byte> frame) => (int)ReadFile(_handle, ref MemoryMarshal.GetReference(frame), frame.Length);
 
-    /// <summary>Hands a frame to the kernel; one that does not fit or comes while the link is down is lost.</summary>
+    /// <summary>Sends a frame to the kernel. The frame is dropped if it does not fit or the link is down.</summary>
     public void Write(ReadOnlySpan<byte> frame) =>
         _ = WriteFile(_handle, ref MemoryMarshal.GetReference(frame), frame.Length);
 

@@ -1,6 +1,8 @@
 namespace ScenarioGrid.Grains.Tests;
 
-/// <summary>A clock that stands until it is moved; timers that are due then run before the move returns.</summary>
+/// <summary>
+/// A clock that moves only when it is advanced. Timers that become due run before <see cref="Advance"/> returns.
+/// </summary>
 public sealed class ManualTime : TimeProvider
 {
     private static readonly DateTimeOffset Start = new(2026, 1, 1, 0, 0, 0, TimeSpan.Zero);
@@ -15,7 +17,7 @@ public sealed class ManualTime : TimeProvider
 
     public override long GetTimestamp() => _now.Ticks;
 
-    /// <summary>Moves the clock.</summary>
+    /// <summary>Advances the clock.</summary>
     public void Advance(TimeSpan by)
     {
         Timer[] due;

@@ -4,7 +4,7 @@ using ScenarioGrid.Scenarios;
 
 namespace ScenarioGrid.Grains.Tests;
 
-/// <summary>The same campaign gives the same bytes however it is run.</summary>
+/// <summary>Tests that results are bit-for-bit reproducible, however a campaign is run.</summary>
 public sealed class SameBitsTests
 {
     private const int BlockPaths = 64;
@@ -15,14 +15,15 @@ public sealed class SameBitsTests
         + "\nmeasures:\n  sum: vaults.market.price + storm.price + market.price"
         + "\nsweep:\n  vaults.skipIdle: [true, false]\nacross:\n  market: [storm]\n";
 
-    private static readonly Lazy<string> Bare = new(() => RunBare(BlockPaths));
+    private static readonly Lazy<string> ExpectedHash = new(() => RunWithoutGrid(BlockPaths));
 
     [Theory]
     [InlineData(8)]
     [InlineData(256)]
     [InlineData(1024)]
     [InlineData(2048)]
-    public void A_block_split_changes_no_bit(int blockPaths) => Assert.Equal(Bare.Value, RunBare(blockPaths));
+    public void The_block_size_does_not_change_the_results(
+        int blockPaths) => Assert.Equal(ExpectedHash.Value, RunWithoutGrid(blockPaths));
 
     [Theory]
     [InlineData(1, 64, false)]
@@ -34,15 +35,16 @@ public sealed class SameBitsTests
     [InlineData(3, 1024, false)]
     [InlineData(3, 256, true)]
     [InlineData(3, 1024, true)]
-    public async Task Silos_lent_or_spread_change_no_bit(int silos, int blockPaths, bool isSpread)
+    public async Task Results_do_not_depend_on_the_number_of_silos_or_on_partitioning(
+        int silos, int blockPaths, bool isPartitioned)
     {
         await using var cluster = await TestCluster.Start(silos);
-        var (status, results) = await cluster.Run(new CampaignSubmission(Campaign, blockPaths, isSpread));
-        Assert.Equal((CampaignState.Completed, Bare.Value), (status.State, status.ResultHash));
-        Assert.Equal(Bare.Value, CellResult.Hash(results.OrderBy(r => r.Cell)));
+        var (status, results) = await cluster.Run(new CampaignSubmission(Campaign, blockPaths, isPartitioned));
+        Assert.Equal((CampaignState.Completed, ExpectedHash.Value), (status.State, status.ResultHash));
+        Assert.Equal(ExpectedHash.Value, CellResult.Hash(results.OrderBy(r => r.Cell)));
     }
 
-    private static string RunBare(int blockPaths)
+    private static string RunWithoutGrid(int blockPaths)
     {
         var plan = new ScenarioPlan(ReferenceCampaign.Read(Campaign), blockPaths);
         var runner = new CellRunner(plan, ScenarioFactory.Instances(plan), [0, 1]);

@@ -6,10 +6,10 @@ using ScenarioGrid.Models.Kernel;
 
 namespace ScenarioGrid.Grains.Tests;
 
-/// <summary>Silos in this process that run the reference campaign's kinds.</summary>
+/// <summary>An in-process cluster that can run the component kinds of the reference campaign.</summary>
 public sealed class TestCluster : IAsyncDisposable
 {
-    /// <summary>The kinds of ScenarioGrid and of the tests.</summary>
+    /// <summary>The built-in component kinds and those defined for tests.</summary>
     public static ComponentCatalog Catalog { get; } = ReferenceCampaign.Catalog;
 
     private TestCluster(InProcessTestCluster cluster) => Cluster = cluster;
@@ -18,28 +18,28 @@ public sealed class TestCluster : IAsyncDisposable
 
     public IGrainFactory Grains => Cluster.Client;
 
-    /// <summary>The front of the silo that the client is connected to.</summary>
+    /// <summary>The campaign service of the silo that the client is connected to.</summary>
     public ICampaignFront Front => Grains.GetGrain<IFrontGrain>(0);
 
-    /// <summary>The store of all silos.</summary>
+    /// <summary>The job store that all silos share.</summary>
     public MemoryStore Store { get; private init; } = null!;
 
-    /// <summary>Starts so many silos with one worker each.</summary>
-    /// <param name="silos">How many.</param>
-    /// <param name="windowMost">Time after which a window counts as stuck.</param>
-    /// <param name="limits">How much work they take on; null for any.</param>
-    /// <param name="seen">The store as one silo sees it; null for as it is.</param>
+    /// <summary>Starts a cluster with one worker per silo.</summary>
+    /// <param name="silos">Number of silos.</param>
+    /// <param name="sliceTimeout">Time after which a time slice counts as stuck.</param>
+    /// <param name="limits">The admission limits, or null for none.</param>
+    /// <param name="wrapStore">Wraps the store for each silo. Pass null to use the store directly.</param>
     public static async Task<TestCluster> Start(
-        int silos, TimeSpan? windowMost = null, AdmissionLimits? limits = null,
-        Func<ILedgerStore, ILedgerStore>? seen = null)
+        int silos, TimeSpan? sliceTimeout = null, AdmissionLimits? limits = null,
+        Func<ILedgerStore, ILedgerStore>? wrapStore = null)
     {
         var builder = new InProcessTestClusterBuilder((short)silos);
         var store = new MemoryStore(TimeProvider.System);
         builder.ConfigureSilo((_, silo) =>
         {
-            silo.Services.AddSingleton(seen?.Invoke(store) ?? store);
+            silo.Services.AddSingleton(wrapStore?.Invoke(store) ?? store);
             silo.Services.AddSingleton(limits ?? new AdmissionLimits(int.MaxValue, long.MaxValue));
-            silo.AddScenarioGrid(Catalog, workers: 1, windowMost);
+            silo.AddScenarioGrid(Catalog, workers: 1, sliceTimeout);
         });
         var cluster = builder.Build();
         await cluster.DeployAsync();

@@ -2,36 +2,38 @@ using ScenarioGrid.Models.Kernel;
 
 namespace ScenarioGrid.PoisonSilo;
 
-/// <summary>Breaks in one cell of a sweep over its level, each way of breaking at a level of its own.</summary>
+/// <summary>
+/// A component that fails in chosen cells of a sweep over its level. Each failure mode is triggered at its own level.
+/// </summary>
 [Component("poison", Family = "Bonds")]
 public sealed class Poison(Poison.Parameters p) : Component
 {
-    private const int BreaksAtTick = 7;
-    private const int BreaksOnPath = 5;
+    private const int FailureTick = 7;
+    private const int FailurePath = 5;
     private const int WrongEvery = 5;
 
-    /// <summary>True on a machine that computes wrong, as a bit of its memory that sticks would make it.</summary>
-    private static readonly bool s_isWrong = Environment.GetEnvironmentVariable("POISON_WRONG") == "1";
+    /// <summary>True to simulate a faulty machine that returns wrong results, as a stuck memory bit would.</summary>
+    private static readonly bool s_isFaulty = Environment.GetEnvironmentVariable("POISON_WRONG") == "1";
 
     public sealed record Parameters
     {
-        /// <summary>Level of the cell.</summary>
+        /// <summary>A swept value that identifies the cell.</summary>
         [Bounds(0, 1e9)]
         public Quantity<Number> Level { get; init; } = new(0);
 
-        /// <summary>Level at which it throws; 0 is never.</summary>
+        /// <summary>The level at which the component throws, or 0 for never.</summary>
         [Bounds(0, 1e9)]
         public Quantity<Number> Throws { get; init; } = new(0);
 
-        /// <summary>Level at which it writes what is no number; 0 is never.</summary>
+        /// <summary>The level at which the component writes NaN, or 0 for never.</summary>
         [Bounds(0, 1e9)]
         public Quantity<Number> NotANumber { get; init; } = new(0);
 
-        /// <summary>Level at which it makes something out of nothing; 0 is never.</summary>
+        /// <summary>The level at which the component violates conservation by creating money, or 0 for never.</summary>
         [Bounds(0, 1e9)]
         public Quantity<Number> Leaks { get; init; } = new(0);
 
-        /// <summary>Level at which it never returns; 0 is never.</summary>
+        /// <summary>The level at which the component loops forever, or 0 for never.</summary>
         [Bounds(0, 1e9)]
         public Quantity<Number> Endless { get; init; } = new(0);
     }
@@ -43,10 +45,10 @@ public sealed class Poison(Poison.Parameters p) : Component
 
     public override void Step(in Tick tick)
     {
-        var isWrong = s_isWrong && (int)Math.Round(p.Level.Value) % WrongEvery == 0;
+        var isWrong = s_isFaulty && (int)Math.Round(p.Level.Value) % WrongEvery == 0;
         Value.Span.Fill(isWrong ? Math.BitIncrement(p.Level.Value) : p.Level.Value);
-        var path = BreaksOnPath - (int)tick.FirstPath;
-        if (p.Level.Value == 0 || tick.Index < BreaksAtTick || path < 0 || path >= tick.Paths)
+        var path = FailurePath - (int)tick.FirstPath;
+        if (p.Level.Value == 0 || tick.Index < FailureTick || path < 0 || path >= tick.Paths)
         {
             return;
         }
@@ -72,6 +74,9 @@ public sealed class Poison(Poison.Parameters p) : Component
         }
     }
 
-    /// <summary>True in the cell of a level; steps of a sweep are not exact in their last bit.</summary>
+    /// <summary>
+    /// Returns true if this cell has the given level. The comparison has a tolerance because sweep values are subject
+    /// to rounding.
+    /// </summary>
     private bool IsAt(Quantity<Number> level) => Math.Abs(p.Level.Value - level.Value) < 0.5;
 }

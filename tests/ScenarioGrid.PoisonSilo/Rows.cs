@@ -7,11 +7,15 @@ using ScenarioGrid.Silo;
 
 namespace ScenarioGrid.PoisonSilo;
 
-/// <summary>Reads every stored row of a campaign through the HTTP door, as it is, and prints a line per row.</summary>
-/// <remarks>This is the count of lost and repeated cells that does not trust the ledger's own counters.</remarks>
+/// <summary>
+/// A command that reads every stored result of a campaign through the HTTP API and prints one line for each.
+/// </summary>
+/// <remarks>
+/// Fault tests use the output to count lost and duplicated cells without relying on the job store's counters.
+/// </remarks>
 internal static class Rows
 {
-    /// <summary>Prints "CELL HASH ERROR" of every row, then "shards S rows R" on the error stream.</summary>
+    /// <summary>Prints "CELL HASH ERROR" for every result, then prints "shards S rows R" to standard error.</summary>
     /// <param name="url">Address of a silo.</param>
     /// <param name="tokenFile">File with the bearer token.</param>
     /// <param name="campaign">Id of the campaign.</param>
@@ -32,7 +36,7 @@ internal static class Rows
                 {
                     rows++;
                     Console.WriteLine(string.Create(
-                        CultureInfo.InvariantCulture, $"{result.Cell} {HashOf(result)} {result.Error}"));
+                        CultureInfo.InvariantCulture, $"{result.Cell} {ComputeHash(result)} {result.Error}"));
                 }
 
                 if (page.Next == from)
@@ -48,7 +52,7 @@ internal static class Rows
         return 0;
     }
 
-    private static string HashOf(CellResult result) =>
+    private static string ComputeHash(CellResult result) =>
         Convert.ToHexStringLower(SHA256.HashData(result.CanonicalBytes()))[..16];
 
     private static Task<byte[]> Get(HttpClient http, string path) =>

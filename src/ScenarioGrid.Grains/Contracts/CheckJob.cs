@@ -8,7 +8,7 @@ public enum CheckState
     /// <summary>The check is running and counts against its owner's quota.</summary>
     Running,
 
-    /// <summary>The check has a result. This says nothing about whether the model's properties hold.</summary>
+    /// <summary>The check has a result. The result may be a pass or a failure.</summary>
     Completed,
 
     /// <summary>The check ended with an error, such as an invalid model or a lack of memory.</summary>
@@ -23,7 +23,7 @@ public enum CheckState
 /// <param name="Owner">The user who submitted the check.</param>
 /// <param name="State">The state.</param>
 /// <param name="SubmittedMs">Time of admission, in milliseconds since 1970 by the store's clock.</param>
-/// <param name="Engine">Version of the engine that admitted the check; once completed, of the one that ran it.</param>
+/// <param name="Engine">Version of the engine that admitted the check or, once it has completed, that ran it.</param>
 /// <param name="ErrorCode">The error code of a failed check, such as INVALID or BUSY; otherwise null.</param>
 /// <param name="Reason">Why the check failed or was cancelled; otherwise null.</param>
 /// <param name="Status">Progress of a running check, or result of a completed one. Null in lists.</param>

@@ -8,65 +8,65 @@ using ScenarioGrid.Checks;
 
 namespace ScenarioGrid.Grains;
 
-/// <summary>A model whose reachable states are to be visited.</summary>
-/// <param name="Text">The model file; at most 256 KiB.</param>
-/// <param name="Constants">Constants that are otherwise than in the file: "n=7".</param>
-/// <param name="StatesMost">States after which it gives up.</param>
+/// <summary>A request to check a model by visiting all of its reachable states.</summary>
+/// <param name="Text">The text of the model file, at most 256 KiB.</param>
+/// <param name="Constants">Overrides for the constants in the file, such as "n=7".</param>
+/// <param name="StatesMost">Maximum number of states to visit before the check stops.</param>
 [GenerateSerializer]
 [Alias("ScenarioGrid.CheckQuestion")]
 [Immutable]
 public sealed record CheckQuestion(
     [property: Id(0)] string Text, [property: Id(1)] string[] Constants, [property: Id(2)] long StatesMost)
 {
-    /// <summary>The same for the same question.</summary>
+    /// <summary>A SHA-256 hash of the request. Equal requests have equal keys.</summary>
     public string Key => Convert.ToHexStringLower(SHA256.HashData(Encoding.UTF8.GetBytes(
         string.Join('\n', [.. Constants, StatesMost.ToString(CultureInfo.InvariantCulture), Text]))));
 
-    /// <summary>The model.</summary>
-    /// <exception cref="GridException">INVALID: it is none.</exception>
+    /// <summary>Parses the model and applies the constants.</summary>
+    /// <exception cref="GridException">INVALID: the model or a constant cannot be parsed.</exception>
     public CheckModel Read()
     {
         var constants = new Dictionary<string, BigInteger>(StringComparer.Ordinal);
         foreach (var text in Constants)
         {
             var (name, value) = CheckConstants.Of(text)
-                ?? throw new GridException("INVALID", $"'{text}' is no constant; write name=number");
+                ?? throw new GridException("INVALID", $"'{text}' is not a valid constant; write name=number");
             constants[name] = value;
         }
 
         try
         {
-            var problems = new Problems();
+            var diagnostics = new Problems();
             var bytes = Encoding.UTF8.GetBytes(Text);
 
-            // A question covers one model. Ignoring the sweep would report a pass for values that were not checked.
-            var sweep = CheckConstants.Sweep("model", bytes, problems);
+            // A request covers one model. Ignoring the sweep would report a pass for values that were not checked.
+            var sweep = CheckConstants.Sweep("model", bytes, diagnostics);
             if (sweep.Select(axis => axis.Constant).Except(constants.Keys).FirstOrDefault() is { } swept)
             {
                 throw new GridException(
                     "INVALID", $"the model sweeps {swept}; send one request for each value, with set={swept}=number");
             }
 
-            return CheckFile.Read("model", bytes, constants, problems)
-                ?? throw new GridException("INVALID", string.Join('\n', problems.Sorted()));
+            return CheckFile.Read("model", bytes, constants, diagnostics)
+                ?? throw new GridException("INVALID", string.Join('\n', diagnostics.Sorted()));
         }
         catch (Exception e) when (e is not (GridException or OutOfMemoryException))
         {
-            throw new GridException("INVALID", $"the text is no model: {e.Message}");
+            throw new GridException("INVALID", $"the text is not a valid model: {e.Message}");
         }
     }
 }
 
-/// <summary>How far a check is, or what it came to.</summary>
-/// <param name="Distinct">States found.</param>
-/// <param name="Generated">Steps taken, and the first state.</param>
-/// <param name="Depth">Levels.</param>
-/// <param name="Frontier">States of the last level.</param>
-/// <param name="IsExhaustive">True when every reachable state was looked at; null while it runs.</param>
-/// <param name="Bytes">Memory that the states took.</param>
-/// <param name="Rules">What came of each rule.</param>
-/// <param name="Seconds">How long it took.</param>
-/// <param name="Verdict">pass, fail, not-tested or undecided; null while it runs.</param>
+/// <summary>The progress of a running model check, or the result of a completed one.</summary>
+/// <param name="Distinct">Number of distinct states found.</param>
+/// <param name="Generated">Number of states generated: one for each transition, plus the initial state.</param>
+/// <param name="Depth">Number of levels of the breadth-first search so far.</param>
+/// <param name="Frontier">Number of states in the latest level.</param>
+/// <param name="IsExhaustive">True if every reachable state was visited. Null while the check is running.</param>
+/// <param name="Bytes">Memory used to store the states, in bytes.</param>
+/// <param name="Rules">The result for each rule.</param>
+/// <param name="Seconds">Duration of the check, in seconds.</param>
+/// <param name="Verdict">pass, fail, not-tested or undecided. Null while the check is running.</param>
 [GenerateSerializer]
 [Alias("ScenarioGrid.CheckStatus")]
 [Immutable]
@@ -76,11 +76,11 @@ public sealed record CheckStatus(
     [property: Id(6)] CheckedRule[] Rules, [property: Id(7)] double Seconds = 0,
     [property: Id(8)] RunStatus? Verdict = null)
 {
-    /// <summary>How far it is.</summary>
+    /// <summary>Returns the progress counters.</summary>
     public ExplorationProgress ToProgress() => new(Distinct, Generated, Depth, Frontier);
 
-    public static CheckStatus Of(ExplorationProgress now) =>
-        new(now.Distinct, now.Generated, now.Depth, now.Frontier, null, 0, []);
+    public static CheckStatus Of(ExplorationProgress progress) =>
+        new(progress.Distinct, progress.Generated, progress.Depth, progress.Frontier, null, 0, []);
 
     public static CheckStatus Of(CheckOutcome outcome, TimeSpan time) => Of(outcome.Progress) with
     {
@@ -90,9 +90,9 @@ public sealed record CheckStatus(
         Rules = [.. outcome.Rules.Select(CheckedRule.From)],
     };
 
-    /// <summary>What it came to, or null while it runs.</summary>
-    public CheckOutcome? ToOutcome() => IsExhaustive is not { } isWhole ? null : new CheckOutcome(
-        isWhole, ToProgress(), Bytes, [.. Rules.Select(rule => rule.ToOutcome())]);
+    /// <summary>Returns the result, or null while the check is running.</summary>
+    public CheckOutcome? ToOutcome() => IsExhaustive is not { } isExhaustive ? null : new CheckOutcome(
+        isExhaustive, ToProgress(), Bytes, [.. Rules.Select(rule => rule.ToOutcome())]);
 }
 
 /// <summary>The result for one property, or another finding of a check.</summary>
@@ -137,21 +137,21 @@ public sealed record CheckedRule(
     }
 }
 
-/// <summary><see cref="Found"/> in a message.</summary>
+/// <summary>The serialisation surrogate for <see cref="Found"/>.</summary>
 [GenerateSerializer]
 [Alias("ScenarioGrid.FoundMessage")]
 public readonly record struct FoundMessage(
     [property: Id(0)] int Level, [property: Id(1)] ulong Low, [property: Id(2)] ulong High,
     [property: Id(3)] int Action);
 
-/// <summary><see cref="LevelEnd"/> in a message.</summary>
+/// <summary>The serialisation surrogate for <see cref="LevelEnd"/>.</summary>
 [GenerateSerializer]
 [Alias("ScenarioGrid.LevelEndMessage")]
 public readonly record struct LevelEndMessage(
     [property: Id(0)] long Frontier, [property: Id(1)] long Distinct, [property: Id(2)] long Generated,
     [property: Id(3)] long Bytes, [property: Id(4)] Found?[] Firsts);
 
-/// <summary>Lets the types of a check pass between silos.</summary>
+/// <summary>The converter between the model checker's types and the surrogates that are sent between silos.</summary>
 [RegisterConverter]
 public sealed class CheckConverter : IConverter<Found, FoundMessage>, IConverter<LevelEnd, LevelEndMessage>
 {

@@ -2,34 +2,37 @@ using ScenarioGrid.Assessment;
 
 namespace ScenarioGrid.Grains;
 
-/// <summary>What a caller may do; each role may do what those before it may.</summary>
+/// <summary>The permissions of a caller. Each role includes the permissions of the roles before it.</summary>
 [GenerateSerializer]
 [Alias("ScenarioGrid.Role")]
 public enum Role
 {
-    /// <summary>Sees its own campaigns.</summary>
+    /// <summary>May view the caller's own campaigns.</summary>
     Viewer,
 
-    /// <summary>Submits, cancels, retries and removes its own campaigns.</summary>
+    /// <summary>May submit, cancel, retry and remove the caller's own campaigns.</summary>
     Submitter,
 
-    /// <summary>Sees and ends every campaign, and sees the cluster.</summary>
+    /// <summary>May view and manage all campaigns, and view the state of the cluster.</summary>
     Operator,
 }
 
-/// <summary>Who asks.</summary>
-/// <param name="Name">Owner of what is submitted: letters, digits, . _ - (at most 64).</param>
-/// <param name="Role">What the caller may do.</param>
+/// <summary>The user on whose behalf a request is made.</summary>
+/// <param name="Name">
+/// The user name, which becomes the owner of submitted work. It has at most 64 characters: letters, digits, '.', '_'
+/// and '-'.
+/// </param>
+/// <param name="Role">The user's permissions.</param>
 [GenerateSerializer]
 [Alias("ScenarioGrid.Caller")]
 [Immutable]
 public sealed record Caller([property: Id(0)] string Name, [property: Id(1)] Role Role)
 {
-    /// <summary>The one user of a grid inside the console's own process.</summary>
+    /// <summary>The only user of a grid that is embedded in the CLI process.</summary>
     public static Caller Local { get; } = new("local", Role.Operator);
 }
 
-/// <summary>Share of the workers that a campaign gets beside others.</summary>
+/// <summary>The share of the workers that a campaign gets relative to other campaigns.</summary>
 [GenerateSerializer]
 [Alias("ScenarioGrid.Priority")]
 public enum Priority
@@ -44,13 +47,13 @@ public enum Priority
 }
 
 /// <summary>
-/// A campaign as it is handed in: its text says everything, so every silo can make the same plan from it.
+/// A submitted campaign. Its text is a complete definition, so every silo builds the same plan from it.
 /// </summary>
-/// <param name="Text">The campaign file with all overrides applied; at most 256 KiB.</param>
-/// <param name="BlockPaths">Paths of a block.</param>
-/// <param name="Spread">True when each scenario is stepped by parts on several silos.</param>
-/// <param name="Priority">Share of the workers.</param>
-/// <param name="Id">Id that the campaign shall have, or null for its name and the next number.</param>
+/// <param name="Text">The campaign file with all overrides applied, at most 256 KiB.</param>
+/// <param name="BlockPaths">Number of paths in a block.</param>
+/// <param name="Spread">True if each scenario is partitioned across several silos.</param>
+/// <param name="Priority">The campaign's share of the workers.</param>
+/// <param name="Id">The requested id, or null to use the campaign's name followed by the next free number.</param>
 [GenerateSerializer]
 [Alias("ScenarioGrid.CampaignSubmission")]
 [Immutable]
@@ -58,25 +61,25 @@ public sealed record CampaignSubmission(
     [property: Id(0)] string Text, [property: Id(1)] int BlockPaths, [property: Id(2)] bool Spread = false,
     [property: Id(3)] Priority Priority = Priority.Normal, [property: Id(4)] string? Id = null);
 
-/// <summary>Answer to a submission.</summary>
-/// <param name="Campaign">Id of the campaign.</param>
-/// <param name="IsNew">False when the campaign was accepted before.</param>
-/// <param name="Cells">Cells of the campaign.</param>
+/// <summary>The response to a submission.</summary>
+/// <param name="Campaign">The campaign's id.</param>
+/// <param name="IsNew">False if the same campaign had already been accepted.</param>
+/// <param name="Cells">Number of cells in the campaign.</param>
 [GenerateSerializer]
 [Alias("ScenarioGrid.SubmitAnswer")]
 [Immutable]
 public sealed record SubmitAnswer(
     [property: Id(0)] string Campaign, [property: Id(1)] bool IsNew, [property: Id(2)] long Cells);
 
-/// <summary>How far a campaign is.</summary>
+/// <summary>The lifecycle state of a campaign.</summary>
 [GenerateSerializer]
 [Alias("ScenarioGrid.CampaignState")]
 public enum CampaignState
 {
-    /// <summary>Cells are being computed, or wait.</summary>
+    /// <summary>Cells are being computed or are queued.</summary>
     Running,
 
-    /// <summary>Every cell has a result; the results are being checked against the ledger.</summary>
+    /// <summary>Every cell has a result, and the results are being verified against their recorded hashes.</summary>
     Auditing,
 
     Completed,
@@ -84,25 +87,32 @@ public enum CampaignState
     Cancelled,
 }
 
-/// <summary>How far a campaign is, in numbers.</summary>
-/// <param name="Campaign">Id.</param>
-/// <param name="Owner">Who submitted it.</param>
-/// <param name="State">Where it stands.</param>
-/// <param name="Cells">Cells of the sweep.</param>
-/// <param name="Done">Cells with a result, failed ones among them.</param>
-/// <param name="Failed">Cells that failed: quarantined with their error.</param>
-/// <param name="Counts">Counters of <see cref="Counter"/> by name: path-ticks, repeated cells, hedges and so
-/// on.</param>
-/// <param name="Reason">Why it was cancelled; or why nobody computes it, and what to do.</param>
-/// <param name="ResultHash">SHA-256 of the canonical results in cell order, once completed.</param>
-/// <param name="SubmittedMs">When it was accepted, milliseconds since 1970 by the store's clock.</param>
-/// <param name="EndedMs">When it ended, or 0.</param>
-/// <param name="Engine">Version of the engine that computes it.</param>
-/// <param name="Priority">Share of the workers.</param>
-/// <param name="Passing">Cells that pass every threshold, once completed; null when it has no thresholds.</param>
-/// <param name="Undecided">Cells that neither pass nor fail a threshold, in the same way.</param>
-/// <param name="AuditedStatus">The status that the last audit derived from the results; see <see cref="Status"/> for
-/// the verdict.</param>
+/// <summary>The state and progress of a campaign.</summary>
+/// <param name="Campaign">The campaign's id.</param>
+/// <param name="Owner">The user who submitted the campaign.</param>
+/// <param name="State">The lifecycle state.</param>
+/// <param name="Cells">Number of cells in the sweep.</param>
+/// <param name="Done">Number of cells with a result, including failed cells.</param>
+/// <param name="Failed">Number of cells that failed and are quarantined with their error.</param>
+/// <param name="Counts">The campaign's counters, keyed by the names in <see cref="Counter"/>.</param>
+/// <param name="Reason">
+/// The reason for a cancellation, or an explanation and remedy if no silo can compute the campaign.
+/// </param>
+/// <param name="ResultHash">SHA-256 of the canonical results in cell order. Null until the campaign completes.</param>
+/// <param name="SubmittedMs">Time of acceptance, in milliseconds since 1970 by the store's clock.</param>
+/// <param name="EndedMs">Time at which the campaign ended, or 0 if it has not ended.</param>
+/// <param name="Engine">Version of the engine that computes the campaign.</param>
+/// <param name="Priority">The campaign's share of the workers.</param>
+/// <param name="Passing">
+/// Number of cells that pass every limit. Null until the campaign completes, or if it has no limits.
+/// </param>
+/// <param name="Undecided">
+/// Number of cells that neither clearly pass nor clearly fail the limits. Null whenever <paramref name="Passing"/> is
+/// null.
+/// </param>
+/// <param name="AuditedStatus">
+/// The status that the last audit derived from the results. Use <see cref="Status"/> for the verdict.
+/// </param>
 [GenerateSerializer]
 [Alias("ScenarioGrid.CampaignStatus")]
 [Immutable]
@@ -118,50 +128,54 @@ public sealed record CampaignStatus(
     /// <summary>The verdict of the campaign.</summary>
     public RunStatus Status => AuditedStatus.GivenProgress(State == CampaignState.Completed, Doubtful);
 
-    /// <summary>Path-ticks computed for accepted results.</summary>
+    /// <summary>Number of path-ticks computed for accepted results.</summary>
     public long PathTicks => Counts.GetValueOrDefault(Counter.PathTicks);
 
-    /// <summary>Cells computed more than once, because a worker was late or lost.</summary>
+    /// <summary>Number of cells computed more than once because a worker was slow or was lost.</summary>
     public long Repeated => Counts.GetValueOrDefault(Counter.Repeated);
 
-    /// <summary>Cells of which silos have different results, and none has decided which is right.</summary>
+    /// <summary>
+    /// Number of disputed cells: silos returned different results and no further silo has settled which is correct.
+    /// </summary>
     public long Doubtful => Counts.GetValueOrDefault(Counter.Doubtful);
 
-    /// <summary>True when nothing more will happen by itself.</summary>
+    /// <summary>True if the campaign is completed or cancelled.</summary>
     public bool HasEnded => State is CampaignState.Completed or CampaignState.Cancelled;
 }
 
-/// <summary>Results of a shard from one position on, each as a packed batch (<see cref="PackedResults"/>).</summary>
-/// <param name="Batches">Packed batches.</param>
-/// <param name="Next">Position to ask from next.</param>
-/// <param name="IsComplete">True when every cell of the shard has its result in what was read so far.</param>
+/// <summary>A page of a shard's results, as compressed batches (<see cref="PackedResults"/>).</summary>
+/// <param name="Batches">The compressed batches.</param>
+/// <param name="Next">The position at which the next page starts.</param>
+/// <param name="IsComplete">
+/// True if this page and the earlier ones contain a result for every cell of the shard.
+/// </param>
 [GenerateSerializer]
 [Alias("ScenarioGrid.ShardPage")]
 [Immutable]
 public sealed record ShardPage(
     [property: Id(0)] byte[][] Batches, [property: Id(1)] long Next, [property: Id(2)] bool IsComplete);
 
-/// <summary>Lines of a campaign's log from one position on.</summary>
-/// <param name="Lines">Time by the store's clock and what happened.</param>
-/// <param name="Next">Position to ask from next.</param>
+/// <summary>A page of a campaign's log.</summary>
+/// <param name="Lines">The log entries.</param>
+/// <param name="Next">The position at which the next page starts.</param>
 [GenerateSerializer]
 [Alias("ScenarioGrid.LogPage")]
 [Immutable]
 public sealed record LogPage([property: Id(0)] LogLine[] Lines, [property: Id(1)] long Next);
 
-/// <summary>One event.</summary>
-/// <param name="Ms">Milliseconds since 1970 by the store's clock.</param>
-/// <param name="Text">What happened.</param>
+/// <summary>An entry in a campaign's log.</summary>
+/// <param name="Ms">Time of the event, in milliseconds since 1970 by the store's clock.</param>
+/// <param name="Text">A description of the event.</param>
 [GenerateSerializer]
 [Alias("ScenarioGrid.LogLine")]
 [Immutable]
 public sealed record LogLine([property: Id(0)] long Ms, [property: Id(1)] string Text);
 
-/// <summary>The cluster at a glance.</summary>
-/// <param name="Silos">Silos, in order of name.</param>
-/// <param name="Running">Campaigns with work.</param>
-/// <param name="CellsWaiting">Cells that have no result yet, over all running campaigns.</param>
-/// <param name="StoreMs">The store's clock.</param>
+/// <summary>A summary of the cluster's state.</summary>
+/// <param name="Silos">The silos, ordered by name.</param>
+/// <param name="Running">Number of active campaigns.</param>
+/// <param name="CellsWaiting">Number of cells without a result in all active campaigns.</param>
+/// <param name="StoreMs">The store's clock, in milliseconds since 1970.</param>
 [GenerateSerializer]
 [Alias("ScenarioGrid.ClusterStatus")]
 [Immutable]
@@ -170,9 +184,12 @@ public sealed record ClusterStatus(
     [property: Id(3)] long StoreMs)
 {
     /// <summary>
-    /// Speed of the busiest working silo over the mean of all working ones: 1 is an even load. The measure that a
-    /// sharded chain has of its shards; 1 while nothing is computed.
+    /// Load imbalance: the throughput of the busiest working silo divided by the mean of all working silos.
     /// </summary>
+    /// <remarks>
+    /// The value is 1 if the load is even or the cluster is idle. Sharded blockchains use the same metric for their
+    /// shards.
+    /// </remarks>
     public double Imbalance
     {
         get
@@ -183,16 +200,16 @@ public sealed record ClusterStatus(
     }
 }
 
-/// <summary>What a silo last said of itself.</summary>
-/// <param name="Silo">Name: address and incarnation.</param>
-/// <param name="Engine">Version of its engine.</param>
-/// <param name="StartedMs">When it started, by the store's clock.</param>
-/// <param name="SilentMs">How long it has said nothing.</param>
-/// <param name="State">working, draining, fenced or silent.</param>
-/// <param name="Cells">Cells it has finished since it started.</param>
-/// <param name="PathTicksPerSecond">Its speed over the last seconds.</param>
-/// <param name="Slots">One line per worker: idle, or campaign and cell.</param>
-/// <param name="Host">Name of its machine, process id.</param>
+/// <summary>The state of a silo according to its latest heartbeat.</summary>
+/// <param name="Silo">The silo's name, which consists of its address and its generation.</param>
+/// <param name="Engine">Version of the silo's engine.</param>
+/// <param name="StartedMs">Time at which the silo started, by the store's clock.</param>
+/// <param name="SilentMs">Time since the latest heartbeat, in milliseconds.</param>
+/// <param name="State">"working", "draining", "fenced" or "silent" (unresponsive).</param>
+/// <param name="Cells">Number of cells that the silo has finished since it started.</param>
+/// <param name="PathTicksPerSecond">Throughput over the last few seconds.</param>
+/// <param name="Slots">One line for each worker: "idle", or the campaign and cell that it is computing.</param>
+/// <param name="Host">The machine name and process id.</param>
 [GenerateSerializer]
 [Alias("ScenarioGrid.SiloStatus")]
 [Immutable]

@@ -1,21 +1,24 @@
 namespace ScenarioGrid.Grains;
 
 /// <summary>
-/// All that a console can ask of a grid. One contract for the Orleans client inside the trust zone, for HTTP from
-/// outside, and for the grid inside the console's own process.
+/// The API of a grid. The same contract serves Orleans clients on the trusted network, HTTP clients outside it, and the
+/// grid that is embedded in the CLI process.
 /// </summary>
 /// <remarks>
-/// Every question says who asks. A campaign of another owner is answered like one that does not exist, except to an
-/// operator. Every call is idempotent, so a caller whose answer was lost asks again.
+/// Every request identifies its caller. Unless the caller is an operator, another owner's campaign is reported as not
+/// existing. Every call is idempotent, so a client can safely retry after a lost response.
 /// </remarks>
 public interface ICampaignFront
 {
-    /// <summary>
-    /// Accepts a campaign: answered only after it is stored. The same text, paths of a block and engine by the same
-    /// owner are the same campaign, and a second submission answers with its id.
-    /// </summary>
-    /// <exception cref="GridException">INVALID: the text is no valid campaign. CONFLICT: the wanted id has another
-    /// text. BUSY: the owner or the cluster has as much work as it may. FORBIDDEN: a viewer asks.</exception>
+    /// <summary>Accepts a campaign and returns once it is stored.</summary>
+    /// <remarks>
+    /// Submissions with the same owner, text, block size and engine version are the same campaign. Submitting it again
+    /// returns the existing id.
+    /// </remarks>
+    /// <exception cref="GridException">
+    /// INVALID: the text is not a valid campaign. CONFLICT: the requested id belongs to a campaign with a different
+    /// text. BUSY: the owner or the cluster has reached its quota. FORBIDDEN: the caller is a viewer.
+    /// </exception>
     [Alias("Submit")]
     Task<SubmitAnswer> Submit(CampaignSubmission submission, Caller caller);
 
@@ -34,62 +37,74 @@ public interface ICampaignFront
     [Alias("ReadTable")]
     Task<TableChunk> ReadTable(string hash, int offset, string? campaign, Caller caller);
 
-    /// <summary>The campaigns that the caller may see, newest first: the last thousand.</summary>
+    /// <summary>Lists the latest 1,000 campaigns that the caller may see, newest first.</summary>
     [Alias("List")]
     Task<CampaignStatus[]> List(Caller caller);
 
-    /// <summary>How far a campaign is.</summary>
-    /// <exception cref="GridException">UNKNOWN_CAMPAIGN. STORE_LOST: the store forgot what it had accepted.</exception>
+    /// <summary>Returns the state and progress of a campaign.</summary>
+    /// <exception cref="GridException">UNKNOWN_CAMPAIGN. STORE_LOST: the store has lost its data.</exception>
     [Alias("Status")]
     Task<CampaignStatus> Status(string campaign, Caller caller);
 
-    /// <summary>What was submitted.</summary>
+    /// <summary>Returns a campaign as it was submitted.</summary>
     /// <exception cref="GridException">UNKNOWN_CAMPAIGN.</exception>
     [Alias("Submission")]
     Task<CampaignSubmission> Submission(string campaign, Caller caller);
 
-    /// <summary>Results of a shard in the order they came, from a position on; a later result of a cell replaces an
-    /// earlier one.</summary>
+    /// <summary>
+    /// Returns a page of a shard's results in order of arrival, starting at a position. A later result for a cell
+    /// replaces an earlier one.
+    /// </summary>
     /// <exception cref="GridException">UNKNOWN_CAMPAIGN.</exception>
     [Alias("Results")]
     Task<ShardPage> Results(string campaign, int shard, long from, Caller caller);
 
-    /// <summary>What happened to a campaign, from a position on: accepted, hedged, quarantined, ended.</summary>
+    /// <summary>
+    /// Returns a page of a campaign's log, starting at a position. The log records events such as acceptance, hedged
+    /// leases, quarantined cells and completion.
+    /// </summary>
     /// <exception cref="GridException">UNKNOWN_CAMPAIGN.</exception>
     [Alias("Log")]
     Task<LogPage> Log(string campaign, long from, Caller caller);
 
-    /// <summary>Ends a running campaign; finished cells stay readable. Does nothing to an ended one.</summary>
+    /// <summary>
+    /// Cancels a running campaign. Finished cells stay readable. Does nothing if the campaign has ended.
+    /// </summary>
     /// <exception cref="GridException">UNKNOWN_CAMPAIGN, FORBIDDEN.</exception>
     [Alias("Cancel")]
     Task<CampaignStatus> Cancel(string campaign, string reason, Caller caller);
 
-    /// <summary>Runs the quarantined cells of a completed campaign again, and those whose stored results are
-    /// damaged.</summary>
-    /// <exception cref="GridException">UNKNOWN_CAMPAIGN, FORBIDDEN, NOT_ENDED. BUSY: as for a submission.</exception>
+    /// <summary>
+    /// Recomputes the cells of a completed campaign that are quarantined or whose stored results are damaged.
+    /// </summary>
+    /// <exception cref="GridException">UNKNOWN_CAMPAIGN, FORBIDDEN, NOT_ENDED. BUSY: a quota is used up.</exception>
     [Alias("Retry")]
     Task<CampaignStatus> Retry(string campaign, Caller caller);
 
-    /// <summary>Forgets an ended campaign and its results.</summary>
+    /// <summary>Deletes a campaign that has ended, together with its results.</summary>
     /// <exception cref="GridException">UNKNOWN_CAMPAIGN, FORBIDDEN, NOT_ENDED.</exception>
     [Alias("Remove")]
     Task Remove(string campaign, Caller caller);
 
-    /// <summary>The silos, their work and what waits.</summary>
+    /// <summary>Returns the state of the silos and the amount of queued work.</summary>
     [Alias("Cluster")]
     Task<ClusterStatus> Cluster(Caller caller);
 
-    /// <summary>Asks a silo to finish what it computes, take no more and end, as SIGTERM does.</summary>
+    /// <summary>
+    /// Asks a silo to finish its current work, take no new work and shut down, as it does on SIGTERM.
+    /// </summary>
     /// <exception cref="GridException">UNKNOWN_SILO, FORBIDDEN.</exception>
     [Alias("Drain")]
     Task Drain(string silo, Caller caller);
 
-    /// <summary>Admits and starts a model check. If the caller's same check is running, returns that one.</summary>
+    /// <summary>
+    /// Admits and starts a model check, or returns the caller's identical check if that is still running.
+    /// </summary>
     /// <remarks>A running check counts against the same quota as a running campaign.</remarks>
     /// <exception cref="GridException">INVALID: the text is too large. BUSY: the owner's quota is used up. FORBIDDEN:
     /// the caller is a viewer.</exception>
     [Alias("SubmitCheck")]
-    Task<CheckJob> SubmitCheck(CheckQuestion question, Caller caller);
+    Task<CheckJob> SubmitCheck(CheckQuestion request, Caller caller);
 
     /// <summary>Returns a model check with its progress or result. A check that is not polled for five minutes is
     /// cancelled.</summary>
@@ -107,7 +122,9 @@ public interface ICampaignFront
     Task<CheckJob> CancelCheck(string check, string reason, Caller caller);
 }
 
-/// <summary>The front of the silo that a client is connected to. Any key; the only grain that clients may
-/// call.</summary>
+/// <summary>
+/// The campaign service on the silo that a client is connected to. This is the only grain that clients may call, and
+/// its key is ignored.
+/// </summary>
 [Alias("ScenarioGrid.IFrontGrain")]
 public interface IFrontGrain : ICampaignFront, IGrainWithIntegerKey;

@@ -15,37 +15,45 @@ public interface ICheckGrain : IGrainWithStringKey
     Task<CheckStatus> Poll(string check);
 }
 
-/// <summary>One share of the states of a check (<see cref="StatePart"/>). Key: check / part.</summary>
+/// <summary>One partition of a model check's state space (<see cref="StatePart"/>). Key: check / partition.</summary>
 [Alias("ScenarioGrid.ICheckPartGrain")]
 public interface ICheckPartGrain : IGrainWithStringKey
 {
-    /// <summary>Takes the first state, if it falls to this part.</summary>
+    /// <summary>Creates the partition and adds the initial state if this partition owns it.</summary>
     [Alias("StartOwned")]
     [ResponseTimeout("00:01:00")]
-    Task Start(CheckQuestion question, string owner, string check, int part, int parts);
+    Task Start(CheckQuestion request, string owner, string check, int partition, int partitionCount);
 
-    /// <summary>Ends a level.</summary>
+    /// <summary>Completes the current level of the breadth-first search and returns its statistics.</summary>
     [Alias("NextLevel")]
     [ResponseTimeout("00:01:00")]
     Task<LevelEnd> NextLevel();
 
-    /// <summary>Finds the successors of some states, and hands over those that are others'.</summary>
-    /// <returns>True while there are more of this level.</returns>
+    /// <summary>
+    /// Generates the successors of a batch of states and sends each successor to the partition that owns it.
+    /// </summary>
+    /// <returns>True if the current level has more states to expand.</returns>
     [Alias("Expand")]
     [ResponseTimeout("00:01:00")]
     Task<bool> Expand();
 
-    /// <summary>Takes states from another part, two words each, as bytes: numbers are packed one by one.</summary>
+    /// <summary>
+    /// Receives states from another partition. Each state is two 64-bit words. They are sent as bytes because Orleans
+    /// would encode an array of numbers element by element.
+    /// </summary>
     [Alias("Take")]
     [ResponseTimeout("00:01:00")]
     Task Take([Immutable] byte[] states);
 
-    /// <summary>The least state here of a level from which an action leads to this one, or null.</summary>
+    /// <summary>
+    /// Returns the smallest state of a level in this partition that is a predecessor of the given state, or null if
+    /// there is none.
+    /// </summary>
     [Alias("Before")]
     [ResponseTimeout("00:10:00")]
     Task<Found?> Before(int level, ulong low, ulong high);
 
-    /// <summary>Frees the part.</summary>
+    /// <summary>Releases the partition.</summary>
     [OneWay]
     [Alias("End")]
     Task End();

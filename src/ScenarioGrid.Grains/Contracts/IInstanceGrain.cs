@@ -3,33 +3,36 @@ using Orleans.Concurrency;
 namespace ScenarioGrid.Grains;
 
 /// <summary>
-/// Holds one instance: lends it to its conductor for a window, and between windows shows and saves it.
+/// The host of one component instance. The scenario grain checks the instance out for each time slice. Between slices,
+/// the instance can be inspected and saved.
 /// </summary>
 /// <remarks>
-/// Key: campaign / worker slot / attempt / instance name; the grain type is the family of the component.
+/// Key: campaign / worker slot / attempt / instance name. The component's family determines the grain type.
 /// </remarks>
 [Alias("ScenarioGrid.IInstanceGrain")]
 public interface IInstanceGrain : IGrainWithStringKey
 {
-    /// <summary>Lends the instance under a fence that must be higher than every one before.</summary>
-    /// <exception cref="GridException">FENCED: a later borrower was here.</exception>
+    /// <summary>Checks the instance out. The fencing token must be higher than all previous tokens.</summary>
+    /// <exception cref="GridException">
+    /// FENCED: the instance was already checked out with an equal or higher token.
+    /// </exception>
     [Alias("Lend")]
-    ValueTask<Loan> Lend(long fence, string campaign, string content, int instance);
+    ValueTask<Loan> Lend(long fencingToken, string campaign, string contentHash, int instance);
 
-    /// <summary>Gives the instance back and tells where it stands; stale fences are ignored.</summary>
+    /// <summary>Checks the instance in and records its position in the run. A stale fencing token is ignored.</summary>
     [OneWay]
     [Alias("Return")]
-    ValueTask Return(long fence, long cell, int block, int tick);
+    ValueTask Return(long fencingToken, long cell, int block, int tick);
 
     [Alias("View")]
     ValueTask<InstanceView> View();
 
-    /// <summary>The state of the instance, between windows.</summary>
-    /// <exception cref="GridException">BUSY: the instance is lent.</exception>
+    /// <summary>Saves the state of the instance. Call this between time slices.</summary>
+    /// <exception cref="GridException">BUSY: the instance is checked out.</exception>
     [Alias("Checkpoint")]
     ValueTask<byte[]> Checkpoint();
 
-    /// <summary>Frees the instance.</summary>
+    /// <summary>Releases the instance.</summary>
     [Alias("End")]
     ValueTask End();
 }

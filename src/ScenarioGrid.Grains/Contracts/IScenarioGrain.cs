@@ -3,56 +3,61 @@ using Orleans.Concurrency;
 namespace ScenarioGrid.Grains;
 
 /// <summary>
-/// Conducts one coupled scenario after another on lent instances. Key: campaign / worker slot / attempt.
+/// The coordinator that runs the cells of a lease one after another, using instances that it checks out from their
+/// grains. Key: campaign / worker slot / attempt.
 /// </summary>
 [Alias("ScenarioGrid.IScenarioGrain")]
 public interface IScenarioGrain : IGrainWithStringKey
 {
-    /// <summary>Takes cells to run; what was left of an earlier order is dropped.</summary>
+    /// <summary>Assigns the cells of a lease to this grain. Unfinished cells of an earlier lease are dropped.</summary>
     [Alias("Begin")]
     [ResponseTimeout("00:10:00")]
     Task Begin(Lease lease);
 
-    /// <summary>Works for one window and tells what is finished.</summary>
+    /// <summary>Computes for one time slice and reports the cells that were finished.</summary>
     [Alias("Advance")]
     [ResponseTimeout("00:10:00")]
     Task<WorkReport> Advance(CancellationToken cancellation);
 
-    /// <summary>Frees the scenario and its instances: its campaign has ended.</summary>
+    /// <summary>Releases the scenario and its instances after the campaign has ended.</summary>
     [Alias("End")]
     Task End();
 }
 
-/// <summary>
-/// One part of a scenario that is spread over silos: steps its own instances. Key: campaign / worker slot / attempt /
-/// token and placement / part.
-/// </summary>
+/// <summary>One partition of a scenario that runs on several silos. It steps the instances that it owns.</summary>
 /// <remarks>
-/// A part lives on one silo only: activated anew elsewhere it knows nothing, and says so. Whatever it throws but
-/// SCENARIO_FAULT says nothing about the cell.
+/// Key: campaign / worker slot / attempt / lease token and placement number / partition. The state exists only in the
+/// memory of one silo, so a reactivated grain throws LOST_PART. Only SCENARIO_FAULT indicates an error in the cell. All
+/// other errors are infrastructure failures.
 /// </remarks>
 [Alias("ScenarioGrid.IPartGrain")]
 public interface IPartGrain : IGrainWithStringKey
 {
-    /// <summary>Binds and starts the part for the settings of a cell in a world, and a block.</summary>
+    /// <summary>
+    /// Initialises the partition for one block of paths, using the settings of a cell in one stress case.
+    /// </summary>
     [Alias("Start")]
-    Task Start(string campaign, string content, double[] settings, int paths, int block, int part, int parts);
+    Task Start(
+        string campaign, string contentHash, double[] settings, int paths, int block, int partition,
+        int partitionCount);
 
     /// <summary>
-    /// Takes the lanes of other parts, steps its instances of one stage, and gives its lanes that others read.
+    /// Receives lanes from other partitions, steps this partition's instances of one stage, and returns the lanes that
+    /// other partitions read.
     /// </summary>
-    /// <exception cref="GridException">LOST_PART: the part was not started here.</exception>
+    /// <exception cref="GridException">LOST_PART: this activation was not started.</exception>
     [Alias("Step")]
     Task<LaneBlock[]> Step(int tick, int stage, LaneBlock[] received);
 
     /// <summary>
-    /// The measures of the instances that this part steps: position of the measure and one value per path.
+    /// Returns the measures of this partition's instances. Each block contains the index of a measure and one value per
+    /// path.
     /// </summary>
-    /// <exception cref="GridException">LOST_PART: the part was not started here.</exception>
+    /// <exception cref="GridException">LOST_PART: this activation was not started.</exception>
     [Alias("Measures")]
     Task<LaneBlock[]> Measures();
 
-    /// <summary>Frees the part.</summary>
+    /// <summary>Releases the partition.</summary>
     [OneWay]
     [Alias("End")]
     Task End();

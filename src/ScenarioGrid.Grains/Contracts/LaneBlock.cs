@@ -8,19 +8,22 @@ using Orleans.Serialization.WireProtocol;
 namespace ScenarioGrid.Grains;
 
 /// <summary>
-/// The values of one lane with its address, sent between the parts of a spread scenario. Not changed once made.
+/// The values and address of one lane, as sent between the partitions of a scenario. The values must not be modified
+/// after construction.
 /// </summary>
 [Immutable]
 public sealed class LaneBlock(int address, double[] values)
 {
-    /// <summary>Number of the boundary lane or measure.</summary>
+    /// <summary>Index of the boundary lane or measure.</summary>
     public int Address { get; } = address;
 
     /// <summary>One value per path.</summary>
     public double[] Values { get; } = values;
 }
 
-/// <summary>Writes a lane as its bytes: some seventy times less work than a list of doubles.</summary>
+/// <summary>
+/// A codec that writes a lane as raw bytes, which is about 70 times cheaper than serialising a list of doubles.
+/// </summary>
 [RegisterSerializer]
 public sealed class LaneBlockCodec : IFieldCodec<LaneBlock>
 {
@@ -48,7 +51,7 @@ public sealed class LaneBlockCodec : IFieldCodec<LaneBlock>
     }
 }
 
-/// <summary>Immutable: the same object serves both sides in a silo.</summary>
+/// <summary>A copier that returns the original object. This is safe because a lane block is immutable.</summary>
 [RegisterCopier]
 public sealed class LaneBlockCopier : IDeepCopier<LaneBlock>
 {

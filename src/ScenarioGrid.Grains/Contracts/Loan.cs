@@ -8,7 +8,8 @@ using ScenarioGrid.Instances;
 namespace ScenarioGrid.Grains;
 
 /// <summary>
-/// An instance on loan. It never leaves its silo: its codec throws, its copier hands over the same object.
+/// A handle to an instance that is checked out. It is passed by reference within a silo, and any attempt to send it to
+/// another silo throws.
 /// </summary>
 [Immutable]
 public sealed class Loan(Instance instance)
@@ -16,7 +17,7 @@ public sealed class Loan(Instance instance)
     public Instance Instance { get; } = instance;
 }
 
-/// <summary>Keeps loans inside their silo.</summary>
+/// <summary>A codec that always throws, so that a handle cannot leave its silo.</summary>
 [RegisterSerializer]
 public sealed class LoanCodec : IFieldCodec<Loan>
 {
@@ -25,15 +26,15 @@ public sealed class LoanCodec : IFieldCodec<Loan>
         where TBufferWriter : IBufferWriter<byte> =>
         throw new GridException(
             "LOAN_LEFT_SILO",
-            "an instance was lent across silos; its conductor must be placed beside it");
+            "an instance was checked out from another silo; its scenario grain must run on the same silo");
 
     public Loan ReadValue<TInput>(ref Reader<TInput> reader, Field field) =>
         throw new GridException(
             "LOAN_LEFT_SILO",
-            "an instance was lent across silos; its conductor must be placed beside it");
+            "an instance was checked out from another silo; its scenario grain must run on the same silo");
 }
 
-/// <inheritdoc cref="LoanCodec"/>
+/// <summary>A copier that passes a handle by reference within a silo.</summary>
 [RegisterCopier]
 public sealed class LoanCopier : IDeepCopier<Loan>
 {

@@ -1,14 +1,20 @@
 namespace ScenarioGrid.Grains;
 
-/// <summary>Cells handed to one worker.</summary>
-/// <param name="Campaign">Campaign id.</param>
-/// <param name="Shard">Shard of the campaign.</param>
-/// <param name="Token">Rises with every lease of the shard; a commit shows it.</param>
-/// <param name="Attempt">Rises when the same cells are handed out again, so a new attempt never meets old
-/// activations.</param>
-/// <param name="Cells">Numbers of the cells.</param>
-/// <param name="IsHedge">True when a late worker has the cells too.</param>
-/// <param name="Content">Hash of what was submitted: another campaign may have had the id before.</param>
+/// <summary>A set of cells assigned to one worker.</summary>
+/// <param name="Campaign">The campaign's id.</param>
+/// <param name="Shard">The shard that contains the cells.</param>
+/// <param name="Token">
+/// The fencing token. It increases with every lease of the shard, and each commit must present it.
+/// </param>
+/// <param name="Attempt">
+/// The attempt number. It increases when the same cells are leased again, so that a new attempt never reuses the grain
+/// activations of an old one.
+/// </param>
+/// <param name="Cells">The cell numbers.</param>
+/// <param name="IsHedge">True for a hedged lease, which duplicates the cells of a slow worker.</param>
+/// <param name="Content">
+/// Hash of the submission. It distinguishes this campaign from an earlier one with the same id.
+/// </param>
 [GenerateSerializer]
 [Alias("ScenarioGrid.Lease")]
 [Immutable]
@@ -26,20 +32,21 @@ public sealed record ResultBatch([property: Id(0)] byte[][] Results, [property: 
     public static ResultBatch Empty { get; } = new([], 0);
 }
 
-/// <summary>What a scenario has done since it was last asked.</summary>
-/// <param name="Finished">Cells that are finished.</param>
-/// <param name="Cell">Cell that is begun and not finished, or -1.</param>
-/// <param name="IsDone">True when no cell is left.</param>
+/// <summary>The progress that a scenario grain has made since its previous report.</summary>
+/// <param name="Finished">The results of the cells that were finished.</param>
+/// <param name="Cell">The cell in progress, or -1 if there is none.</param>
+/// <param name="IsDone">True if all cells of the lease are finished.</param>
 [GenerateSerializer]
 [Alias("ScenarioGrid.WorkReport")]
 [Immutable]
 public sealed record WorkReport(
     [property: Id(0)] ResultBatch Finished, [property: Id(1)] long Cell, [property: Id(2)] bool IsDone);
 
-/// <summary>What one instance grain holds at the moment.</summary>
+/// <summary>A snapshot of the state of an instance grain.</summary>
 [GenerateSerializer]
 [Alias("ScenarioGrid.InstanceView")]
 [Immutable]
 public sealed record InstanceView(
     [property: Id(0)] string Kind, [property: Id(1)] bool IsLent, [property: Id(2)] long Fence,
-    [property: Id(3)] long Cell, [property: Id(4)] int Block, [property: Id(5)] int Tick, [property: Id(6)] long Bytes);
+    [property: Id(3)] long Cell, [property: Id(4)] int Block, [property: Id(5)] int Tick,
+    [property: Id(6)] long Bytes);

@@ -3,47 +3,56 @@ using ScenarioGrid.Instances;
 namespace ScenarioGrid.Grains;
 
 /// <summary>
-/// The thin host that every family's grain is: it holds one instance, lends it, shows it and saves it.
+/// The base class of all instance grains. It hosts one instance, which can be checked out, inspected and saved.
 /// </summary>
 public abstract class InstanceGrain(PlanCache plans) : Grain, IInstanceGrain
 {
     private Instance? _instance;
-    private long _fence;
-    private bool _isLent;
-    private (long Cell, int Block, int Tick) _stands = (-1, 0, 0);
+    private long _fencingToken;
+    private bool _isCheckedOut;
+    private RunPosition _position = new(-1, 0, 0);
 
-    public async ValueTask<Loan> Lend(long fence, string campaign, string content, int instance)
+    public async ValueTask<Loan> Lend(long fencingToken, string campaign, string contentHash, int instance)
     {
-        if (fence <= _fence)
+        if (fencingToken <= _fencingToken)
         {
-            throw new GridException("FENCED", $"{this.GetPrimaryKeyString()}: fence {fence} is not above {_fence}");
+            var key = this.GetPrimaryKeyString();
+            throw new GridException(
+                "FENCED", $"{key}: fencing token {fencingToken} must be higher than {_fencingToken}");
         }
 
         if (_instance is null)
         {
-            var spec = (await plans.Get(campaign, content)).Campaign.Instances[instance];
+            var spec = (await plans.Get(campaign, contentHash)).Campaign.Instances[instance];
             _instance = new Instance(spec.Name, spec.Kind);
         }
 
-        (_fence, _isLent) = (fence, true);
+        (_fencingToken, _isCheckedOut) = (fencingToken, true);
         return new Loan(_instance);
     }
 
-    public ValueTask Return(long fence, long cell, int block, int tick)
+    public ValueTask Return(long fencingToken, long cell, int block, int tick)
     {
-        if (fence == _fence)
+        if (fencingToken == _fencingToken)
         {
-            (_isLent, _stands) = (false, (cell, block, tick));
+            _isCheckedOut = false;
+            _position = new RunPosition(cell, block, tick);
         }
 
         return default;
     }
 
-    public ValueTask<InstanceView> View() => new(new InstanceView(
-        _instance?.Kind.Name ?? "", _isLent, _fence, _stands.Cell, _stands.Block, _stands.Tick, _instance?.Bytes ?? 0));
+    public ValueTask<InstanceView> View()
+    {
+        var kind = _instance?.Kind.Name ?? "";
+        var bytes = _instance?.Bytes ?? 0;
+        return new(new InstanceView(
+            kind, _isCheckedOut, _fencingToken, _position.Cell, _position.Block, _position.Tick, bytes));
+    }
 
-    public ValueTask<byte[]> Checkpoint() => _isLent
-        ? throw new GridException("BUSY", $"{this.GetPrimaryKeyString()} is lent; ask again after its window")
+    public ValueTask<byte[]> Checkpoint() => _isCheckedOut
+        ? throw new GridException(
+            "BUSY", $"{this.GetPrimaryKeyString()} is checked out; try again after the current time slice")
         : new(_instance?.Save() ?? []);
 
     public ValueTask End()
@@ -51,4 +60,7 @@ public abstract class InstanceGrain(PlanCache plans) : Grain, IInstanceGrain
         DeactivateOnIdle();
         return default;
     }
+
+    /// <summary>The point that the run had reached when the instance was last checked in.</summary>
+    private readonly record struct RunPosition(long Cell, int Block, int Tick);
 }

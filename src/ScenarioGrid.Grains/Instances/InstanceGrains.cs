@@ -3,28 +3,28 @@ using Orleans.Placement;
 
 namespace ScenarioGrid.Grains;
 
-/// <summary>Holds a protocol instance: a chain, an oracle, a lender, a market, an attacker.</summary>
+/// <summary>The host of a protocol instance, such as a chain, an oracle, a lender, a market or an attacker.</summary>
 [PreferLocalPlacement]
 [GrainDirectory(SiloDirectory.Name)]
 [GrainType("protocols")]
 public sealed class ProtocolGrain(PlanCache plans) : InstanceGrain(plans);
 
-/// <summary>Holds a liquidity venue, or a route through several.</summary>
+/// <summary>The host of a liquidity venue, or of a route through several venues.</summary>
 [PreferLocalPlacement]
 [GrainDirectory(SiloDirectory.Name)]
 [GrainType("venues")]
 public sealed class VenueGrain(PlanCache plans) : InstanceGrain(plans);
 
-/// <summary>Holds a cross-chain bridge.</summary>
+/// <summary>The host of a cross-chain bridge.</summary>
 [PreferLocalPlacement]
 [GrainDirectory(SiloDirectory.Name)]
 [GrainType("bridges")]
 public sealed class BridgeGrain(PlanCache plans) : InstanceGrain(plans);
 
-/// <summary>Which grain holds a component of which family.</summary>
+/// <summary>The mapping from component families to grain types.</summary>
 public static class GrainTypes
 {
-    /// <summary>Grain type of a family.</summary>
+    /// <summary>Returns the grain type that hosts the components of a family.</summary>
     public static string Of(string family) => family switch
     {
         "Venues" or "Routes" => "venues",

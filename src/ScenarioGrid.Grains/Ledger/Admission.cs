@@ -1,22 +1,26 @@
 namespace ScenarioGrid.Grains;
 
-/// <summary>Holds the work that a grid has against what it takes on.</summary>
-/// <param name="store">The store.</param>
-/// <param name="limits">How much work the grid takes on.</param>
+/// <summary>Admission control, which compares the grid's current workload with its limits.</summary>
+/// <param name="store">The job store.</param>
+/// <param name="limits">The limits on the workload.</param>
 internal sealed class Admission(ILedgerStore store, AdmissionLimits limits)
 {
-    /// <summary>Part of the store's memory above which no campaign is accepted: the rest is for the results of those
-    /// that are.</summary>
-    private const double StoreFullMost = 0.8;
+    /// <summary>
+    /// Fraction of the store's memory above which no campaign is accepted. The remainder is reserved for the results of
+    /// campaigns that are already running.
+    /// </summary>
+    private const double MaxStoreUsage = 0.8;
 
     /// <summary>Checks whether a campaign or a model check may be accepted.</summary>
-    /// <param name="campaigns">The campaigns that are.</param>
-    /// <param name="owner">Whose it is.</param>
-    /// <param name="cells">Its cells; 0 for a model check.</param>
-    /// <param name="engine">Version of the engine that computes it.</param>
+    /// <param name="campaigns">The stored campaigns.</param>
+    /// <param name="owner">The owner of the new work.</param>
+    /// <param name="cells">Number of new cells, or 0 for a model check.</param>
+    /// <param name="engine">Version of the engine that will compute the work.</param>
     /// <param name="size">Size of one cell.</param>
-    /// <returns>The last admission. It must still be the last when the campaign is made: else several that fit one by
-    /// one would be accepted together.</returns>
+    /// <returns>
+    /// A precondition that no other work has been admitted since this call. It must be part of the write that stores
+    /// the new work. Otherwise concurrent submissions that each fit could together exceed the limits.
+    /// </returns>
     /// <exception cref="GridException">BUSY.</exception>
     public async Task<StoreEffect.Require> Admit(
         CampaignLedger campaigns, string owner, long cells, string engine, CellSize size)
@@ -27,16 +31,17 @@ internal sealed class Admission(ILedgerStore store, AdmissionLimits limits)
             await store.Apply(new StoreChange(LedgerKeys.Admission, 0, last = []));
         }
 
-        var active = await Computed(campaigns, engine);
+        var active = await ListActive(campaigns, engine);
         await CheckQuotaAsync(owner, active);
         var (waiting, bytes) = await campaigns.Waiting(active);
         if (waiting + cells > limits.CellsWaiting)
         {
             throw new GridException("BUSY", FormattableString.Invariant(
-                $"{waiting:N0} cells wait, with these {cells:N0} more than {limits.CellsWaiting:N0}: try later"));
+                $"the queue has {waiting:N0} cells, and {cells:N0} more would exceed the limit of ")
+                + FormattableString.Invariant($"{limits.CellsWaiting:N0}: try later"));
         }
 
-        CheckRoom(await store.Memory(), bytes, cells * size.ResultBytes);
+        CheckCapacity(await store.Memory(), bytes, cells * size.ResultBytes);
         return new StoreEffect.Require(LedgerKeys.Admission, last);
     }
 
@@ -46,41 +51,45 @@ internal sealed class Admission(ILedgerStore store, AdmissionLimits limits)
     public async Task CheckStore(long addedBytes = 0)
     {
         var memory = await store.Memory();
-        var full = (memory with { Used = memory.Used + addedBytes }).Part;
-        if (full > StoreFullMost)
+        var usage = (memory with { Used = memory.Used + addedBytes }).Part;
+        if (usage > MaxStoreUsage)
         {
             throw new GridException("BUSY", FormattableString.Invariant(
-                $"the store's memory is {100 * full:0} % full: remove campaigns that have ended, then try again"));
+                $"the store's memory is {100 * usage:0} % full: remove campaigns that have ended, then try again"));
         }
     }
 
-    /// <summary>Checks whether an owner may have one more campaign.</summary>
+    /// <summary>Checks whether an owner may start another campaign.</summary>
     /// <exception cref="GridException">BUSY.</exception>
     public async Task CheckOwner(CampaignLedger campaigns, string owner, string engine) =>
-        await CheckQuotaAsync(owner, await Computed(campaigns, engine));
+        await CheckQuotaAsync(owner, await ListActive(campaigns, engine));
 
-    /// <summary>Checks whether results fit into the store, beside those that it has and those that it will get: a
-    /// store that is full stops every campaign.</summary>
-    private static void CheckRoom(StoreMemory memory, long promised, long more)
+    /// <summary>
+    /// Checks whether the new results fit into the store, in addition to the stored results and those that running
+    /// campaigns will add. A full store would stop every campaign.
+    /// </summary>
+    private static void CheckCapacity(StoreMemory memory, long reservedBytes, long newBytes)
     {
-        const double Mega = 1e6;
-        var left = Math.Max(0, memory.Limit - memory.Used - promised);
-        if (memory.Limit == 0 || more <= left)
+        const double BytesPerMb = 1e6;
+        var freeBytes = Math.Max(0, memory.Limit - memory.Used - reservedBytes);
+        if (memory.Limit == 0 || newBytes <= freeBytes)
         {
             return;
         }
 
-        var needs = FormattableString.Invariant($"the results take {more / Mega:N0} MB and the store has ");
-        throw more > memory.Limit
+        var needs = FormattableString.Invariant($"the results need {newBytes / BytesPerMb:N0} MB and the store has ");
+        throw newBytes > memory.Limit
             ? new GridException("INVALID", needs + FormattableString.Invariant(
-                $"{memory.Limit / Mega:N0} MB in all: take fewer cells or measures"))
+                $"{memory.Limit / BytesPerMb:N0} MB in total: use fewer cells or measures"))
             : new GridException("BUSY", needs + FormattableString.Invariant(
-                $"{left / Mega:N0} MB left: remove campaigns that have ended, or try later"));
+                $"{freeBytes / BytesPerMb:N0} MB left: remove campaigns that have ended, or try later"));
     }
 
-    /// <summary>Campaigns that silos of an engine work on. Those of an engine that was replaced may stay for ever, and
-    /// must not keep anybody from handing in others.</summary>
-    private static async Task<IReadOnlyList<CampaignRecord>> Computed(CampaignLedger campaigns, string engine) =>
+    /// <summary>
+    /// Lists the active campaigns of one engine version. Campaigns of a replaced engine may stay active indefinitely,
+    /// so they must not count against the limits.
+    /// </summary>
+    private static async Task<IReadOnlyList<CampaignRecord>> ListActive(CampaignLedger campaigns, string engine) =>
         [.. (await campaigns.List(isActive: true)).Where(r => r.Engine == engine)];
 
     private async Task CheckQuotaAsync(string owner, IReadOnlyList<CampaignRecord> active)
@@ -91,7 +100,7 @@ internal sealed class Admission(ILedgerStore store, AdmissionLimits limits)
         {
             var checksText = checks == 0 ? "" : $" and {checks} running model checks";
             throw new GridException("BUSY", $"{owner} has {campaigns} running campaigns{checksText}, "
-                + $"the most is {limits.CampaignsPerOwner}: wait or cancel one");
+                + $"and the limit is {limits.CampaignsPerOwner}: wait or cancel one");
         }
     }
 }

@@ -4,30 +4,32 @@ using ScenarioGrid.Measures;
 namespace ScenarioGrid.Grains;
 
 /// <summary>
-/// The last look at a campaign: every cell's stored result against the hash in its shard's ledger. What the store lost,
-/// and what a silo computed that computes wrong, is computed again; only what was found whole is reported as completed,
-/// under one hash.
+/// The final verification of a campaign. It compares every stored result with the hash in its shard record.
 /// </summary>
-/// <param name="campaigns">Campaigns.</param>
-/// <param name="store">The store.</param>
+/// <remarks>
+/// Results that the store has lost, and results from a faulty silo, are computed again. A campaign is marked as
+/// completed, with one hash over all results, only when every result is intact.
+/// </remarks>
+/// <param name="campaigns">The stored campaigns.</param>
+/// <param name="store">The job store.</param>
 /// <param name="createAssessor">Creates the assessor for the results of a campaign.</param>
 public sealed class Audit(
     CampaignLedger campaigns, ILedgerStore store, Func<CampaignRecord, Task<RunAssessor>> createAssessor)
 {
-    private const int EntriesAtOnce = 64;
+    private const int PageSize = 64;
 
-    /// <summary>Claims the audit of a campaign, makes it, and writes down what it found.</summary>
-    /// <param name="meant">The campaign, as last seen; another one of the same id is left alone.</param>
-    /// <param name="silo">Who audits.</param>
-    /// <param name="isGone">Says whether another auditor's silo is gone.</param>
-    /// <returns>The record after it; null when another silo audits, or there is nothing to audit.</returns>
-    public async Task<CampaignRecord?> Run(CampaignRecord meant, string silo, Func<string, bool> isGone)
+    /// <summary>Claims the audit of a campaign, performs it and records the outcome.</summary>
+    /// <param name="expected">The campaign as last read. A different campaign with the same id is not touched.</param>
+    /// <param name="silo">The silo that performs the audit.</param>
+    /// <param name="isDead">Returns true if a silo is dead, so that its audit may be taken over.</param>
+    /// <returns>The updated record, or null if another silo is auditing or there is nothing to audit.</returns>
+    public async Task<CampaignRecord?> Run(CampaignRecord expected, string silo, Func<string, bool> isDead)
     {
-        var claimed = await campaigns.Change(meant.Id, (record, _) =>
-            record.Is(meant) && MayClaim(record, silo, isGone)
+        var claimed = await campaigns.Change(expected.Id, (record, _) =>
+            record.Is(expected) && MayClaim(record, silo, isDead)
             ? (record with { State = CampaignState.Auditing, Auditor = silo }, [])
             : (record, []));
-        if (claimed is null || !claimed.Is(meant) || !IsMine(claimed, silo))
+        if (claimed is null || !claimed.Is(expected) || !IsClaimedBy(claimed, silo))
         {
             return null;
         }
@@ -39,17 +41,17 @@ public sealed class Audit(
         catch (GridException damage) when (
             damage.Code is CampaignLedger.Damaged or TableLedger.Damaged or TableLedger.Missing)
         {
-            // No silo can ever judge it: who waits for it must hear so.
+            // No silo can ever audit this campaign, so it is cancelled to notify the clients that wait for it.
             return await campaigns.Cancel(claimed.Id, damage.Message);
         }
     }
 
-    private static bool MayClaim(CampaignRecord record, string silo, Func<string, bool> isGone) =>
+    private static bool MayClaim(CampaignRecord record, string silo, Func<string, bool> isDead) =>
         record.State == CampaignState.Running
         || (record.State == CampaignState.Auditing
-            && (record.Auditor is null || record.Auditor == silo || isGone(record.Auditor)));
+            && (record.Auditor is null || record.Auditor == silo || isDead(record.Auditor)));
 
-    /// <summary>Opens the quarantined cells again, and asks further silos about those in doubt.</summary>
+    /// <summary>Reopens the quarantined cells and requests further verification of the disputed ones.</summary>
     private async Task<CampaignRecord?> Reopen(CampaignRecord campaign, string silo)
     {
         var opened = 0;
@@ -63,7 +65,7 @@ public sealed class Audit(
                 }, null, campaign);
         }
 
-        return await campaigns.Change(campaign.Id, (record, now) => !IsMine(record, silo)
+        return await campaigns.Change(campaign.Id, (record, now) => !IsClaimedBy(record, silo)
             ? (record, [])
             : (record with { State = CampaignState.Running, Auditor = null, IsRetrying = false },
                 [CampaignLedger.LogEffect(record.Id, now, $"{opened} failed cells are computed again")]));
@@ -75,66 +77,78 @@ public sealed class Audit(
         var id = campaign.Id;
         var before = await campaigns.Counters(id);
         var assessor = await createAssessor(campaign);
-        var wrong = (await store.Members(LedgerKeys.Wrong)).ToHashSet();
+        var faultySilos = (await store.Members(LedgerKeys.Wrong)).ToHashSet();
         var (done, failed, reopened) = (0L, 0L, 0);
         for (var number = 0; number < Shard.Of(campaign.Cells); number++)
         {
             var shard = new ShardLedger(store, campaign, number);
             var record = await shard.Look();
-            var results = await ResultsOf(shard, record.Count);
-            bool MustAgain(ShardRecord now, int place) => now.Done.Contains(place)
-                && (IsMissing(results[place], now.HashOf(place)) || now.Checks.RestsOn(wrong, place));
+            var results = await ReadResults(shard, record.Count);
+            bool MustRecompute(ShardRecord current, int index) => current.Done.Contains(index)
+                && (IsMissing(results[index], current.HashOf(index)) || current.Checks.RestsOn(faultySilos, index));
 
-            var missing = record.Done.Places.Where(p => MustAgain(record, p)).ToList();
+            var missing = record.Done.Places.Where(p => MustRecompute(record, p)).ToList();
             if (missing.Count > 0 || !record.IsComplete)
             {
                 reopened += await shard.Reopen(
-                    now => [.. missing.Where(p => MustAgain(now, p))],
+                    current => [.. missing.Where(p => MustRecompute(current, p))],
                     Counter.Reopened, campaign);
             }
 
             done += record.Done.Count - missing.Count;
             failed += record.Failed.Count;
-            foreach (var place in record.Done.Places.Except(missing))
+            foreach (var index in record.Done.Places.Except(missing))
             {
-                hash.Add(results[place]!);
-                assessor.Add(results[place]!);
+                hash.Add(results[index]!);
+                assessor.Add(results[index]!);
             }
         }
 
-        // Another campaign may have found a silo wrong while this one was looked at.
-        var isCertain = done == campaign.Cells && wrong.IsSupersetOf(await store.Members(LedgerKeys.Wrong));
-        var correction = await Correction(id, before, done, failed, reopened);
+        // While this audit ran, another campaign may have revealed a faulty silo.
+        var isVerified = done == campaign.Cells && faultySilos.IsSupersetOf(await store.Members(LedgerKeys.Wrong));
+        var correction = await CorrectCounters(id, before, done, failed, reopened);
 
         // Disputes can arise after the audit, so CampaignStatus applies them whenever the status is read.
         var assessment = assessor.Assess(isFinished: true, disputedCells: 0);
         var hasLimits = assessor.HasLimits;
-        return await campaigns.Change(id, (record, now) => !IsMine(record, silo)
-            ? (record, [])
-            : isCertain
-                ? (record with
-                {
-                    State = CampaignState.Completed, Auditor = null, EndedMs = now, ResultHash = hash.ToString(),
-                    AuditedStatus = assessment.Status,
-                    Passing = hasLimits ? assessment.Counts.Passing : null,
-                    Undecided = hasLimits ? assessment.Counts.Undecided : null,
-                },
-                [.. correction, new StoreEffect.Exclude(LedgerKeys.Active, id),
-                    CampaignLedger.LogEffect(id, now, $"completed: {done} cells, {failed} failed, sha256 {hash}")])
-                : (record with { State = CampaignState.Running, Auditor = null },
-                [.. correction, CampaignLedger.LogEffect(id, now, done == record.Cells
-                    ? "audit: a silo was found wrong meanwhile; all is looked at again"
-                    : $"audit: {record.Cells - done} cells have no sound result; they are computed again")]));
+        return await campaigns.Change(id, (record, now) =>
+        {
+            if (!IsClaimedBy(record, silo))
+            {
+                return (record, []);
+            }
+
+            if (!isVerified)
+            {
+                var reason = done == record.Cells
+                    ? "audit: a faulty silo was detected during the audit, so the audit is repeated"
+                    : $"audit: {record.Cells - done} cells have no valid result and are computed again";
+                var running = record with { State = CampaignState.Running, Auditor = null };
+                return (running, [.. correction, CampaignLedger.LogEffect(id, now, reason)]);
+            }
+
+            var completed = record with
+            {
+                State = CampaignState.Completed, Auditor = null, EndedMs = now, ResultHash = hash.ToString(),
+                AuditedStatus = assessment.Status,
+                Passing = hasLimits ? assessment.Counts.Passing : null,
+                Undecided = hasLimits ? assessment.Counts.Undecided : null,
+            };
+            var log = CampaignLedger.LogEffect(id, now, $"completed: {done} cells, {failed} failed, sha256 {hash}");
+            return (completed, [.. correction, new StoreEffect.Exclude(LedgerKeys.Active, id), log]);
+        });
     }
 
-    /// <summary>Puts counters right, if nobody counted while the shards were looked at.</summary>
-    private async Task<StoreEffect[]> Correction(
+    /// <summary>
+    /// Returns the effects that correct the counters, or none if the counters changed during the audit.
+    /// </summary>
+    private async Task<StoreEffect[]> CorrectCounters(
         string id, Dictionary<string, long> before, long done, long failed, int reopened)
     {
         var counted = await campaigns.Counters(id);
-        var isQuiet = reopened == 0 && new[] { Counter.Done, Counter.Failed }
+        var isUnchanged = reopened == 0 && new[] { Counter.Done, Counter.Failed }
             .All(c => before.GetValueOrDefault(c) == counted.GetValueOrDefault(c));
-        return !isQuiet ? [] :
+        return !isUnchanged ? [] :
         [
             new StoreEffect.Add(LedgerKeys.Counters(id), Counter.Done, done - counted.GetValueOrDefault(Counter.Done)),
             new StoreEffect.Add(
@@ -142,31 +156,33 @@ public sealed class Audit(
         ];
     }
 
-    private static bool IsMine(CampaignRecord record, string silo) =>
+    private static bool IsClaimedBy(CampaignRecord record, string silo) =>
         record.State == CampaignState.Auditing && record.Auditor == silo;
 
-    /// <summary>True when a result is not what the ledger says, or is not there.</summary>
+    /// <summary>Returns true if a result is absent or does not match its recorded hash.</summary>
     private static bool IsMissing(CellResult? result, ulong hash) =>
         result is null || PackedResults.HashOf(result.CanonicalBytes()) != hash;
 
-    /// <summary>Results of a shard by place; what is damaged counts as not there.</summary>
-    private static async Task<CellResult?[]> ResultsOf(ShardLedger shard, int count)
+    /// <summary>
+    /// Reads the results of a shard, indexed by position in the shard. Damaged results are returned as null.
+    /// </summary>
+    private static async Task<CellResult?[]> ReadResults(ShardLedger shard, int count)
     {
         var results = new CellResult?[count];
         for (var from = 0L; ;)
         {
-            var entries = await shard.Results(from, EntriesAtOnce);
+            var entries = await shard.Results(from, PageSize);
             foreach (var result in entries.Values.SelectMany(PackedResults.ReadSound))
             {
-                var place = result.Cell - Shard.First(shard.Number);
-                if (place >= 0 && place < count)
+                var index = result.Cell - Shard.First(shard.Number);
+                if (index >= 0 && index < count)
                 {
-                    results[place] = result;
+                    results[index] = result;
                 }
             }
 
             from = entries.Next;
-            if (entries.Values.Length < EntriesAtOnce)
+            if (entries.Values.Length < PageSize)
             {
                 return results;
             }

@@ -2,15 +2,15 @@ using System.Text;
 
 namespace ScenarioGrid.Grains;
 
-/// <content>Removal: it may break off at any point and is repeated then, by several at once too.</content>
+/// <content>Removal of campaigns. A removal can be interrupted at any point and repeated, even concurrently.</content>
 public sealed partial class CampaignLedger
 {
-    /// <summary>Forgets an ended campaign and its results.</summary>
+    /// <summary>Deletes a campaign that has ended, together with its results.</summary>
     /// <exception cref="GridException">NOT_ENDED.</exception>
     public async Task Remove(string id)
     {
-        // Without its life no shard changes any more, whatever late workers do. The campaign itself goes last: a
-        // removal that breaks off is found by it.
+        // The incarnation key is deleted first, which prevents slow workers from changing any shard. The campaign
+        // record is deleted last, so that an interrupted removal can be resumed.
         var record = await Change(id, (known, _) => known.State is CampaignState.Completed or CampaignState.Cancelled
             ? (known with { IsRemoving = true }, [new StoreEffect.Delete(LedgerKeys.Life(id))])
             : (known, []));
@@ -33,35 +33,43 @@ public sealed partial class CampaignLedger
             }
         }
 
-        await Tables.ReleaseAsync(record, Unfinished(record));
+        await Tables.ReleaseAsync(record, StillRemoving(record));
 
-        // Refused where the same was handed in again meanwhile: then it stands for that campaign.
+        // If the same content was submitted again in the meantime, the entry belongs to the new campaign and this
+        // change is rejected.
         var accepted = (await store.Read(LedgerKeys.Accepted(record.Content)))[0];
         if (accepted.Value is { } value && Encoding.UTF8.GetString(value) == id)
         {
             await store.Apply(
-                new StoreChange(LedgerKeys.Accepted(record.Content), accepted.Version, null, Unfinished(record)));
+                new StoreChange(LedgerKeys.Accepted(record.Content), accepted.Version, null, StillRemoving(record)));
         }
 
-        string[] rest = [LedgerKeys.Submission(id), LedgerKeys.Counters(id), LedgerKeys.Cursor(id), LedgerKeys.Open(id),
-            LedgerKeys.Log(id), LedgerKeys.Conflicts(id)];
+        string[] otherKeys =
+        [
+            LedgerKeys.Submission(id), LedgerKeys.Counters(id), LedgerKeys.Cursor(id), LedgerKeys.Open(id),
+            LedgerKeys.Log(id), LedgerKeys.Conflicts(id),
+        ];
         await Delete(record, LedgerKeys.Campaign(id),
             [new StoreEffect.Exclude(LedgerKeys.Campaigns, id), new StoreEffect.Exclude(LedgerKeys.Active, id),
-                .. rest.Select(k => new StoreEffect.Delete(k))]);
+                .. otherKeys.Select(k => new StoreEffect.Delete(k))]);
     }
 
-    /// <summary>Refuses a change once others have finished the removal: whoever was paused in it must not
-    /// touch the next campaign of this id.</summary>
-    private static StoreEffect.Require Unfinished(CampaignRecord removed) =>
+    /// <summary>
+    /// Returns a precondition that fails once another caller has finished the removal. It prevents a delayed removal
+    /// from deleting a later campaign with the same id.
+    /// </summary>
+    private static StoreEffect.Require StillRemoving(CampaignRecord removed) =>
         new(LedgerKeys.Campaign(removed.Id), removed.ToBytes());
 
-    /// <summary>Deletes a record and what goes with it; false when others have finished the removal.</summary>
+    /// <summary>
+    /// Deletes a record and applies the effects. Returns false if another caller has finished the removal.
+    /// </summary>
     private async Task<bool> Delete(CampaignRecord removed, string key, params StoreEffect[] effects)
     {
-        for (var tries = 0; tries < TriesMost; tries++)
+        for (var tries = 0; tries < MaxTries; tries++)
         {
             var version = (await store.Read(key))[0].Version;
-            if (await store.Apply(new StoreChange(key, version, null, [Unfinished(removed), .. effects])))
+            if (await store.Apply(new StoreChange(key, version, null, [StillRemoving(removed), .. effects])))
             {
                 return true;
             }
@@ -72,6 +80,6 @@ public sealed partial class CampaignLedger
             }
         }
 
-        throw new StoreException($"{key} is changed by others all the time");
+        throw new StoreException($"{key} was not deleted because of constant concurrent changes");
     }
 }

@@ -6,17 +6,20 @@ using ScenarioGrid.Reports.Runs;
 
 namespace ScenarioGrid.Grains;
 
-/// <summary>The campaigns in the store: accepted once each, cancelled, retried, forgotten.</summary>
-/// <param name="store">The store.</param>
-/// <param name="limits">How much work the grid takes on.</param>
+/// <summary>
+/// The repository of campaigns in the job store. It accepts each campaign exactly once, and cancels, retries and
+/// removes campaigns.
+/// </summary>
+/// <param name="store">The job store.</param>
+/// <param name="limits">The limits on the grid's workload.</param>
 public sealed partial class CampaignLedger(ILedgerStore store, AdmissionLimits limits)
 {
-    /// <summary>Lines of a campaign's log that are kept.</summary>
+    /// <summary>Maximum number of lines kept in a campaign's log.</summary>
     public const int LogLines = 1000;
 
-    private const int TriesMost = 100;
+    private const int MaxTries = 100;
 
-    private static readonly TimeSpan LossTold = TimeSpan.FromDays(30);
+    private static readonly TimeSpan DataLossReportPeriod = TimeSpan.FromDays(30);
 
     /// <summary>The admission control that campaigns and model checks share.</summary>
     internal Admission Admission { get; } = new(store, limits);
@@ -24,100 +27,106 @@ public sealed partial class CampaignLedger(ILedgerStore store, AdmissionLimits l
     /// <summary>The tables that campaigns refer to.</summary>
     public TableLedger Tables { get; } = new(store, limits);
 
-    /// <summary>Accepts a campaign, or finds it accepted.</summary>
-    /// <param name="submission">What is handed in; was found valid.</param>
-    /// <param name="name">Name of the campaign.</param>
-    /// <param name="cells">Its cells.</param>
-    /// <param name="owner">Who hands it in.</param>
+    /// <summary>Accepts a campaign, or returns the existing one if it was already accepted.</summary>
+    /// <param name="submission">The submission, which the caller has already validated.</param>
+    /// <param name="name">The campaign's name.</param>
+    /// <param name="cells">Number of cells in the campaign.</param>
+    /// <param name="owner">The user who submits the campaign.</param>
     /// <param name="engine">Version of the engine.</param>
-    /// <param name="size">Work of one cell.</param>
-    /// <param name="content">Its content, where it is known already: see <see cref="ContentOf"/>.</param>
+    /// <param name="size">Size of one cell.</param>
+    /// <param name="content">The result of <see cref="ContentOf"/>, or null to compute it here.</param>
     /// <exception cref="GridException">CONFLICT, BUSY.</exception>
     public async Task<SubmitAnswer> Accept(
         CampaignSubmission submission, string name, long cells, string owner, string engine, CellSize size = default,
         string? content = null)
     {
         content ??= ContentOf(submission, owner, engine);
-        for (var tries = 0; tries < TriesMost; tries++)
+        for (var tries = 0; tries < MaxTries; tries++)
         {
-            var (accepted, meant, known) = await Meant(content, submission.Id);
-            if (AnswerOf(known, content) is { } answer)
+            var lookup = await LookUp(content, submission.Id);
+            var known = lookup.Campaign;
+            if (GetExistingResponse(known, content) is { } response)
             {
-                return answer;
+                return response;
             }
 
             if (known is not null && submission.Id is not null)
             {
-                throw new GridException("CONFLICT", known.IsRemoving
-                    ? "the campaign of this id is being removed; submit under another id, or again when it is gone"
-                    : known.Content == content
-                    ? "the campaign of this id was cancelled; remove it, or submit under another id"
-                    : "the campaign of this id was submitted with another text");
+                throw new GridException("CONFLICT", DescribeConflict(known, content));
             }
 
-            // The id is claimed by its content first, so that whoever hands in the same meanwhile meets the same id;
-            // then the campaign is made, if no other has taken the id.
-            var last = await Admission.Admit(this, owner, cells, engine, size);
-            var id = meant is null || known is not null ? await NewId(name) : meant;
-            var isClaimed = id == meant && accepted.Value is not null;
-            if ((isClaimed || await store.Apply(new StoreChange(
-                    LedgerKeys.Accepted(content), accepted.Version, Encoding.UTF8.GetBytes(id))))
-                && await Make(submission, new CampaignRecord(
-                    id, owner, engine, cells, submission.Priority, content, await store.Now())
-                {
-                    // The parts of a spread cell are computed by many silos: none could be blamed.
-                    Size = size, CheckedShare = submission.Spread ? 0 : limits.CheckedShare,
-                }, last))
+            // The content hash is mapped to the id first, so that concurrent identical submissions get the same id.
+            // The campaign is then created, unless another campaign has taken the id.
+            var lastAdmission = await Admission.Admit(this, owner, cells, engine, size);
+            var id = lookup.Id is null || known is not null ? await AllocateId(name) : lookup.Id;
+            var isClaimed = id == lookup.Id && lookup.Mapping.Value is not null;
+            var claim = new StoreChange(
+                LedgerKeys.Accepted(content), lookup.Mapping.Version, Encoding.UTF8.GetBytes(id));
+            if (!isClaimed && !await store.Apply(claim))
+            {
+                continue;
+            }
+
+            var now = await store.Now();
+            var record = new CampaignRecord(id, owner, engine, cells, submission.Priority, content, now)
+            {
+                Size = size,
+
+                // Several silos compute a partitioned cell, so a wrong result could not be attributed to one of them.
+                CheckedShare = submission.Spread ? 0 : limits.CheckedShare,
+            };
+            if (await TryCreate(submission, record, lastAdmission))
             {
                 return new SubmitAnswer(id, true, cells);
             }
         }
 
-        throw new StoreException($"campaign '{name}' was not accepted: others change the same record all the time");
+        throw new StoreException($"campaign '{name}' was not accepted because of constant concurrent changes");
     }
 
     /// <summary>
-    /// What can be said of a submission before a plan is made of it, so that a flood is refused at little cost: that it
-    /// is accepted already, or that its owner has as much work as it may.
+    /// Performs the cheap checks that need no plan, so that a flood of submissions is rejected at little cost. It
+    /// detects a campaign that was already accepted, an exhausted quota and a full store.
     /// </summary>
-    /// <param name="content">What is handed in: see <see cref="ContentOf"/>.</param>
-    /// <param name="owner">Who hands it in.</param>
+    /// <param name="content">Hash of the submission (<see cref="ContentOf"/>).</param>
+    /// <param name="owner">The user who submits the campaign.</param>
     /// <param name="engine">Version of the engine.</param>
-    /// <returns>The answer, or null when its plan must be made.</returns>
+    /// <returns>The response for a campaign that was already accepted, or null if the plan must be built.</returns>
     /// <exception cref="GridException">BUSY.</exception>
     public async Task<SubmitAnswer?> Known(string content, string owner, string engine)
     {
-        var answer = AnswerOf((await Meant(content, null)).Known, content);
-        if (answer is null)
+        var response = GetExistingResponse((await LookUp(content, null)).Campaign, content);
+        if (response is null)
         {
             await Admission.CheckOwner(this, owner, engine);
             await Admission.CheckStore();
         }
 
-        return answer;
+        return response;
     }
 
-    /// <summary>A campaign, or null.</summary>
+    /// <summary>Returns a campaign, or null if it does not exist.</summary>
     public async Task<CampaignRecord?> Find(string id) => (await Find([id]))[0];
 
-    /// <summary>When the store lost its data and with it every campaign, if that was in the last 30 days; else
-    /// null.</summary>
+    /// <summary>
+    /// Returns the time at which the store lost its data, or null if it has not done so in the last 30 days.
+    /// </summary>
     public async Task<DateTimeOffset?> Loss() =>
         (await store.Read(LedgerKeys.Loss))[0].Value is { } bytes && BitConverter.ToInt64(bytes) is var lostMs
-        && await store.Now() - lostMs < LossTold.TotalMilliseconds
+        && await store.Now() - lostMs < DataLossReportPeriod.TotalMilliseconds
             ? DateTimeOffset.FromUnixTimeMilliseconds(lostMs)
             : null;
 
-    /// <summary>Campaigns as they are at one moment, null where there is none.</summary>
+    /// <summary>Reads several campaigns atomically. The result contains null for each id that does not exist.</summary>
     public async Task<CampaignRecord?[]> Find(string[] ids) => Array.ConvertAll(
         await store.Read(Array.ConvertAll(ids, LedgerKeys.Campaign)),
         r => r.Value is { } bytes ? CampaignRecord.Read(bytes) : null);
 
-    /// <summary>Code of a campaign that is not what was accepted.</summary>
+    /// <summary>Error code: the stored campaign differs from the one that was accepted.</summary>
     public const string Damaged = "CAMPAIGN_DAMAGED";
 
-    /// <summary>A campaign with what was submitted, or null.</summary>
-    /// <exception cref="GridException">CAMPAIGN_DAMAGED: it is not what was accepted.</exception>
+    /// <summary>Returns a campaign together with its submission, or null if it does not exist.</summary>
+    /// <exception cref="GridException">CAMPAIGN_DAMAGED: the stored submission does not match its hash.</exception>
     public async Task<(CampaignRecord Record, CampaignSubmission Submission)?> Submitted(string id)
     {
         if (await store.Read(LedgerKeys.Campaign(id), LedgerKeys.Submission(id)) is not
@@ -128,15 +137,15 @@ public sealed partial class CampaignLedger(ILedgerStore store, AdmissionLimits l
 
         var (record, submission) = (CampaignRecord.Read(bytes), JsonSerializer.Deserialize<CampaignSubmission>(text)!);
 
-        // Another engine may have made its hash in another way.
+        // Another engine version may compute the hash differently, so its campaigns are not verified.
         return record.Engine != RunFolder.EngineVersion
             || ContentOf(submission, record.Owner, record.Engine) == record.Content
             ? (record, submission)
             : throw new GridException(Damaged,
-                $"the store has another text of campaign '{id}' than was accepted: remove it, and submit it again");
+                $"the stored text of campaign '{id}' differs from the accepted text: remove it, and submit it again");
     }
 
-    /// <summary>Cells of campaigns that have no result yet, and the bytes that their results will take.</summary>
+    /// <summary>Counts the cells that have no result yet, and the bytes that their results will need.</summary>
     public async Task<(long Cells, long ResultBytes)> Waiting(IReadOnlyList<CampaignRecord> active)
     {
         var counts = await Task.WhenAll(active.Select(r => Counters(r.Id)));
@@ -145,10 +154,10 @@ public sealed partial class CampaignLedger(ILedgerStore store, AdmissionLimits l
         return (cells.Sum(), active.Zip(cells, (r, waiting) => waiting * r.Size.ResultBytes).Sum());
     }
 
-    /// <summary>Counters of a campaign.</summary>
+    /// <summary>Returns the counters of a campaign.</summary>
     public Task<Dictionary<string, long>> Counters(string id) => store.Counters(LedgerKeys.Counters(id));
 
-    /// <summary>All campaigns, or those with work.</summary>
+    /// <summary>Lists all campaigns, or only the active ones, newest first.</summary>
     public async Task<IReadOnlyList<CampaignRecord>> List(bool isActive)
     {
         var ids = await store.Members(isActive ? LedgerKeys.Active : LedgerKeys.Campaigns);
@@ -157,7 +166,7 @@ public sealed partial class CampaignLedger(ILedgerStore store, AdmissionLimits l
             .OrderByDescending(r => r.SubmittedMs).ThenBy(r => r.Id, StringComparer.Ordinal)];
     }
 
-    /// <summary>Ends a running campaign; does nothing to an ended one.</summary>
+    /// <summary>Cancels a running campaign. Does nothing if the campaign has ended.</summary>
     public Task<CampaignRecord?> Cancel(string id, string reason) => Change(id, (record, now) =>
         record.State is CampaignState.Completed or CampaignState.Cancelled
             ? (record, [])
@@ -167,16 +176,20 @@ public sealed partial class CampaignLedger(ILedgerStore store, AdmissionLimits l
             },
                 [new StoreEffect.Exclude(LedgerKeys.Active, id), LogEffect(id, now, $"cancelled: {reason}")]));
 
-    /// <summary>Has the quarantined cells of a completed campaign computed again, if there is room for them as for a
-    /// new one, and all its results checked again: what the store damaged meanwhile is computed too. Kept as a wish in
-    /// its record, so that it is granted whoever dies: the next silo that looks at the campaign opens the cells
-    /// (<see cref="Audit"/>).</summary>
+    /// <summary>
+    /// Requests that a completed campaign's quarantined cells are recomputed and all its results are verified again.
+    /// Results that were damaged in the store are also recomputed.
+    /// </summary>
+    /// <remarks>
+    /// A retry passes the same admission control as a new campaign. The request is stored in the campaign record, so it
+    /// survives the loss of any silo. The next silo that audits the campaign reopens the cells (<see cref="Audit"/>).
+    /// </remarks>
     /// <exception cref="GridException">NOT_ENDED, BUSY.</exception>
     public Task<CampaignRecord?> Retry(string id) => Change(id, async (record, now) =>
     {
         if (!record.IsRetrying && record is not { State: CampaignState.Completed, IsRemoving: false })
         {
-            throw new GridException("NOT_ENDED", $"campaign '{id}' has not completed; only completed ones are retried");
+            throw new GridException("NOT_ENDED", $"campaign '{id}' has not completed, so it cannot be retried");
         }
 
         if (record.IsRetrying)
@@ -187,20 +200,26 @@ public sealed partial class CampaignLedger(ILedgerStore store, AdmissionLimits l
         var failed = (await Counters(id)).GetValueOrDefault(Counter.Failed);
         await Admission.CheckStore();
         var last = await Admission.Admit(this, record.Owner, failed, record.Engine, record.Size);
-        return (record with
-            {
-                State = CampaignState.Running, IsRetrying = true, ResultHash = null, Passing = null, Undecided = null,
-                EndedMs = 0,
-            },
-            [last, new StoreEffect.Put(LedgerKeys.Admission, [.. record.Life(), .. BitConverter.GetBytes(now)]),
-                new StoreEffect.Include(LedgerKeys.Active, id), LogEffect(id, now, $"retry of {failed} failed cells")]);
+        var retrying = record with
+        {
+            State = CampaignState.Running, IsRetrying = true, ResultHash = null, Passing = null, Undecided = null,
+            EndedMs = 0,
+        };
+        var admission = new StoreEffect.Put(LedgerKeys.Admission, [.. record.Life(), .. BitConverter.GetBytes(now)]);
+        var log = LogEffect(id, now, $"retry of {failed} failed cells");
+        return (retrying, [last, admission, new StoreEffect.Include(LedgerKeys.Active, id), log]);
     });
 
-    /// <summary>Changes a campaign's record; when another was faster, looks again and decides anew.</summary>
-    /// <param name="id">The campaign.</param>
-    /// <param name="change">From the record and the store's clock to the new record and what happens with it; null
-    /// changes nothing.</param>
-    /// <returns>The record as it is now, or null when there is none.</returns>
+    /// <summary>
+    /// Updates a campaign record with optimistic concurrency. After a conflict, the record is read again and the update
+    /// is repeated.
+    /// </summary>
+    /// <param name="id">The campaign's id.</param>
+    /// <param name="change">
+    /// Computes the new record and its effects from the current record and the store's clock. Nothing is written if it
+    /// returns an equal record and no effects.
+    /// </param>
+    /// <returns>The current record, or null if the campaign does not exist.</returns>
     public Task<CampaignRecord?> Change(
         string id, Func<CampaignRecord, long, (CampaignRecord Record, StoreEffect[] Effects)> change) =>
         Change(id, (record, now) => Task.FromResult(change(record, now)));
@@ -208,7 +227,7 @@ public sealed partial class CampaignLedger(ILedgerStore store, AdmissionLimits l
     private async Task<CampaignRecord?> Change(
         string id, Func<CampaignRecord, long, Task<(CampaignRecord Record, StoreEffect[] Effects)>> change)
     {
-        for (var tries = 0; tries < TriesMost; tries++)
+        for (var tries = 0; tries < MaxTries; tries++)
         {
             var (bytes, version) = (await store.Read(LedgerKeys.Campaign(id)))[0];
             if (bytes is null)
@@ -230,14 +249,14 @@ public sealed partial class CampaignLedger(ILedgerStore store, AdmissionLimits l
             }
         }
 
-        throw new StoreException($"campaign '{id}' is changed by others all the time");
+        throw new StoreException($"campaign '{id}' was not updated because of constant concurrent changes");
     }
 
-    /// <summary>A line of a campaign's log.</summary>
+    /// <summary>Creates the effect that appends a line to a campaign's log.</summary>
     public static StoreEffect LogEffect(string id, long nowMs, string text) => new StoreEffect.Append(
         LedgerKeys.Log(id), JsonSerializer.SerializeToUtf8Bytes(new LogLine(nowMs, text)), LogLines);
 
-    /// <summary>Lines of a campaign's log from a position on.</summary>
+    /// <summary>Reads a campaign's log, starting at a position.</summary>
     public async Task<LogPage> Log(string id, long from)
     {
         var entries = await store.Entries(LedgerKeys.Log(id), from, LogLines);
@@ -245,29 +264,47 @@ public sealed partial class CampaignLedger(ILedgerStore store, AdmissionLimits l
             [.. entries.Values.Select(e => JsonSerializer.Deserialize<LogLine>(e)!)], entries.Next);
     }
 
-    /// <summary>SHA-256 over all that decides a campaign's results, and its owner: comments do not.</summary>
+    /// <summary>
+    /// Computes a SHA-256 hash of the owner and of everything that determines a campaign's results. Comments in the
+    /// campaign file do not affect it.
+    /// </summary>
     public static string ContentOf(CampaignSubmission submission, string owner, string engine) =>
         Convert.ToHexStringLower(SHA256.HashData(Encoding.UTF8.GetBytes(string.Join('\0', owner, engine,
             submission.BlockPaths, submission.Spread, submission.Id, CanonicalText.Of(submission.Text)))));
 
-    /// <summary>What a content was accepted as, and the campaign of that id, or of the id that is asked for.</summary>
-    private async Task<(StoreRecord Accepted, string? Id, CampaignRecord? Known)> Meant(string content, string? asked)
+    private static string DescribeConflict(CampaignRecord existing, string content)
     {
-        var accepted = (await store.Read(LedgerKeys.Accepted(content)))[0];
-        var id = accepted.Value is { } value ? Encoding.UTF8.GetString(value) : asked;
-        return (accepted, id, id is null ? null : await Find(id));
+        if (existing.IsRemoving)
+        {
+            return "the campaign with this id is being removed; wait until it is removed, or submit under another id";
+        }
+
+        return existing.Content == content
+            ? "the campaign with this id was cancelled; remove it, or submit under another id"
+            : "the campaign with this id was submitted with a different text";
     }
 
-    private static SubmitAnswer? AnswerOf(CampaignRecord? known, string content) =>
+    /// <summary>
+    /// Finds the campaign that a content hash is mapped to or, if there is no mapping, the campaign with the requested
+    /// id.
+    /// </summary>
+    private async Task<SubmissionLookup> LookUp(string content, string? requestedId)
+    {
+        var accepted = (await store.Read(LedgerKeys.Accepted(content)))[0];
+        var id = accepted.Value is { } value ? Encoding.UTF8.GetString(value) : requestedId;
+        return new SubmissionLookup(accepted, id, id is null ? null : await Find(id));
+    }
+
+    private static SubmitAnswer? GetExistingResponse(CampaignRecord? known, string content) =>
         known is { State: not CampaignState.Cancelled, IsRemoving: false } && known.Content == content
             ? new SubmitAnswer(known.Id, false, known.Cells)
             : null;
 
-    private async Task<string> NewId(string name)
+    private async Task<string> AllocateId(string name)
     {
         while (true)
         {
-            // The version of a record is a number that nobody gets twice.
+            // The record's version serves as an atomic counter, so no number is issued twice.
             var key = LedgerKeys.Number(name);
             var version = (await store.Read(key))[0].Version;
             if (await store.Apply(new StoreChange(key, version, [])))
@@ -277,8 +314,10 @@ public sealed partial class CampaignLedger(ILedgerStore store, AdmissionLimits l
         }
     }
 
-    /// <summary>Makes a campaign; false when another has its id, or was admitted meanwhile.</summary>
-    private async Task<bool> Make(
+    /// <summary>
+    /// Creates a campaign. Returns false if its id is taken or other work was admitted in the meantime.
+    /// </summary>
+    private async Task<bool> TryCreate(
         CampaignSubmission submission, CampaignRecord record, StoreEffect.Require lastAdmission)
     {
         var id = record.Id;
@@ -293,4 +332,10 @@ public sealed partial class CampaignLedger(ILedgerStore store, AdmissionLimits l
                 $"accepted: {record.Cells} cells from {record.Owner}, engine {record.Engine}"),
         ]));
     }
+
+    /// <summary>The result of looking up a submission in the store.</summary>
+    /// <param name="Mapping">The store record that maps the content hash to an id.</param>
+    /// <param name="Id">The mapped id or, if there is no mapping, the requested id. May be null.</param>
+    /// <param name="Campaign">The campaign with that id, or null if it does not exist.</param>
+    private sealed record SubmissionLookup(StoreRecord Mapping, string? Id, CampaignRecord? Campaign);
 }

@@ -1,31 +1,34 @@
 using System.Text;
 using System.Text.Json;
+using System.Text.Json.Serialization;
 using ScenarioGrid.Assessment;
 using ScenarioGrid.Measures;
 using ScenarioGrid.Scenarios;
 
 namespace ScenarioGrid.Grains;
 
-/// <summary>What the ledger keeps of a campaign, beside its text and its shards.</summary>
-/// <param name="Id">Id.</param>
-/// <param name="Owner">Who submitted it.</param>
-/// <param name="Engine">Version of the engine that computes it: others leave it alone.</param>
-/// <param name="Cells">Cells of the sweep.</param>
-/// <param name="Priority">Share of the workers.</param>
-/// <param name="Content">Hash of what was submitted.</param>
-/// <param name="SubmittedMs">When it was accepted, by the store's clock.</param>
+/// <summary>The stored record of a campaign. The campaign's text and shards are stored separately.</summary>
+/// <param name="Id">The campaign's id.</param>
+/// <param name="Owner">The user who submitted the campaign.</param>
+/// <param name="Engine">Version of the engine that computes the campaign. Silos with another version ignore it.</param>
+/// <param name="Cells">Number of cells in the sweep.</param>
+/// <param name="Priority">The campaign's share of the workers.</param>
+/// <param name="Content">Hash of the submission.</param>
+/// <param name="SubmittedMs">Time of acceptance, by the store's clock.</param>
 public sealed record CampaignRecord(
-    string Id, string Owner, string Engine, long Cells, Priority Priority, string Content, long SubmittedMs)
+    string Id, string Owner, string Engine, long Cells, Priority Priority,
+    [property: JsonPropertyName("Content")] string Content, long SubmittedMs)
 {
     public CampaignState State { get; init; }
 
-    /// <summary>Work of one cell, so that cells can be leased without reading the campaign's text.</summary>
+    /// <summary>Size of one cell. It is stored so that cells can be leased without parsing the campaign.</summary>
     public CellSize Size { get; init; }
 
-    /// <summary>Share of its cells that two silos compute.</summary>
+    /// <summary>Fraction of the cells that a second silo verifies by computing them again.</summary>
+    [JsonPropertyName("CheckedShare")]
     public double CheckedShare { get; init; }
 
-    /// <summary>Why it was cancelled.</summary>
+    /// <summary>The reason for the cancellation, if the campaign was cancelled.</summary>
     public string? Reason { get; init; }
 
     /// <summary>SHA-256 of the canonical results in cell order, once completed.</summary>
@@ -34,63 +37,84 @@ public sealed record CampaignRecord(
     /// <summary>The status that the last audit derived from the results.</summary>
     public RunStatus AuditedStatus { get; init; }
 
-    /// <summary>Cells that pass every threshold, once completed; null when it has no thresholds.</summary>
+    /// <summary>
+    /// Number of cells that pass every limit. Null until the campaign completes, or if it has no limits.
+    /// </summary>
     public long? Passing { get; init; }
 
-    /// <summary>Cells that neither pass nor fail a threshold, in the same way.</summary>
+    /// <summary>
+    /// Number of cells that neither clearly pass nor clearly fail the limits. Null whenever <see cref="Passing"/> is
+    /// null.
+    /// </summary>
     public long? Undecided { get; init; }
 
-    /// <summary>When it ended, or 0.</summary>
+    /// <summary>Time at which the campaign ended, or 0 if it has not ended.</summary>
     public long EndedMs { get; init; }
 
-    /// <summary>Silo that checks the results, while they are being checked.</summary>
+    /// <summary>The silo that is auditing the results, or null if no audit is in progress.</summary>
     public string? Auditor { get; init; }
 
-    /// <summary>True when its quarantined cells are to be opened again.</summary>
+    /// <summary>True if a retry was requested and the quarantined cells have not been reopened yet.</summary>
     public bool IsRetrying { get; init; }
 
-    /// <summary>True while it is being removed.</summary>
+    /// <summary>True while the campaign is being removed.</summary>
     public bool IsRemoving { get; init; }
 
-    /// <summary>True when both are of one campaign, and not of two that had the same id one after the other.</summary>
+    /// <summary>
+    /// Returns true if both records describe the same campaign, rather than two campaigns that used the same id at
+    /// different times.
+    /// </summary>
     public bool Is(CampaignRecord other) => Content == other.Content && SubmittedMs == other.SubmittedMs;
 
-    /// <summary>What tells this campaign from another of the same id, before or after it.</summary>
+    /// <summary>
+    /// Returns the incarnation: a value that distinguishes this campaign from earlier and later campaigns with the same
+    /// id.
+    /// </summary>
     public byte[] Life() => Encoding.UTF8.GetBytes(FormattableString.Invariant($"{Content} {SubmittedMs}"));
 
     public byte[] ToBytes() => JsonSerializer.SerializeToUtf8Bytes(this);
 
     public static CampaignRecord Read(byte[] bytes) => JsonSerializer.Deserialize<CampaignRecord>(bytes)!;
 
-    /// <summary>The record with counters, as clients see it.</summary>
+    /// <summary>Combines the record with its counters into the status that clients receive.</summary>
     public CampaignStatus Status(Dictionary<string, long> counts) => new(
         Id, Owner, State, Cells, counts.GetValueOrDefault(Counter.Done), counts.GetValueOrDefault(Counter.Failed),
         counts, Reason, ResultHash, SubmittedMs, EndedMs, Engine, Priority,
         Passing, Undecided, AuditedStatus);
 }
 
-/// <summary>Work of one cell.</summary>
-/// <param name="PathTicks">Path-ticks of a cell.</param>
-/// <param name="WindowPathTicks">Path-ticks of a window, after which a worker looks around.</param>
-/// <param name="ResultBytes">Bytes of its result.</param>
-/// <param name="WorkerBytes">Memory that a worker needs for it.</param>
+/// <summary>The resources that one cell needs.</summary>
+/// <param name="PathTicks">Number of path-ticks in the cell.</param>
+/// <param name="WindowPathTicks">
+/// Number of path-ticks in one time slice. A worker reports progress after each slice.
+/// </param>
+/// <param name="ResultBytes">Size of the cell's result, in bytes.</param>
+/// <param name="WorkerBytes">Memory that a worker needs to compute the cell, in bytes.</param>
 public readonly record struct CellSize(
-    long PathTicks, long WindowPathTicks, long ResultBytes, long WorkerBytes = 0)
+    long PathTicks, [property: JsonPropertyName("WindowPathTicks")] long WindowPathTicks, long ResultBytes,
+    long WorkerBytes = 0)
 {
-    public static CellSize Of(ScenarioPlan plan) => new(
-        (long)plan.Campaign.Paths * plan.Campaign.Ticks, CellRunner.WindowOf(plan),
-        CellResult.BytesOf(plan.Campaign.Measures.Count * plan.Campaign.Statistics.Count,
-            plan.Campaign.Worlds.All.Count, plan.Campaign.Judged().Count,
-            plan.Campaign.Judged().Count + plan.Campaign.Objectives.Count),
-        WorkerMemory.Of(plan));
+    public static CellSize Of(ScenarioPlan plan)
+    {
+        var campaign = plan.Campaign;
+        var statisticCount = campaign.Measures.Count * campaign.Statistics.Count;
+        var criterionCount = campaign.Judged().Count;
+        var resultBytes = CellResult.BytesOf(
+            statisticCount, campaign.Worlds.All.Count, criterionCount, criterionCount + campaign.Objectives.Count);
+        var pathTicks = (long)campaign.Paths * campaign.Ticks;
+        return new CellSize(pathTicks, CellRunner.WindowOf(plan), resultBytes, WorkerMemory.Of(plan));
+    }
 }
 
-/// <summary>How much work the grid takes on.</summary>
-/// <param name="CampaignsPerOwner">Running campaigns and model checks of one owner, together.</param>
-/// <param name="CellsWaiting">Cells without a result, over all campaigns.</param>
-/// <param name="WorkerBytes">Memory that a worker may need; null for an even share of the silo's.</param>
-/// <param name="CheckedShare">Share of the cells of a campaign that two silos compute, to find one that computes
-/// wrong.</param>
+/// <summary>The limits on the workload that the grid accepts.</summary>
+/// <param name="CampaignsPerOwner">Maximum number of running campaigns and model checks per owner, in total.</param>
+/// <param name="CellsWaiting">Maximum number of cells without a result in all campaigns.</param>
+/// <param name="WorkerBytes">
+/// Maximum memory per worker, in bytes, or null for an equal share of the silo's memory.
+/// </param>
+/// <param name="CheckedShare">
+/// Fraction of each campaign's cells that a second silo computes again, in order to detect faulty silos.
+/// </param>
 public sealed record AdmissionLimits(
     int CampaignsPerOwner = 8, long CellsWaiting = 5_000_000, long? WorkerBytes = null,
     double CheckedShare = 0)

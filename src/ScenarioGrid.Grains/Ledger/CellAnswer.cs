@@ -1,24 +1,25 @@
 namespace ScenarioGrid.Grains;
 
-/// <summary>What became of one result.</summary>
+/// <summary>The outcome of committing one result.</summary>
 public enum CellAnswer
 {
-    /// <summary>It is in.</summary>
+    /// <summary>The result was stored.</summary>
     Stored,
 
-    /// <summary>An equal result was there already.</summary>
+    /// <summary>An identical result was already stored.</summary>
     Repeated,
 
-    /// <summary>An equal result of another silo was there, and waited for this one.</summary>
+    /// <summary>The result confirmed an identical result from another silo that was awaiting verification.</summary>
     Confirmed,
 
-    /// <summary>Another result was there, and is replaced: this one is what two silos say.</summary>
+    /// <summary>The result replaced a different stored result, because two silos agree on the new one.</summary>
     Corrected,
 
-    /// <summary>The cell is not the worker's any more: nothing changed.</summary>
+    /// <summary>The worker no longer holds a lease on the cell, so the result was ignored.</summary>
     Stale,
 
-    /// <summary>Another result is there and stays: the engine is not deterministic, or a silo computes
-    /// wrong.</summary>
+    /// <summary>
+    /// A different result is stored and was kept. Either the engine is not deterministic or a silo is faulty.
+    /// </summary>
     Conflict,
 }

@@ -2,38 +2,40 @@ using System.Numerics;
 
 namespace ScenarioGrid.Grains;
 
-/// <summary>A set of cells of one shard, by their place in it: 0 to 255.</summary>
+/// <summary>
+/// A bit set of the cells of one shard. Cells are identified by their index in the shard, from 0 to 255.
+/// </summary>
 public sealed class CellSet
 {
     private const int Words = Shard.Cells / 64;
 
     private readonly ulong[] _words = new ulong[Words];
 
-    /// <summary>An empty set.</summary>
+    /// <summary>Creates an empty set.</summary>
     public CellSet()
     {
     }
 
-    /// <summary>A set of these places.</summary>
-    public CellSet(IEnumerable<int> places)
+    /// <summary>Creates a set that contains the given indices.</summary>
+    public CellSet(IEnumerable<int> indices)
     {
-        foreach (var place in places)
+        foreach (var index in indices)
         {
-            Add(place);
+            Add(index);
         }
     }
 
     /// <summary>Number of cells.</summary>
     public int Count => _words.Sum(BitOperations.PopCount);
 
-    /// <summary>Places in rising order.</summary>
+    /// <summary>The indices in ascending order.</summary>
     public IEnumerable<int> Places => Enumerable.Range(0, Shard.Cells).Where(Contains);
 
-    public bool Contains(int place) => (_words[place >> 6] >> (place & 63) & 1) != 0;
+    public bool Contains(int index) => (_words[index >> 6] >> (index & 63) & 1) != 0;
 
-    public void Add(int place) => _words[place >> 6] |= 1UL << (place & 63);
+    public void Add(int index) => _words[index >> 6] |= 1UL << (index & 63);
 
-    public void Remove(int place) => _words[place >> 6] &= ~(1UL << (place & 63));
+    public void Remove(int index) => _words[index >> 6] &= ~(1UL << (index & 63));
 
     /// <summary>Adds every cell of another set.</summary>
     public void Add(CellSet other)
@@ -44,35 +46,36 @@ public sealed class CellSet
         }
     }
 
-    /// <summary>True when no cell is in both.</summary>
-    public bool IsApartFrom(CellSet other) => Enumerable.Range(0, Words).All(w => (_words[w] & other._words[w]) == 0);
+    /// <summary>Returns true if the two sets have no cell in common.</summary>
+    public bool IsApartFrom(CellSet other) =>
+        Enumerable.Range(0, Words).All(w => (_words[w] & other._words[w]) == 0);
 
-    /// <summary>The cells of this set that are not in another.</summary>
+    /// <summary>Returns the cells of this set that are not in the other set.</summary>
     public CellSet Without(CellSet other)
     {
-        var rest = new CellSet();
+        var difference = new CellSet();
         for (var w = 0; w < Words; w++)
         {
-            rest._words[w] = _words[w] & ~other._words[w];
+            difference._words[w] = _words[w] & ~other._words[w];
         }
 
-        return rest;
+        return difference;
     }
 
-    public void Write(BinaryWriter to)
+    public void Write(BinaryWriter writer)
     {
         foreach (var word in _words)
         {
-            to.Write(word);
+            writer.Write(word);
         }
     }
 
-    public static CellSet Read(BinaryReader from)
+    public static CellSet Read(BinaryReader reader)
     {
         var set = new CellSet();
         for (var w = 0; w < Words; w++)
         {
-            set._words[w] = from.ReadUInt64();
+            set._words[w] = reader.ReadUInt64();
         }
 
         return set;

@@ -4,7 +4,10 @@ using System.Text.Json;
 
 namespace ScenarioGrid.Grains;
 
-/// <summary>The model checks in the store. They pass the same admission as campaigns and share their quota.</summary>
+/// <summary>
+/// The repository of model checks in the job store. Model checks pass the same admission control as campaigns and share
+/// their quota.
+/// </summary>
 /// <param name="store">The store.</param>
 /// <param name="campaigns">The campaigns in the same store.</param>
 public sealed class CheckLedger(ILedgerStore store, CampaignLedger campaigns)
@@ -35,16 +38,16 @@ public sealed class CheckLedger(ILedgerStore store, CampaignLedger campaigns)
             .ThenBy(record => record.Job.Id, StringComparer.Ordinal)];
     }
 
-    /// <summary>Admits a check, or returns the owner's running check of the same question.</summary>
+    /// <summary>Admits a check, or returns the owner's running check for the same request.</summary>
     /// <remarks>A check that has ended is replaced by a new attempt.</remarks>
-    /// <param name="question">The model and its constants.</param>
+    /// <param name="request">The model and its constants.</param>
     /// <param name="owner">The user who submits it.</param>
     /// <param name="engine">Version of the admitting silo's engine.</param>
     /// <exception cref="GridException">BUSY: the owner's quota is used up, or the store is full.</exception>
-    public async Task<CheckRecord> AcceptAsync(CheckQuestion question, string owner, string engine)
+    public async Task<CheckRecord> AcceptAsync(CheckQuestion request, string owner, string engine)
     {
         await RemoveOldAsync();
-        var identity = Encoding.UTF8.GetBytes(string.Join('\0', owner, engine, question.Key));
+        var identity = Encoding.UTF8.GetBytes(string.Join('\0', owner, engine, request.Key));
         var id = CheckJob.IdPrefix + Convert.ToHexStringLower(SHA256.HashData(identity))[..16];
         for (var tries = 0; tries < MaxTries; tries++)
         {
@@ -60,7 +63,7 @@ public sealed class CheckLedger(ILedgerStore store, CampaignLedger campaigns)
             var change = new StoreChange(LedgerKeys.Check(id), version, record.ToBytes(),
                 lastAdmission,
                 new StoreEffect.Put(LedgerKeys.Admission, record.Attempt.ToByteArray()),
-                new StoreEffect.Put(LedgerKeys.CheckQuestion(id), JsonSerializer.SerializeToUtf8Bytes(question)),
+                new StoreEffect.Put(LedgerKeys.CheckQuestion(id), JsonSerializer.SerializeToUtf8Bytes(request)),
                 new StoreEffect.Include(LedgerKeys.Checks, id));
             if (await store.Apply(change))
             {
@@ -74,7 +77,7 @@ public sealed class CheckLedger(ILedgerStore store, CampaignLedger campaigns)
     /// <summary>Returns a check, or null if the store does not have it.</summary>
     public async Task<CheckRecord?> FindAsync(string id) => (await ReadAsync(id)).Record;
 
-    /// <summary>Returns the question of a running check, or null if the check has ended.</summary>
+    /// <summary>Returns the request of a running check, or null if the check has ended.</summary>
     public Task<CheckQuestion?> ReadQuestionAsync(string id) =>
         ReadJsonAsync<CheckQuestion>(LedgerKeys.CheckQuestion(id));
 
@@ -141,12 +144,12 @@ public sealed class CheckLedger(ILedgerStore store, CampaignLedger campaigns)
         }
     }
 
-    private async Task<(CheckRecord? Record, long Version, long NowMs)> ReadAsync(string id)
+    private async Task<CheckSnapshot> ReadAsync(string id)
     {
         var stored = (await store.Read(LedgerKeys.Check(id)))[0];
         var now = await store.Now();
         var record = stored.Value is null ? null : CheckRecord.Parse(stored.Value, now);
-        return (record, stored.Version, now);
+        return new CheckSnapshot(record, stored.Version, now);
     }
 
     private async Task<T?> ReadJsonAsync<T>(string key)
@@ -155,4 +158,7 @@ public sealed class CheckLedger(ILedgerStore store, CampaignLedger campaigns)
         var bytes = (await store.Read(key))[0].Value;
         return bytes is null ? null : JsonSerializer.Deserialize<T>(bytes);
     }
+
+    /// <summary>A check as read from the store, with its version and the store's clock.</summary>
+    private readonly record struct CheckSnapshot(CheckRecord? Record, long Version, long NowMs);
 }

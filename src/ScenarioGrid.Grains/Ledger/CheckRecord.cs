@@ -14,7 +14,7 @@ public sealed record CheckRecord(CheckJob Job, Guid Attempt, long TouchedMs)
     /// <summary>True if the check counts against its owner's quota.</summary>
     internal bool IsRunning => Job.State == CheckState.Running;
 
-    /// <summary>Deserializes a record. A running check that was abandoned is returned as cancelled.</summary>
+    /// <summary>Deserialises a record. A running check that was abandoned is returned as cancelled.</summary>
     /// <param name="bytes">The stored bytes.</param>
     /// <param name="nowMs">The store's clock, in milliseconds since 1970.</param>
     public static CheckRecord Parse(byte[] bytes, long nowMs)
@@ -29,6 +29,6 @@ public sealed record CheckRecord(CheckJob Job, Guid Attempt, long TouchedMs)
         return record with { Job = record.Job with { State = CheckState.Cancelled, Reason = reason } };
     }
 
-    /// <summary>Serializes the record.</summary>
+    /// <summary>Serialises the record.</summary>
     public byte[] ToBytes() => JsonSerializer.SerializeToUtf8Bytes(this);
 }

@@ -1,11 +1,11 @@
 namespace ScenarioGrid.Grains;
 
-/// <summary>What became of a batch of results.</summary>
-/// <param name="Stored">New results.</param>
-/// <param name="Repeated">Results that were there already, with equal hash.</param>
-/// <param name="Stale">Results refused, because their cells are another worker's by now.</param>
-/// <param name="Conflicts">Results that differ from stored ones.</param>
-/// <param name="IsLive">True while the worker may go on with its lease.</param>
-/// <param name="IsComplete">True when every cell of the shard has its result.</param>
+/// <summary>The outcome of committing a batch of results.</summary>
+/// <param name="Stored">Number of new results.</param>
+/// <param name="Repeated">Number of results that were already stored with the same hash.</param>
+/// <param name="Stale">Number of results rejected because the worker no longer holds a lease on their cells.</param>
+/// <param name="Conflicts">Number of results that differ from the stored ones.</param>
+/// <param name="IsLive">True if the lease is still valid, so that the worker may continue.</param>
+/// <param name="IsComplete">True if every cell of the shard has a result.</param>
 public readonly record struct CommitSummary(
     int Stored, int Repeated, int Stale, int Conflicts, bool IsLive, bool IsComplete);

@@ -1,9 +1,11 @@
 namespace ScenarioGrid.Grains;
 
-/// <summary>Names of a campaign's counters, added to in the same step as the ledger changes.</summary>
+/// <summary>
+/// The names of a campaign's counters. Each counter is updated atomically with the change that it counts.
+/// </summary>
 public static class Counter
 {
-    /// <summary>Cells with a result, quarantined ones among them.</summary>
+    /// <summary>Cells with a result, including quarantined cells.</summary>
     public const string Done = "done";
 
     /// <summary>Cells that are quarantined.</summary>
@@ -15,27 +17,27 @@ public static class Counter
     /// <summary>Cells computed more than once.</summary>
     public const string Repeated = "repeated";
 
-    /// <summary>Leases given.</summary>
+    /// <summary>Leases granted.</summary>
     public const string Leases = "leases";
 
-    /// <summary>Leases given a second time because their holder was late.</summary>
+    /// <summary>Hedged leases, which duplicate the cells of a slow worker.</summary>
     public const string Hedges = "hedges";
 
-    /// <summary>Leases voided because their holder was lost.</summary>
+    /// <summary>Leases revoked because their holder was lost.</summary>
     public const string Lost = "lost";
 
-    /// <summary>Results refused because their worker's token was stale.</summary>
+    /// <summary>Results rejected because the worker's fencing token was stale.</summary>
     public const string StaleCommits = "staleCommits";
 
     /// <summary>Cells on which two silos have agreed.</summary>
     public const string Confirmed = "confirmed";
 
-    /// <summary>Cells on which silos disagree, and none has decided.</summary>
+    /// <summary>Cells on which silos disagree and which no further silo has settled.</summary>
     public const string Doubtful = "doubtful";
 
-    /// <summary>Results that differ from a stored one: must stay 0.</summary>
+    /// <summary>Results that differ from a stored result. This is 0 in a healthy cluster.</summary>
     public const string Conflicts = "conflicts";
 
-    /// <summary>Results that the audit missed and had computed again.</summary>
+    /// <summary>Cells that the audit reopened because their result was missing or invalid.</summary>
     public const string Reopened = "reopened";
 }

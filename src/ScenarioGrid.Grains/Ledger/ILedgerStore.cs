@@ -1,137 +1,151 @@
 namespace ScenarioGrid.Grains;
 
 /// <summary>
-/// What the ledger needs of a store: versioned records with compare-and-set, and small effects that happen together
-/// with one. Everything that must be true after a crash is in here; nothing else is.
+/// The job store: versioned records with compare-and-set, and small effects that are applied atomically with a write.
+/// It holds all state that must survive a crash, and no other state.
 /// </summary>
 /// <remarks>
-/// An operation that answers has happened and is durable. One that throws <see cref="StoreException"/> may or may not
-/// have happened: the ledger reads again and finds out.
+/// An operation that returns has been applied durably. An operation that throws <see cref="StoreException"/> may or may
+/// not have been applied, so the caller must read again to find out.
 /// </remarks>
 public interface ILedgerStore
 {
-    /// <summary>Reads records, one per key in order; version 0 where there is none.</summary>
-    /// <exception cref="StoreException">The store does not answer.</exception>
+    /// <summary>Reads one record for each key, in order. A missing record has version 0.</summary>
+    /// <exception cref="StoreException">The store is unavailable.</exception>
     Task<StoreRecord[]> Read(params string[] keys);
 
-    /// <summary>Makes a change if its record still has the expected version, and if all that it requires holds; all of
-    /// it or nothing.</summary>
-    /// <returns>True when the change was made.</returns>
-    /// <exception cref="StoreException">The store does not answer; the change may have been made.</exception>
+    /// <summary>
+    /// Applies a change atomically, provided that its record has the expected version and all its preconditions hold.
+    /// </summary>
+    /// <returns>True if the change was applied.</returns>
+    /// <exception cref="StoreException">The store is unavailable. The change may have been applied.</exception>
     Task<bool> Apply(StoreChange change);
 
-    /// <summary>Takes the next number of a counter below a limit and puts it into a set, in one step.</summary>
-    /// <param name="counter">The counter.</param>
-    /// <param name="limit">First number that is not given.</param>
-    /// <param name="set">The set.</param>
-    /// <param name="require">What must hold, or null.</param>
-    /// <returns>The number, from 0 on, or -1 when the limit is reached or the requirement does not hold.</returns>
-    /// <exception cref="StoreException">The store does not answer; a number may have been taken.</exception>
+    /// <summary>Atomically takes the next number from a counter and adds it to a set.</summary>
+    /// <param name="counter">The counter's key.</param>
+    /// <param name="limit">The exclusive upper bound of the numbers.</param>
+    /// <param name="set">The set's key.</param>
+    /// <param name="require">A precondition, or null.</param>
+    /// <returns>The number, starting at 0, or -1 if the limit is reached or the precondition does not hold.</returns>
+    /// <exception cref="StoreException">The store is unavailable. A number may have been taken.</exception>
     Task<long> Take(string counter, long limit, string set, StoreEffect.Require? require = null);
 
-    /// <summary>Counters under a key.</summary>
-    /// <exception cref="StoreException">The store does not answer.</exception>
+    /// <summary>Returns the counters stored under a key.</summary>
+    /// <exception cref="StoreException">The store is unavailable.</exception>
     Task<Dictionary<string, long>> Counters(string key);
 
-    /// <summary>Members of a set, in no order.</summary>
-    /// <exception cref="StoreException">The store does not answer.</exception>
+    /// <summary>Returns the members of a set in no particular order.</summary>
+    /// <exception cref="StoreException">The store is unavailable.</exception>
     Task<string[]> Members(string key);
 
-    /// <summary>Entries of a list from a position on; positions count from 0 and stay when a list is
-    /// shortened.</summary>
-    /// <param name="key">The list.</param>
-    /// <param name="from">First position.</param>
-    /// <param name="most">Entries to read at most.</param>
-    /// <exception cref="StoreException">The store does not answer.</exception>
-    Task<StoreEntries> Entries(string key, long from, int most);
+    /// <summary>
+    /// Returns entries of a list. Positions start at 0 and do not change when old entries are trimmed.
+    /// </summary>
+    /// <param name="key">The list's key.</param>
+    /// <param name="from">The first position to read.</param>
+    /// <param name="maxCount">Maximum number of entries to read.</param>
+    /// <exception cref="StoreException">The store is unavailable.</exception>
+    Task<StoreEntries> Entries(string key, long from, int maxCount);
 
-    /// <summary>Keeps what a silo says of itself, with the store's time.</summary>
-    /// <returns>The store's time of the silo's last beat, or null when it knows none, and of this one.</returns>
-    /// <exception cref="StoreException">The store does not answer.</exception>
-    Task<(long? LastMs, long NowMs)> Beat(string silo, byte[] says);
+    /// <summary>Stores a silo's heartbeat, stamped with the store's clock.</summary>
+    /// <returns>
+    /// The timestamp of the silo's previous heartbeat, or null if there is none, and the timestamp of this one.
+    /// </returns>
+    /// <exception cref="StoreException">The store is unavailable.</exception>
+    Task<(long? LastMs, long NowMs)> Beat(string silo, byte[] payload);
 
-    /// <summary>What every silo last said, and how long ago.</summary>
-    /// <exception cref="StoreException">The store does not answer.</exception>
+    /// <summary>Returns the latest heartbeat of every silo, with its age.</summary>
+    /// <exception cref="StoreException">The store is unavailable.</exception>
     Task<StoreBeat[]> Beats();
 
-    /// <summary>Forgets a silo that left.</summary>
-    /// <exception cref="StoreException">The store does not answer.</exception>
+    /// <summary>Deletes the heartbeat of a silo that has left the cluster.</summary>
+    /// <exception cref="StoreException">The store is unavailable.</exception>
     Task Forget(string silo);
 
-    /// <summary>The name of this store's life: what was proposed first. A store that lost its data has
-    /// another.</summary>
-    /// <param name="proposed">Taken if the store has none; null to only look.</param>
-    /// <returns>The name, or null when there is none.</returns>
-    /// <exception cref="StoreException">The store does not answer.</exception>
+    /// <summary>
+    /// Returns the store's epoch, which is the first value that was proposed. The epoch changes when the store loses
+    /// its data.
+    /// </summary>
+    /// <param name="proposed">The value to set if the store has no epoch, or null to read without setting.</param>
+    /// <returns>The epoch, or null if the store has none.</returns>
+    /// <exception cref="StoreException">The store is unavailable.</exception>
     Task<string?> Epoch(string? proposed);
 
-    /// <summary>The store's clock, milliseconds since 1970. Ages of leases are measured by it alone.</summary>
-    /// <exception cref="StoreException">The store does not answer.</exception>
+    /// <summary>
+    /// Returns the store's clock, in milliseconds since 1970. The age of a lease is measured only by this clock.
+    /// </summary>
+    /// <exception cref="StoreException">The store is unavailable.</exception>
     Task<long> Now();
 
-    /// <summary>Its memory: near the limit it refuses what makes it grow, and takes only changes that delete or exclude
-    /// something.</summary>
-    /// <exception cref="StoreException">The store does not answer.</exception>
+    /// <summary>
+    /// Returns the store's memory usage. Near its limit, the store accepts only changes that delete a key or remove a
+    /// set member.
+    /// </summary>
+    /// <exception cref="StoreException">The store is unavailable.</exception>
     Task<StoreMemory> Memory() => Task.FromResult(default(StoreMemory));
 }
 
-/// <summary>Memory of a store.</summary>
-/// <param name="Used">Bytes that are taken.</param>
-/// <param name="Limit">Bytes that may be; 0 when there is no limit.</param>
+/// <summary>The memory usage of a store.</summary>
+/// <param name="Used">Bytes in use.</param>
+/// <param name="Limit">The limit in bytes, or 0 if there is no limit.</param>
 public readonly record struct StoreMemory(long Used, long Limit)
 {
-    /// <summary>The part that is taken; 0 when there is no limit.</summary>
+    /// <summary>Fraction of the limit that is in use, or 0 if there is no limit.</summary>
     public double Part => Limit > 0 ? (double)Used / Limit : 0;
 }
 
-/// <summary>Entries of a list.</summary>
+/// <summary>A page of entries from a list.</summary>
 /// <param name="Values">The entries.</param>
-/// <param name="Next">Position behind them: where to read on.</param>
+/// <param name="Next">The position at which the next page starts.</param>
 public readonly record struct StoreEntries(byte[][] Values, long Next);
 
-/// <summary>A record as it was read.</summary>
-/// <param name="Value">Bytes, or null when there is none.</param>
-/// <param name="Version">Rises by one with every change; 0 when there is none.</param>
+/// <summary>A record read from the store.</summary>
+/// <param name="Value">The content, or null if the record does not exist.</param>
+/// <param name="Version">
+/// The version, which increases by one with every change. It is 0 if the record does not exist.
+/// </param>
 public readonly record struct StoreRecord(byte[]? Value, long Version);
 
-/// <summary>What a silo last said.</summary>
-/// <param name="Silo">Its name.</param>
-/// <param name="Says">Its bytes.</param>
-/// <param name="SilentMs">How long ago, by the store's clock.</param>
-/// <param name="SpokenMs">When, by the store's clock.</param>
+/// <summary>The latest heartbeat of a silo.</summary>
+/// <param name="Silo">The silo's name.</param>
+/// <param name="Says">The serialised payload.</param>
+/// <param name="SilentMs">Age of the heartbeat in milliseconds, by the store's clock.</param>
+/// <param name="SpokenMs">Time of the heartbeat, by the store's clock.</param>
 public sealed record StoreBeat(string Silo, byte[] Says, long SilentMs, long SpokenMs = 0);
 
-/// <summary>A change of one record, and what happens with it.</summary>
-/// <param name="Key">The record.</param>
-/// <param name="Expected">Version it must have; 0 when it must not exist.</param>
-/// <param name="Value">Its new bytes; null deletes it.</param>
-/// <param name="Effects">What happens with it.</param>
+/// <summary>A conditional write of one record, with effects that are applied in the same transaction.</summary>
+/// <param name="Key">The record's key.</param>
+/// <param name="Expected">The version that the record must have, or 0 if it must not exist.</param>
+/// <param name="Value">The new content, or null to delete the record.</param>
+/// <param name="Effects">The preconditions and additional writes.</param>
 public sealed record StoreChange(string Key, long Expected, byte[]? Value, params StoreEffect[] Effects);
 
-/// <summary>Something that happens together with a change.</summary>
+/// <summary>A precondition or an additional write that is applied atomically with a change.</summary>
 public abstract record StoreEffect(string Key)
 {
-    /// <summary>Refuses the change unless a record has these bytes.</summary>
+    /// <summary>Rejects the change unless a record contains exactly these bytes.</summary>
     public sealed record Require(string Key, byte[] Value) : StoreEffect(Key);
 
-    /// <summary>Writes a record whatever its version is.</summary>
+    /// <summary>Writes a record regardless of its version.</summary>
     public sealed record Put(string Key, byte[] Value) : StoreEffect(Key);
 
-    /// <summary>Deletes whatever is under a key.</summary>
+    /// <summary>Deletes a key of any type.</summary>
     public sealed record Delete(string Key) : StoreEffect(Key);
 
     /// <summary>Adds to a counter.</summary>
     public sealed record Add(string Key, string Counter, long By) : StoreEffect(Key);
 
-    /// <summary>Puts a member into a set.</summary>
+    /// <summary>Adds a member to a set.</summary>
     public sealed record Include(string Key, string Member) : StoreEffect(Key);
 
-    /// <summary>Takes a member out of a set.</summary>
+    /// <summary>Removes a member from a set.</summary>
     public sealed record Exclude(string Key, string Member) : StoreEffect(Key);
 
-    /// <summary>Adds an entry at the end of a list, and forgets the oldest above a number (0: none).</summary>
+    /// <summary>
+    /// Appends an entry to a list and trims the oldest entries beyond a maximum length. A maximum of 0 means no limit.
+    /// </summary>
     public sealed record Append(string Key, byte[] Entry, int Most = 0) : StoreEffect(Key);
 }
 
-/// <summary>The store does not answer, or answers with an error.</summary>
+/// <summary>The exception thrown when the store is unavailable or returns an error.</summary>
 public sealed class StoreException(string message, Exception? inner = null) : Exception(message, inner);

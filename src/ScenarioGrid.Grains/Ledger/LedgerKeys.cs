@@ -2,25 +2,25 @@ using System.Globalization;
 
 namespace ScenarioGrid.Grains;
 
-/// <summary>Where the ledger keeps what in its store.</summary>
+/// <summary>The keys under which data is kept in the job store.</summary>
 public static class LedgerKeys
 {
     /// <summary>Set of all campaigns.</summary>
     public const string Campaigns = "campaigns";
 
-    /// <summary>Set of campaigns with work.</summary>
+    /// <summary>Set of active campaigns.</summary>
     public const string Active = "active";
 
     /// <summary>Identity of the last admission of a campaign, a retry or a model check.</summary>
     public const string Admission = "admission";
 
-    /// <summary>When this store took the place of one that lost its data, in a store that did.</summary>
+    /// <summary>Time at which the store last lost data. The key is absent if it never has.</summary>
     public const string Loss = "loss";
 
     /// <summary>The key with which all silos sign login cookies.</summary>
     public const string LoginKey = "login-key";
 
-    /// <summary>Set of silos that were found to compute wrong.</summary>
+    /// <summary>Set of faulty silos, which were found to return wrong results.</summary>
     public const string Wrong = "wrong";
 
     /// <summary>The set of owners who have uploaded a table.</summary>
@@ -38,14 +38,14 @@ public static class LedgerKeys
     /// <summary>Result of a completed check.</summary>
     public static string CheckResult(string id) => $"check-result/{id}";
 
-    /// <summary>There while a silo is asked to end.</summary>
+    /// <summary>Marker that exists while a silo is asked to drain and shut down.</summary>
     public static string Drain(string silo) => $"drain/{silo}";
 
     /// <summary>Record whose version is the last number given to a campaign name.</summary>
     public static string Number(string name) => $"number/{name}";
 
-    /// <summary>Id of what was accepted, by the hash of its content.</summary>
-    public static string Accepted(string content) => $"accepted/{content}";
+    /// <summary>Id of the campaign that was accepted with a given content hash.</summary>
+    public static string Accepted(string contentHash) => $"accepted/{contentHash}";
 
     /// <summary>The index of an owner's tables.</summary>
     public static string Tables(string owner) => $"tables/{owner}";
@@ -56,18 +56,21 @@ public static class LedgerKeys
 
     public static string Campaign(string id) => $"c/{id}";
 
-    /// <summary>What tells a campaign from another of the same id; goes first when a campaign is removed.</summary>
+    /// <summary>
+    /// Incarnation of a campaign, which distinguishes it from other campaigns with the same id. This key is deleted
+    /// first when the campaign is removed.
+    /// </summary>
     public static string Life(string id) => $"c/{id}/life";
 
-    /// <summary>What was submitted.</summary>
+    /// <summary>The submission of a campaign.</summary>
     public static string Submission(string id) => $"c/{id}/submission";
 
     public static string Counters(string id) => $"c/{id}/counters";
 
-    /// <summary>Next shard that nobody has had.</summary>
+    /// <summary>Number of the next shard that no worker has started.</summary>
     public static string Cursor(string id) => $"c/{id}/cursor";
 
-    /// <summary>Set of shards that were begun and are not complete.</summary>
+    /// <summary>Set of shards that have been started and are not complete.</summary>
     public static string Open(string id) => $"c/{id}/open";
 
     public static string Log(string id) => $"c/{id}/log";

@@ -1,49 +1,53 @@
 namespace ScenarioGrid.Grains;
 
-/// <summary>A list that forgets its oldest entries; the position of an entry never changes.</summary>
+/// <summary>A list that trims its oldest entries. The position of an entry never changes.</summary>
 internal sealed class MemoryList
 {
-    private readonly List<byte[]?> kept = [];
+    private readonly List<byte[]?> _entries = [];
 
-    /// <summary>Position of the first thing in <see cref="kept"/>, which may be forgotten already.</summary>
-    private long start;
+    /// <summary>Position of the first element of <see cref="_entries"/>. That element may already be trimmed.</summary>
+    private long _start;
 
-    /// <summary>Forgotten entries that still stand at the beginning of <see cref="kept"/>.</summary>
-    private int forgotten;
+    /// <summary>Number of trimmed entries that still occupy the start of <see cref="_entries"/>.</summary>
+    private int _trimmed;
 
-    /// <summary>Adds an entry and forgets the oldest above a number (0: none).</summary>
-    public void Append(byte[] entry, int most)
+    /// <summary>
+    /// Appends an entry and trims the oldest entries beyond a maximum length. A maximum of 0 means no limit.
+    /// </summary>
+    public void Append(byte[] entry, int maxCount)
     {
-        kept.Add(entry);
-        while (most > 0 && kept.Count - forgotten > most)
+        _entries.Add(entry);
+        while (maxCount > 0 && _entries.Count - _trimmed > maxCount)
         {
-            kept[forgotten++] = null;
+            _entries[_trimmed++] = null;
         }
 
-        // Moving the rest forward only when half is forgotten keeps an append cheap however long the list is.
-        if (forgotten > kept.Count / 2)
+        // Compacting only when half of the entries are trimmed keeps the amortised cost of an append constant.
+        if (_trimmed > _entries.Count / 2)
         {
-            kept.RemoveRange(0, forgotten);
-            start += forgotten;
-            forgotten = 0;
+            _entries.RemoveRange(0, _trimmed);
+            _start += _trimmed;
+            _trimmed = 0;
         }
     }
 
-    /// <summary>Entries from a position on, or from the oldest kept one when that is later.</summary>
-    public StoreEntries Entries(long from, int most)
+    /// <summary>
+    /// Returns the entries that start at a position, or at the oldest remaining entry if that is later.
+    /// </summary>
+    public StoreEntries Entries(long from, int maxCount)
     {
-        var first = Math.Max(from - start, forgotten);
-        if (first >= kept.Count || most <= 0)
+        var first = Math.Max(from - _start, _trimmed);
+        if (first >= _entries.Count || maxCount <= 0)
         {
-            return new([], start + first);
+            return new([], _start + first);
         }
 
-        var entries = new byte[Math.Min(most, kept.Count - (int)first)][];
+        var entries = new byte[Math.Min(maxCount, _entries.Count - (int)first)][];
         for (var i = 0; i < entries.Length; i++)
         {
-            entries[i] = kept[(int)first + i]!;
+            entries[i] = _entries[(int)first + i]!;
         }
 
-        return new(entries, start + first + entries.Length);
+        return new(entries, _start + first + entries.Length);
     }
 }

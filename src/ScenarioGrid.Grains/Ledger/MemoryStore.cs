@@ -2,23 +2,23 @@ using System.Runtime.InteropServices;
 
 namespace ScenarioGrid.Grains;
 
-/// <summary>The ledger's store in the memory of one process: the embedded grid's, and the tests'.</summary>
-/// <remarks>Bytes are kept and handed out without a copy, so nobody may change them afterwards.</remarks>
+/// <summary>An in-memory job store for the embedded grid and for tests.</summary>
+/// <remarks>Byte arrays are stored and returned without copying, so callers must not modify them.</remarks>
 /// <param name="time">The store's clock.</param>
 public sealed class MemoryStore(TimeProvider time) : ILedgerStore
 {
-    private static readonly Task<bool> Made = Task.FromResult(true), Refused = Task.FromResult(false);
+    private static readonly Task<bool> Applied = Task.FromResult(true), Rejected = Task.FromResult(false);
 
-    private readonly Lock gate = new();
-    private readonly Dictionary<string, object> things = new(StringComparer.Ordinal);
-    private readonly Dictionary<string, (byte[] Says, long At)> beats = new(StringComparer.Ordinal);
-    private string? epoch;
+    private readonly Lock _lock = new();
+    private readonly Dictionary<string, object> _values = new(StringComparer.Ordinal);
+    private readonly Dictionary<string, (byte[] Payload, long At)> _heartbeats = new(StringComparer.Ordinal);
+    private string? _epoch;
 
     /// <inheritdoc/>
     public Task<StoreRecord[]> Read(params string[] keys)
     {
         var records = new StoreRecord[keys.Length];
-        lock (gate)
+        lock (_lock)
         {
             for (var i = 0; i < keys.Length; i++)
             {
@@ -32,13 +32,13 @@ public sealed class MemoryStore(TimeProvider time) : ILedgerStore
     /// <inheritdoc/>
     public Task<bool> Apply(StoreChange change)
     {
-        lock (gate)
+        lock (_lock)
         {
             var record = Find<Record>(change.Key);
             if ((record?.Now.Version ?? 0) != change.Expected
-                || !change.Effects.OfType<StoreEffect.Require>().All(Holds))
+                || !change.Effects.OfType<StoreEffect.Require>().All(IsSatisfied))
             {
-                return Refused;
+                return Rejected;
             }
 
             if (change.Value is not null)
@@ -47,31 +47,31 @@ public sealed class MemoryStore(TimeProvider time) : ILedgerStore
             }
             else
             {
-                things.Remove(change.Key);
+                _values.Remove(change.Key);
             }
 
             foreach (var effect in change.Effects)
             {
-                Do(effect);
+                ApplyEffect(effect);
             }
         }
 
-        return Made;
+        return Applied;
     }
 
     /// <inheritdoc/>
     public Task<long> Take(string counter, long limit, string set, StoreEffect.Require? require = null)
     {
-        lock (gate)
+        lock (_lock)
         {
-            if ((require is not null && !Holds(require)) || (Find<Counter>(counter)?.Next ?? 0) >= limit)
+            if ((require is not null && !IsSatisfied(require)) || (Find<Counter>(counter)?.Next ?? 0) >= limit)
             {
                 return Task.FromResult(-1L);
             }
 
-            var taken = Make<Counter>(counter);
+            var taken = GetOrCreate<Counter>(counter);
 
-            Make<HashSet<string>>(set).Add(taken.Next.ToString());
+            GetOrCreate<HashSet<string>>(set).Add(taken.Next.ToString());
             return Task.FromResult(taken.Next++);
         }
     }
@@ -79,7 +79,7 @@ public sealed class MemoryStore(TimeProvider time) : ILedgerStore
     /// <inheritdoc/>
     public Task<Dictionary<string, long>> Counters(string key)
     {
-        lock (gate)
+        lock (_lock)
         {
             var counters = Find<Dictionary<string, long>>(key);
             return Task.FromResult(counters is null ? [] : new Dictionary<string, long>(counters));
@@ -89,49 +89,49 @@ public sealed class MemoryStore(TimeProvider time) : ILedgerStore
     /// <inheritdoc/>
     public Task<string[]> Members(string key)
     {
-        lock (gate)
+        lock (_lock)
         {
             return Task.FromResult(Find<HashSet<string>>(key)?.ToArray() ?? []);
         }
     }
 
     /// <inheritdoc/>
-    public Task<StoreEntries> Entries(string key, long from, int most)
+    public Task<StoreEntries> Entries(string key, long from, int maxCount)
     {
-        lock (gate)
+        lock (_lock)
         {
-            return Task.FromResult(Find<MemoryList>(key)?.Entries(from, most) ?? new([], from));
+            return Task.FromResult(Find<MemoryList>(key)?.Entries(from, maxCount) ?? new([], from));
         }
     }
 
     /// <inheritdoc/>
-    public Task<(long? LastMs, long NowMs)> Beat(string silo, byte[] says)
+    public Task<(long? LastMs, long NowMs)> Beat(string silo, byte[] payload)
     {
-        lock (gate)
+        lock (_lock)
         {
-            long? last = beats.TryGetValue(silo, out var before) ? before.At : null;
-            beats[silo] = (says, Clock());
-            return Task.FromResult((last, beats[silo].At));
+            long? last = _heartbeats.TryGetValue(silo, out var before) ? before.At : null;
+            _heartbeats[silo] = (payload, ReadClock());
+            return Task.FromResult((last, _heartbeats[silo].At));
         }
     }
 
     /// <inheritdoc/>
     public Task<StoreBeat[]> Beats()
     {
-        lock (gate)
+        lock (_lock)
         {
-            var now = Clock();
+            var now = ReadClock();
             return Task.FromResult(
-                beats.Select(b => new StoreBeat(b.Key, b.Value.Says, now - b.Value.At, b.Value.At)).ToArray());
+                _heartbeats.Select(b => new StoreBeat(b.Key, b.Value.Payload, now - b.Value.At, b.Value.At)).ToArray());
         }
     }
 
     /// <inheritdoc/>
     public Task Forget(string silo)
     {
-        lock (gate)
+        lock (_lock)
         {
-            beats.Remove(silo);
+            _heartbeats.Remove(silo);
         }
 
         return Task.CompletedTask;
@@ -140,18 +140,18 @@ public sealed class MemoryStore(TimeProvider time) : ILedgerStore
     /// <inheritdoc/>
     public Task<string?> Epoch(string? proposed)
     {
-        lock (gate)
+        lock (_lock)
         {
-            return Task.FromResult(epoch ??= proposed);
+            return Task.FromResult(_epoch ??= proposed);
         }
     }
 
     /// <inheritdoc/>
-    public Task<long> Now() => Task.FromResult(Clock());
+    public Task<long> Now() => Task.FromResult(ReadClock());
 
-    private long Clock() => time.GetUtcNow().ToUnixTimeMilliseconds();
+    private long ReadClock() => time.GetUtcNow().ToUnixTimeMilliseconds();
 
-    private void Do(StoreEffect effect)
+    private void ApplyEffect(StoreEffect effect)
     {
         switch (effect)
         {
@@ -161,49 +161,49 @@ public sealed class MemoryStore(TimeProvider time) : ILedgerStore
                 Put(put.Key, put.Value);
                 break;
             case StoreEffect.Delete:
-                things.Remove(effect.Key);
+                _values.Remove(effect.Key);
                 break;
             case StoreEffect.Add add:
-                var counters = Make<Dictionary<string, long>>(add.Key);
+                var counters = GetOrCreate<Dictionary<string, long>>(add.Key);
                 CollectionsMarshal.GetValueRefOrAddDefault(counters, add.Counter, out _) += add.By;
                 break;
             case StoreEffect.Include include:
-                Make<HashSet<string>>(include.Key).Add(include.Member);
+                GetOrCreate<HashSet<string>>(include.Key).Add(include.Member);
                 break;
             case StoreEffect.Exclude exclude:
                 Find<HashSet<string>>(exclude.Key)?.Remove(exclude.Member);
                 break;
             case StoreEffect.Append append:
-                Make<MemoryList>(append.Key).Append(append.Entry, append.Most);
+                GetOrCreate<MemoryList>(append.Key).Append(append.Entry, append.Most);
                 break;
             default:
-                throw new ArgumentException($"A store knows no effect {effect.GetType().Name}.", nameof(effect));
+                throw new ArgumentException($"Unknown store effect {effect.GetType().Name}.", nameof(effect));
         }
     }
 
-    private bool Holds(StoreEffect.Require require) =>
+    private bool IsSatisfied(StoreEffect.Require require) =>
         Find<Record>(require.Key)?.Now.Value is { } value && value.AsSpan().SequenceEqual(require.Value);
 
     private void Put(string key, byte[] value)
     {
-        var record = Make<Record>(key);
+        var record = GetOrCreate<Record>(key);
         record.Now = new(value, record.Now.Version + 1);
     }
 
-    /// <exception cref="StoreException">The key holds something of another kind.</exception>
+    /// <exception cref="StoreException">The key holds a value of another type.</exception>
     private T? Find<T>(string key)
-        where T : class => things.TryGetValue(key, out var thing) ? Kind<T>(key, thing) : null;
+        where T : class => _values.TryGetValue(key, out var value) ? Cast<T>(key, value) : null;
 
-    private T Make<T>(string key)
+    private T GetOrCreate<T>(string key)
         where T : class, new()
     {
-        ref var thing = ref CollectionsMarshal.GetValueRefOrAddDefault(things, key, out _);
-        return Kind<T>(key, thing ??= new T());
+        ref var value = ref CollectionsMarshal.GetValueRefOrAddDefault(_values, key, out _);
+        return Cast<T>(key, value ??= new T());
     }
 
-    private static T Kind<T>(string key, object thing)
-        where T : class => thing as T
-        ?? throw new StoreException($"{key} holds a {thing.GetType().Name}, not a {typeof(T).Name}.");
+    private static T Cast<T>(string key, object value)
+        where T : class => value as T
+        ?? throw new StoreException($"{key} holds a {value.GetType().Name}, not a {typeof(T).Name}.");
 
     private sealed class Record
     {

@@ -4,88 +4,91 @@ using ScenarioGrid.Measures;
 
 namespace ScenarioGrid.Grains;
 
-/// <summary>Results of several cells as one compressed entry: what the store keeps and what travels to
-/// consoles.</summary>
+/// <summary>
+/// The compressed format in which the results of several cells are stored and sent to clients as one entry.
+/// </summary>
 /// <remarks>
-/// One byte of format, the first 8 bytes of the SHA-256 of the rest, the rest. Entries of format 1 have no checksum;
-/// they are read, as results of older engines stay in the store for a while.
+/// An entry consists of a format byte, the first 8 bytes of the payload's SHA-256, and the payload. Entries in format 1
+/// have no checksum. They can still be read, because results of older engines stay in the store for some time.
 /// </remarks>
 public static class PackedResults
 {
     private const byte Format = 2;
-    private const byte FormatUnchecked = 1;
+    private const byte FormatWithoutChecksum = 1;
 
-    /// <summary>Bytes of the results of an entry at most.</summary>
-    private const int EntryMost = 1 << 28;
+    /// <summary>Maximum uncompressed size of the results in one entry, in bytes.</summary>
+    private const int MaxEntryBytes = 1 << 28;
 
-    private const int HeadBytes = 1 + sizeof(ulong);
+    private const int HeaderBytes = 1 + sizeof(ulong);
 
     /// <summary>Packs canonical results, at most one per cell of a shard.</summary>
     public static byte[] Pack(IReadOnlyList<byte[]> results)
     {
         using var packed = new MemoryStream();
-        packed.Write(stackalloc byte[HeadBytes]);
+        packed.Write(stackalloc byte[HeaderBytes]);
         using (var deflate = new DeflateStream(packed, CompressionLevel.Fastest))
-        using (var to = new BinaryWriter(deflate))
+        using (var writer = new BinaryWriter(deflate))
         {
-            to.Write(results.Count);
+            writer.Write(results.Count);
             foreach (var result in results)
             {
-                to.Write(result.Length);
+                writer.Write(result.Length);
             }
 
-            to.Write(Turn(results));
+            writer.Write(Transpose(results));
         }
 
         var entry = packed.ToArray();
         entry[0] = Format;
-        BitConverter.TryWriteBytes(entry.AsSpan(1), HashOf(entry.AsSpan(HeadBytes)));
+        BitConverter.TryWriteBytes(entry.AsSpan(1), HashOf(entry.AsSpan(HeaderBytes)));
         return entry;
     }
 
-    /// <summary>The canonical results of an entry.</summary>
-    /// <exception cref="InvalidDataException">The entry is damaged, or of another version.</exception>
+    /// <summary>Decompresses an entry into the canonical bytes of its results.</summary>
+    /// <exception cref="InvalidDataException">The entry is damaged or has an unknown format.</exception>
     public static byte[][] Unpack(byte[] entry)
     {
-        var head = entry is [FormatUnchecked, ..] ? 1 : HeadBytes;
-        if (entry.Length < head || entry[0] is not (Format or FormatUnchecked))
+        var headerLength = entry is [FormatWithoutChecksum, ..] ? 1 : HeaderBytes;
+        if (entry.Length < headerLength || entry[0] is not (Format or FormatWithoutChecksum))
         {
-            throw new InvalidDataException("not an entry of results of this version");
+            throw new InvalidDataException("the result entry has an unknown format");
         }
 
-        if (head == HeadBytes && BitConverter.ToUInt64(entry, 1) != HashOf(entry.AsSpan(head)))
+        if (headerLength == HeaderBytes && BitConverter.ToUInt64(entry, 1) != HashOf(entry.AsSpan(headerLength)))
         {
-            throw new InvalidDataException("the bytes of an entry of results are not those that were written");
+            throw new InvalidDataException("the result entry does not match its checksum");
         }
 
         try
         {
-            using var packed = new MemoryStream(entry, head, entry.Length - head);
-            using var from = new BinaryReader(new DeflateStream(packed, CompressionMode.Decompress));
-            var lengths = new int[Bounded(from.ReadInt32(), Shard.Cells)];
-            var all = 0;
+            using var packed = new MemoryStream(entry, headerLength, entry.Length - headerLength);
+            using var reader = new BinaryReader(new DeflateStream(packed, CompressionMode.Decompress));
+            var lengths = new int[CheckRange(reader.ReadInt32(), Shard.Cells)];
+            var totalLength = 0;
             for (var i = 0; i < lengths.Length; i++)
             {
-                lengths[i] = Bounded(from.ReadInt32(), EntryMost - all);
-                all += lengths[i];
+                lengths[i] = CheckRange(reader.ReadInt32(), MaxEntryBytes - totalLength);
+                totalLength += lengths[i];
             }
 
-            var turned = from.ReadBytes(all);
-            return turned.Length == all
-                ? TurnBack(turned, lengths)
-                : throw new InvalidDataException("an entry of results is cut short");
+            var transposed = reader.ReadBytes(totalLength);
+            return transposed.Length == totalLength
+                ? Untranspose(transposed, lengths)
+                : throw new InvalidDataException("the result entry is truncated");
         }
         catch (EndOfStreamException e)
         {
-            throw new InvalidDataException("an entry of results is cut short", e);
+            throw new InvalidDataException("the result entry is truncated", e);
         }
     }
 
-    /// <summary>The results of an entry.</summary>
+    /// <summary>Reads the results of an entry.</summary>
     /// <exception cref="InvalidDataException">The entry is damaged.</exception>
     public static IReadOnlyList<CellResult> Read(byte[] entry) => [.. Unpack(entry).Select(r => CellResult.Read(r))];
 
-    /// <summary>The results of an entry; none when it is damaged, as the audit has them computed again.</summary>
+    /// <summary>
+    /// Reads the results of an entry, or returns none if it is damaged. The audit recomputes damaged results.
+    /// </summary>
     public static IReadOnlyList<CellResult> ReadSound(byte[] entry)
     {
         try
@@ -98,11 +101,11 @@ public static class PackedResults
         }
     }
 
-    private static int Bounded(int number, int most) => number >= 0 && number <= most
+    private static int CheckRange(int number, int max) => number >= 0 && number <= max
         ? number
-        : throw new InvalidDataException($"an entry of results says {number} where 0 to {most} may stand");
+        : throw new InvalidDataException($"the result entry contains the length {number}; expected 0 to {max}");
 
-    /// <summary>The first 8 bytes of a result's SHA-256: what the ledger keeps of it.</summary>
+    /// <summary>Computes the hash that a shard record keeps for a result: the first 8 bytes of its SHA-256.</summary>
     public static ulong HashOf(ReadOnlySpan<byte> result)
     {
         Span<byte> hash = stackalloc byte[SHA256.HashSizeInBytes];
@@ -111,38 +114,38 @@ public static class PackedResults
     }
 
     /// <summary>
-    /// The first byte of every result, then the second of every result, and so on: neighbouring cells have much the
-    /// same leading bytes in their numbers, which then compress to little.
+    /// Transposes the results: the first byte of every result, then the second byte of every result, and so on. The
+    /// numbers in neighbouring cells have similar leading bytes, so this order compresses well.
     /// </summary>
-    private static byte[] Turn(IReadOnlyList<byte[]> results)
+    private static byte[] Transpose(IReadOnlyList<byte[]> results)
     {
-        var turned = new byte[results.Sum(r => r.Length)];
+        var transposed = new byte[results.Sum(r => r.Length)];
         var next = 0;
-        for (var at = 0; next < turned.Length; at++)
+        for (var offset = 0; next < transposed.Length; offset++)
         {
             for (var i = 0; i < results.Count; i++)
             {
-                if (at < results[i].Length)
+                if (offset < results[i].Length)
                 {
-                    turned[next++] = results[i][at];
+                    transposed[next++] = results[i][offset];
                 }
             }
         }
 
-        return turned;
+        return transposed;
     }
 
-    private static byte[][] TurnBack(byte[] turned, int[] lengths)
+    private static byte[][] Untranspose(byte[] transposed, int[] lengths)
     {
         var results = lengths.Select(l => new byte[l]).ToArray();
         var next = 0;
-        for (var at = 0; next < turned.Length; at++)
+        for (var offset = 0; next < transposed.Length; offset++)
         {
             foreach (var result in results)
             {
-                if (at < result.Length)
+                if (offset < result.Length)
                 {
-                    result[at] = turned[next++];
+                    result[offset] = transposed[next++];
                 }
             }
         }

@@ -1,17 +1,22 @@
 namespace ScenarioGrid.Grains;
 
-/// <summary>How a campaign's cells fall into shards: by arithmetic, so that no list of cells exists anywhere.</summary>
+/// <summary>
+/// The division of a campaign's cells into shards. Shards are consecutive ranges, so no list of cells needs to be
+/// stored.
+/// </summary>
 public static class Shard
 {
-    /// <summary>Cells of a shard.</summary>
+    /// <summary>Number of cells in a full shard.</summary>
     public const int Cells = 256;
 
-    /// <summary>Shards of a campaign.</summary>
+    /// <summary>Returns the number of shards in a campaign with the given number of cells.</summary>
     public static int Of(long cells) => (int)((cells + Cells - 1) / Cells);
 
-    /// <summary>First cell of a shard.</summary>
+    /// <summary>Returns the first cell of a shard.</summary>
     public static long First(int shard) => (long)shard * Cells;
 
-    /// <summary>Cells of one shard of a campaign.</summary>
+    /// <summary>
+    /// Returns the number of cells in one shard of a campaign. The last shard may be smaller than the others.
+    /// </summary>
     public static int CellsOf(int shard, long cells) => (int)Math.Min(Cells, cells - First(shard));
 }

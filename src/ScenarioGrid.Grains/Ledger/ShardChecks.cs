@@ -4,58 +4,78 @@ using System.Text;
 namespace ScenarioGrid.Grains;
 
 /// <summary>
-/// Who computed the cells of a shard, and which cells a second silo computes too. Where two differ, the next silo
-/// decides: what two silos agree on is right, and whoever said otherwise computes wrong.
+/// The verification state of a shard: which silo computed each cell, and which cells a second silo must compute again.
 /// </summary>
-/// <remarks>A silo that was started anew at its old address is the same machine, and confirms nothing that it said
-/// before.</remarks>
+/// <remarks>
+/// If two results differ, a further silo breaks the tie. A result on which two silos agree is accepted, and any silo
+/// that returned a different result is marked as faulty. A silo that restarts at the same address counts as the same
+/// machine, so it cannot confirm its own earlier result.
+/// </remarks>
 public sealed class ShardChecks
 {
-    /// <summary>In place of two silos that agreed, whose names nobody needs any more.</summary>
-    private static readonly string[] s_agreed = ["one", "other"];
+    /// <summary>Placeholders for two silos that agreed on a result and whose names are no longer stored.</summary>
+    private static readonly string[] s_agreeingSilos = ["one", "other"];
 
     private readonly List<string> _silos = [];
     private readonly byte[] _authors;
     private readonly SortedDictionary<int, List<Vote>> _votes = [];
 
-    /// <param name="count">Cells of the shard.</param>
-    /// <param name="open">Cells that two silos shall compute.</param>
-    public ShardChecks(int count, IEnumerable<int> open) => (_authors, Open) = (new byte[count], new CellSet(open));
+    /// <param name="count">Number of cells in the shard.</param>
+    /// <param name="pending">Indices of the cells that a second silo must verify.</param>
+    public ShardChecks(int count, IEnumerable<int> pending)
+    {
+        _authors = new byte[count];
+        Open = new CellSet(pending);
+    }
 
-    /// <summary>Cells that wait for the result of another silo.</summary>
+    /// <summary>The cells that await verification by another silo.</summary>
     public CellSet Open { get; private set; }
 
-    /// <summary>Cells of which silos have different results, and none has decided.</summary>
+    /// <summary>Number of cells on which silos disagree and which no further silo has settled.</summary>
     public int Disputed => _votes.Values.Count(IsDisputed);
 
-    /// <summary>True when nothing is known and nothing is awaited.</summary>
+    /// <summary>True if no author or vote is recorded and no verification is pending.</summary>
     public bool IsEmpty => _silos.Count == 0 && _votes.Count == 0 && Open.Count == 0;
 
-    /// <summary>Silos found to compute wrong by what was compared here since the record was read.</summary>
+    /// <summary>The silos that comparisons have shown to be faulty since this record was read.</summary>
     public IReadOnlyCollection<string> Wrong { get; private set; } = [];
 
-    /// <summary>The cells of a shard that two silos shall compute: the same whoever asks.</summary>
-    public static IEnumerable<int> SampleOf(CampaignRecord campaign, int shard) => campaign.CheckedShare <= 0 ? []
-        : Enumerable.Range(0, Shard.CellsOf(shard, campaign.Cells)).Where(place =>
-            PackedResults.HashOf(Encoding.UTF8.GetBytes(string.Create(
-                CultureInfo.InvariantCulture, $"{campaign.Content} {Shard.First(shard) + place}")))
-            < campaign.CheckedShare * ulong.MaxValue);
+    /// <summary>
+    /// Selects the cells of a shard that a second silo must verify. Every silo computes the same sample.
+    /// </summary>
+    public static IEnumerable<int> SampleOf(CampaignRecord campaign, int shard)
+    {
+        bool IsSampled(int index)
+        {
+            var cell = Shard.First(shard) + index;
+            var key = string.Create(CultureInfo.InvariantCulture, $"{campaign.Content} {cell}");
+            return PackedResults.HashOf(Encoding.UTF8.GetBytes(key)) < campaign.CheckedShare * ulong.MaxValue;
+        }
 
-    /// <summary>The silo whose word alone stands for a cell's result, or null.</summary>
-    public string? AuthorOf(int place) => _authors[place] > 0 ? _silos[_authors[place] - 1] : null;
+        return campaign.CheckedShare <= 0
+            ? []
+            : Enumerable.Range(0, Shard.CellsOf(shard, campaign.Cells)).Where(IsSampled);
+    }
 
-    /// <summary>True when a result of this silo would tell something about a cell that has one.</summary>
-    public bool MayCheck(string silo, int place) => Open.Contains(place)
-        && !(AuthorOf(place) is { } author && IsSame(author, silo))
-        && !(_votes.TryGetValue(place, out var votes) && votes.Exists(v => IsSame(v.Silo, silo)));
+    /// <summary>
+    /// Returns the silo that computed a cell's unconfirmed result, or null if no such silo is recorded.
+    /// </summary>
+    public string? AuthorOf(int index) => _authors[index] > 0 ? _silos[_authors[index] - 1] : null;
 
-    /// <summary>True when what is known of a cell rests on one of these silos.</summary>
-    public bool RestsOn(IReadOnlySet<string> silos, int place) =>
-        (AuthorOf(place) is { } author && silos.Contains(author))
-        || (_votes.TryGetValue(place, out var votes) && votes.Exists(v => silos.Contains(v.Silo)));
+    /// <summary>
+    /// Returns true if a cell awaits verification and this silo has neither computed it nor voted on it.
+    /// </summary>
+    public bool MayCheck(string silo, int index) => Open.Contains(index)
+        && !(AuthorOf(index) is { } author && IsSameHost(author, silo))
+        && !(_votes.TryGetValue(index, out var votes) && votes.Exists(v => IsSameHost(v.Silo, silo)));
 
-    /// <summary>A cell has its first result.</summary>
-    public void Keep(int place, string silo)
+    /// <summary>Returns true if one of these silos computed a cell's result or voted on it.</summary>
+    public bool RestsOn(IReadOnlySet<string> silos, int index) =>
+        (AuthorOf(index) is { } author && silos.Contains(author))
+        || (_votes.TryGetValue(index, out var votes) && votes.Exists(v => silos.Contains(v.Silo)));
+
+    /// <summary>Records the silo that computed a cell's first result.</summary>
+    public void Keep(int index, string silo)
     {
         var number = silo.Length == 0 ? 0 : _silos.IndexOf(silo) + 1;
         if (number == 0 && silo.Length > 0 && _silos.Count < byte.MaxValue)
@@ -64,21 +84,21 @@ public sealed class ShardChecks
             number = _silos.Count;
         }
 
-        _authors[place] = (byte)number;
+        _authors[index] = (byte)number;
     }
 
     /// <summary>Compares another result of a cell with the stored one.</summary>
-    /// <returns>True when the stored one is wrong, and this one right.</returns>
-    public bool Compare(int place, string silo, ulong stored, ulong hash)
+    /// <returns>True if the new result is confirmed and must replace the stored one.</returns>
+    public bool Compare(int index, string silo, ulong stored, ulong hash)
     {
-        if (!Open.Contains(place) && _votes.TryGetValue(place, out var known) && IsDisputed(known))
+        if (!Open.Contains(index) && _votes.TryGetValue(index, out var known) && IsDisputed(known))
         {
-            // Nobody waits for it any more: the campaign may have been reported as it stands, in doubt.
+            // Verification was waived, and the campaign may already have been reported with this cell as disputed.
             return false;
         }
 
-        var votes = VotesOf(place, stored);
-        if (votes.Exists(v => IsSame(v.Silo, silo) && v.Hash == hash))
+        var votes = GetVotes(index, stored);
+        if (votes.Exists(v => IsSameHost(v.Silo, silo) && v.Hash == hash))
         {
             return false;
         }
@@ -86,81 +106,81 @@ public sealed class ShardChecks
         votes.Add(new Vote(silo, hash));
         if (votes.Where(v => v.Hash != 0).GroupBy(v => v.Hash).FirstOrDefault(g => g.Count() > 1) is not { } agreed)
         {
-            _votes[place] = votes;
-            Open.Add(place);
+            _votes[index] = votes;
+            Open.Add(index);
             return false;
         }
 
         Wrong = [.. Wrong.Union(
             votes.Where(v => v.Hash != 0 && v.Hash != agreed.Key && v.Silo.Length > 0).Select(v => v.Silo))];
-        Forget(place);
+        Forget(index);
         return agreed.Key != stored;
     }
 
-    /// <summary>A silo could not compute a cell that has its result: others may.</summary>
-    public void Refuse(int place, string silo)
+    /// <summary>Records that a silo failed to verify a cell, which leaves the cell to other silos.</summary>
+    public void Refuse(int index, string silo)
     {
-        if (place >= 0 && MayCheck(silo, place))
+        if (index >= 0 && MayCheck(silo, index))
         {
-            _votes.TryAdd(place, []);
-            _votes[place].Add(new Vote(silo, 0));
+            _votes.TryAdd(index, []);
+            _votes[index].Add(new Vote(silo, 0));
         }
     }
 
-    /// <summary>Nothing of a cell is known any more, and nobody waits for it.</summary>
-    public void Forget(int place)
+    /// <summary>Clears a cell's author, votes and pending verification.</summary>
+    public void Forget(int index)
     {
-        _authors[place] = 0;
-        _votes.Remove(place);
-        Open.Remove(place);
+        _authors[index] = 0;
+        _votes.Remove(index);
+        Open.Remove(index);
     }
 
-    /// <summary>Ends the waiting for results that no silo can give. What silos dispute stays disputed.</summary>
-    public void Waive(IEnumerable<int> places) => Open = Open.Without(new CellSet(places));
+    /// <summary>Waives the verification of cells that no silo can verify. Disputed cells remain disputed.</summary>
+    public void Waive(IEnumerable<int> indices) => Open = Open.Without(new CellSet(indices));
 
-    /// <summary>Ends all waiting, but not where silos dispute.</summary>
+    /// <summary>Waives the verification of all cells that are not disputed.</summary>
     public void WaiveUndisputed() =>
         Waive(Open.Places.Where(p => !_votes.TryGetValue(p, out var votes) || !IsDisputed(votes)));
 
-    /// <summary>Has disputed cells wait for another silo again.</summary>
+    /// <summary>Requests verification of the disputed cells again.</summary>
     public void Ask()
     {
-        foreach (var (place, votes) in _votes.Where(v => IsDisputed(v.Value)))
+        foreach (var (index, votes) in _votes.Where(v => IsDisputed(v.Value)))
         {
             votes.RemoveAll(v => v.Hash == 0);
-            Open.Add(place);
+            Open.Add(index);
         }
     }
 
-    public void Write(BinaryWriter to)
+    public void Write(BinaryWriter writer)
     {
-        Open.Write(to);
-        to.Write(string.Join(' ', _silos));
-        to.Write(_authors);
-        to.Write(_votes.Count);
-        foreach (var (place, votes) in _votes)
+        Open.Write(writer);
+        writer.Write(string.Join(' ', _silos));
+        writer.Write(_authors);
+        writer.Write(_votes.Count);
+        foreach (var (index, votes) in _votes)
         {
-            to.Write(place);
-            to.Write(votes.Count);
+            writer.Write(index);
+            writer.Write(votes.Count);
             foreach (var vote in votes)
             {
-                to.Write(vote.Silo);
-                to.Write(vote.Hash);
+                writer.Write(vote.Silo);
+                writer.Write(vote.Hash);
             }
         }
     }
 
-    public static ShardChecks Read(BinaryReader from, int count)
+    public static ShardChecks Read(BinaryReader reader, int count)
     {
-        var checks = new ShardChecks(count, []) { Open = CellSet.Read(from) };
-        checks._silos.AddRange(from.ReadString().Split(' ', StringSplitOptions.RemoveEmptyEntries));
-        from.ReadBytes(count).CopyTo(checks._authors, 0);
-        for (var left = from.ReadInt32(); left > 0; left--)
+        var checks = new ShardChecks(count, []) { Open = CellSet.Read(reader) };
+        checks._silos.AddRange(reader.ReadString().Split(' ', StringSplitOptions.RemoveEmptyEntries));
+        reader.ReadBytes(count).CopyTo(checks._authors, 0);
+        for (var cellCount = reader.ReadInt32(); cellCount > 0; cellCount--)
         {
-            var votes = checks._votes[from.ReadInt32()] = [];
-            for (var more = from.ReadInt32(); more > 0; more--)
+            var votes = checks._votes[reader.ReadInt32()] = [];
+            for (var voteCount = reader.ReadInt32(); voteCount > 0; voteCount--)
             {
-                votes.Add(new Vote(from.ReadString(), from.ReadUInt64()));
+                votes.Add(new Vote(reader.ReadString(), reader.ReadUInt64()));
             }
         }
 
@@ -170,23 +190,23 @@ public sealed class ShardChecks
     private static bool IsDisputed(List<Vote> votes) =>
         votes.Where(v => v.Hash != 0).Select(v => v.Hash).Distinct().Count() > 1;
 
-    /// <summary>What silos said of a cell. A result without an author is one on which two have agreed.</summary>
-    private List<Vote> VotesOf(int place, ulong stored)
+    /// <summary>Returns the votes on a cell. A stored result without an author counts as two matching votes.</summary>
+    private List<Vote> GetVotes(int index, ulong stored)
     {
-        var votes = _votes.GetValueOrDefault(place, []);
+        var votes = _votes.GetValueOrDefault(index, []);
         if (!votes.Exists(v => v.Hash != 0))
         {
-            string[] authors = AuthorOf(place) is { } author ? [author] : s_agreed;
+            string[] authors = AuthorOf(index) is { } author ? [author] : s_agreeingSilos;
             votes.AddRange(authors.Select(a => new Vote(a, stored)));
         }
 
         return votes;
     }
 
-    private static bool IsSame(string silo, string other) => silo.Split('@')[0] == other.Split('@')[0];
+    private static bool IsSameHost(string silo, string other) => silo.Split('@')[0] == other.Split('@')[0];
 
-    /// <summary>What a silo says of a cell.</summary>
-    /// <param name="Silo">The silo.</param>
-    /// <param name="Hash">Hash of its result; 0 when it has none.</param>
+    /// <summary>The result that one silo reported for a cell.</summary>
+    /// <param name="Silo">The silo's name.</param>
+    /// <param name="Hash">Hash of the result, or 0 if the silo failed to compute it.</param>
     private readonly record struct Vote(string Silo, ulong Hash);
 }

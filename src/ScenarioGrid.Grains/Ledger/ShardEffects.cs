@@ -3,17 +3,17 @@ using ScenarioGrid.Measures;
 
 namespace ScenarioGrid.Grains;
 
-/// <summary>What happens in the store together with a change of one shard's record.</summary>
-/// <param name="campaign">Id of the campaign.</param>
-/// <param name="shard">Number of the shard.</param>
-/// <param name="nowMs">The store's clock; 0 leaves no line in the campaign's log.</param>
+/// <summary>A builder for the store effects that are applied atomically with a change to a shard record.</summary>
+/// <param name="campaign">The campaign's id.</param>
+/// <param name="shard">The shard's number.</param>
+/// <param name="nowMs">The store's clock, or 0 to write nothing to the campaign's log.</param>
 public sealed class ShardEffects(string campaign, int shard, long nowMs)
 {
-    private const int ConflictsMost = 100;
+    private const int MaxStoredConflicts = 100;
 
     private readonly List<StoreEffect> _effects = [];
 
-    /// <summary>What was added so far.</summary>
+    /// <summary>The effects added so far.</summary>
     public IReadOnlyList<StoreEffect> All => _effects;
 
     /// <summary>Adds to a counter of the campaign.</summary>
@@ -25,7 +25,7 @@ public sealed class ShardEffects(string campaign, int shard, long nowMs)
         }
     }
 
-    /// <summary>Writes a line into the campaign's log.</summary>
+    /// <summary>Appends a line to the campaign's log.</summary>
     public void Log(string text)
     {
         if (nowMs > 0)
@@ -34,10 +34,10 @@ public sealed class ShardEffects(string campaign, int shard, long nowMs)
         }
     }
 
-    /// <summary>Keeps results that are new in the record, and counts them.</summary>
-    /// <param name="record">The record, with them.</param>
-    /// <param name="results">The results.</param>
-    /// <param name="pathTicks">Path-ticks that they took.</param>
+    /// <summary>Stores new results and updates the counters.</summary>
+    /// <param name="record">The shard record, which already includes the results.</param>
+    /// <param name="results">The new results.</param>
+    /// <param name="pathTicks">Number of path-ticks spent computing them.</param>
     public void Keep(ShardRecord record, IReadOnlyList<CellResult> results, long pathTicks)
     {
         if (results.Count == 0)
@@ -55,9 +55,9 @@ public sealed class ShardEffects(string campaign, int shard, long nowMs)
         Close(record);
     }
 
-    /// <summary>Keeps a result that replaces the stored one.</summary>
-    /// <param name="result">The result.</param>
-    /// <param name="hadFailed">True when the stored one was an error.</param>
+    /// <summary>Stores a result that replaces an earlier one.</summary>
+    /// <param name="result">The new result.</param>
+    /// <param name="hadFailed">True if the earlier result was an error.</param>
     public void Correct(CellResult result, bool hadFailed)
     {
         _effects.Add(new StoreEffect.Append(
@@ -66,31 +66,32 @@ public sealed class ShardEffects(string campaign, int shard, long nowMs)
         Log($"cell {result.Cell}: the stored result was wrong and is replaced");
     }
 
-    /// <summary>Keeps a result that differs from the stored one.</summary>
+    /// <summary>Records a result that differs from the stored one.</summary>
     public void KeepConflict(CellResult result, string silo, string? author, ulong stored, ulong other)
     {
-        _effects.Add(new StoreEffect.Append(LedgerKeys.Conflicts(campaign), result.ToBytes(), ConflictsMost));
+        _effects.Add(new StoreEffect.Append(LedgerKeys.Conflicts(campaign), result.ToBytes(), MaxStoredConflicts));
         Count(Counter.Conflicts, 1);
-        Log($"NONDETERMINISM: cell {result.Cell} came out as {other:x16} on {silo} and as {stored:x16} on "
-            + (author ?? "others"));
+        Log($"NONDETERMINISM: the result of cell {result.Cell} has hash {other:x16} on {silo} and {stored:x16} on "
+            + (author ?? "other silos"));
     }
 
-    /// <summary>Says what the comparing of results has come to: cells in doubt, and silos that get no more
-    /// work.</summary>
-    /// <param name="checks">What is compared.</param>
-    /// <param name="disputedBefore">Cells that were in doubt before.</param>
-    public void Judge(ShardChecks checks, int disputedBefore)
+    /// <summary>
+    /// Records the outcome of verification: the number of disputed cells, and the faulty silos, which get no more work.
+    /// </summary>
+    /// <param name="verification">The verification state after the change.</param>
+    /// <param name="disputedBefore">Number of disputed cells before the change.</param>
+    public void Judge(ShardChecks verification, int disputedBefore)
     {
-        Count(Counter.Doubtful, checks.Disputed - disputedBefore);
-        foreach (var silo in checks.Wrong)
+        Count(Counter.Doubtful, verification.Disputed - disputedBefore);
+        foreach (var silo in verification.Wrong)
         {
             _effects.Add(new StoreEffect.Include(LedgerKeys.Wrong, silo));
-            Log($"WRONG_RESULTS: {silo} differs from two others that agree: it gets no more work, and what it computed "
-                + "is computed again");
+            Log($"WRONG_RESULTS: {silo} differs from two other silos that agree. It gets no more work, and its "
+                + "cells are computed again");
         }
     }
 
-    /// <summary>Takes a shard that is complete out of those that are looked through for work.</summary>
+    /// <summary>Removes the shard from the set of open shards if it is complete.</summary>
     public void Close(ShardRecord record)
     {
         if (record.IsComplete)
@@ -99,7 +100,9 @@ public sealed class ShardEffects(string campaign, int shard, long nowMs)
         }
     }
 
-    /// <summary>Puts a shard that is not complete among those that are looked through for work.</summary>
+    /// <summary>
+    /// Adds the shard to the set of open shards, in which workers search for cells, unless it is complete.
+    /// </summary>
     public void Open(ShardRecord record)
     {
         if (!record.IsComplete)
@@ -108,7 +111,7 @@ public sealed class ShardEffects(string campaign, int shard, long nowMs)
         }
     }
 
-    /// <summary>Refuses the change unless a record has these bytes.</summary>
+    /// <summary>Rejects the change unless a record contains exactly these bytes.</summary>
     public void Require(string key, byte[] bytes) => _effects.Add(new StoreEffect.Require(key, bytes));
 
     private string Member => shard.ToString(CultureInfo.InvariantCulture);

@@ -1,75 +1,82 @@
 namespace ScenarioGrid.Grains;
 
-/// <summary>Cells of a shard in the hands of one worker.</summary>
-/// <param name="Token">Rises with every lease of the shard, and never repeats.</param>
-/// <param name="Attempt">How often these cells were handed out before.</param>
-/// <param name="Silo">Name of the worker's silo: address and incarnation.</param>
-/// <param name="Slot">Worker slot of the silo.</param>
-/// <param name="TakenMs">When, by the store's clock.</param>
-/// <param name="IsHedge">True when another live lease has the same cells.</param>
-/// <param name="Cells">The cells, by their place in the shard.</param>
+/// <summary>A worker's lease on some cells of a shard, as stored in the shard record.</summary>
+/// <param name="Token">The fencing token. It increases with every lease of the shard and never repeats.</param>
+/// <param name="Attempt">Number of earlier attempts at these cells.</param>
+/// <param name="Silo">Name of the worker's silo, which consists of its address and its generation.</param>
+/// <param name="Slot">The worker's slot on that silo.</param>
+/// <param name="TakenMs">Time at which the lease was granted, by the store's clock.</param>
+/// <param name="IsHedge">True for a hedged lease, which duplicates the cells of another lease.</param>
+/// <param name="Cells">The indices of the cells in the shard.</param>
 public sealed record ShardLease(
     long Token, int Attempt, string Silo, int Slot, long TakenMs, bool IsHedge, CellSet Cells)
 {
-    public void Write(BinaryWriter to)
+    public void Write(BinaryWriter writer)
     {
-        to.Write(Token);
-        to.Write(Attempt);
-        to.Write(Silo);
-        to.Write(Slot);
-        to.Write(TakenMs);
-        to.Write(IsHedge);
-        Cells.Write(to);
+        writer.Write(Token);
+        writer.Write(Attempt);
+        writer.Write(Silo);
+        writer.Write(Slot);
+        writer.Write(TakenMs);
+        writer.Write(IsHedge);
+        Cells.Write(writer);
     }
 
-    public static ShardLease Read(BinaryReader from) => new(
-        from.ReadInt64(), from.ReadInt32(), from.ReadString(), from.ReadInt32(), from.ReadInt64(), from.ReadBoolean(),
-        CellSet.Read(from));
+    public static ShardLease Read(BinaryReader reader) => new(
+        reader.ReadInt64(), reader.ReadInt32(), reader.ReadString(), reader.ReadInt32(), reader.ReadInt64(),
+        reader.ReadBoolean(), CellSet.Read(reader));
 }
 
-/// <summary>What went wrong with a cell so far.</summary>
-/// <param name="Attempts">Leases that ended without its result.</param>
-/// <param name="Deaths">Silos that died while they computed it.</param>
-/// <param name="Errors">Times that the engine failed on it.</param>
-/// <param name="By">The silo that died last on it, or null.</param>
-/// <param name="FailedOn">The silos on which the engine failed, or null.</param>
+/// <summary>The failure history of a cell.</summary>
+/// <param name="Attempts">Number of leases that ended without a result for the cell.</param>
+/// <param name="Deaths">Number of silos that died while computing the cell.</param>
+/// <param name="Errors">Number of times that the engine failed on the cell.</param>
+/// <param name="By">The silo that most recently died while computing the cell, or null.</param>
+/// <param name="FailedOn">The silos on which the engine failed, or null if there are none.</param>
 public readonly record struct CellTrouble(
     int Attempts, int Deaths, int Errors, string? By, IReadOnlyList<string>? FailedOn = null)
 {
-    /// <summary>The same after a silo died on the cell.</summary>
-    /// <param name="silo">The silo.</param>
-    /// <param name="lives">Says whether a silo that was silent once has spoken since.</param>
-    public CellTrouble AfterDeath(string silo, Func<string, bool> lives) =>
-        this with { Deaths = By is { } earlier && lives(earlier) ? Deaths : Deaths + 1, By = silo };
+    /// <summary>
+    /// Returns the history after a silo died while computing the cell. If the previous silo has since recovered, the
+    /// new death replaces that one in the count.
+    /// </summary>
+    /// <param name="silo">The silo that died.</param>
+    /// <param name="hasRecovered">Returns true if a silo that was unresponsive has since sent a heartbeat.</param>
+    public CellTrouble AfterDeath(string silo, Func<string, bool> hasRecovered) =>
+        this with { Deaths = By is { } earlier && hasRecovered(earlier) ? Deaths : Deaths + 1, By = silo };
 
-    /// <summary>The same after the engine of a silo failed on the cell.</summary>
+    /// <summary>Returns the history after the engine failed on the cell on a silo.</summary>
     public CellTrouble AfterError(string silo) => this with
     {
         Attempts = Attempts + 1, Errors = Errors + 1, FailedOn = [.. (FailedOn ?? []).Append(silo).Distinct()],
     };
 }
 
-/// <summary>What a worker may ask of a shard.</summary>
-/// <param name="Silo">Name of its silo.</param>
-/// <param name="Slot">Its slot.</param>
-/// <param name="Most">Cells it wants at most.</param>
-/// <param name="Others">Other silos that could compute the campaign, or null while that is not known.</param>
+/// <summary>A worker's request for a lease on cells of a shard.</summary>
+/// <param name="Silo">Name of the worker's silo.</param>
+/// <param name="Slot">The worker's slot.</param>
+/// <param name="Most">Maximum number of cells to lease.</param>
+/// <param name="Others">The other silos that could compute the campaign, or null if they are not known.</param>
 public readonly record struct LeaseWish(string Silo, int Slot, int Most, IReadOnlyList<string>? Others = null);
 
-/// <summary>What is known of the holder of a lease.</summary>
+/// <summary>The state of the worker that holds a lease.</summary>
 public enum Holder
 {
-    /// <summary>Its silo speaks.</summary>
+    /// <summary>The worker's silo is sending heartbeats.</summary>
     Alive,
 
-    /// <summary>Its silo is silent, or it takes far longer than others: the cells may go to a second worker
-    /// too.</summary>
+    /// <summary>
+    /// The worker's silo has missed heartbeats, or the worker is much slower than others. The cells may also be leased
+    /// to a second worker.
+    /// </summary>
     Late,
 
-    /// <summary>Its silo lives or said goodbye, but does not work on it: the lease is void, and nobody is to
-    /// blame.</summary>
+    /// <summary>
+    /// The silo is alive or has shut down cleanly, but is not working on the lease. The lease is revoked and no failure
+    /// is recorded.
+    /// </summary>
     Idle,
 
-    /// <summary>Its silo fell silent: the lease is void.</summary>
+    /// <summary>The worker's silo is considered dead, so the lease is revoked.</summary>
     Lost,
 }

@@ -2,67 +2,75 @@ using ScenarioGrid.Measures;
 
 namespace ScenarioGrid.Grains;
 
-/// <summary>One shard's ledger in the store, as one silo works with it: read, change, write if nobody else
-/// did.</summary>
+/// <summary>
+/// The repository of one shard in the job store. It updates the shard record with optimistic concurrency.
+/// </summary>
 /// <remarks>
-/// The record of the last look is kept, so that a silo that has a shard to itself needs one store operation per change.
-/// Safe to use from several workers at once: the store decides.
+/// The last record read is cached, so an uncontended change costs one store operation. Several workers can use an
+/// instance concurrently, because the store's compare-and-set serialises their changes.
 /// </remarks>
-/// <param name="store">The store.</param>
-/// <param name="campaign">Id of the campaign.</param>
-/// <param name="shard">Number of the shard.</param>
-/// <param name="cells">Cells of the shard.</param>
-/// <param name="life">The campaign that is meant, should another have its id by now (<see
-/// cref="CampaignRecord.Life"/>): nothing changes in one that was removed. Null for a shard that is filled before its
-/// campaign is accepted.</param>
-/// <param name="content">Hash of what was submitted, for its leases.</param>
-/// <param name="twice">Cells that two silos shall compute, by their place; null for none.</param>
+/// <param name="store">The job store.</param>
+/// <param name="campaign">The campaign's id.</param>
+/// <param name="shard">The shard's number.</param>
+/// <param name="cells">Number of cells in the shard.</param>
+/// <param name="incarnation">
+/// The campaign's incarnation (<see cref="CampaignRecord.Life"/>). Changes are rejected once that incarnation is
+/// removed, even if a new campaign has the same id. Null for a shard that is filled before its campaign is accepted.
+/// </param>
+/// <param name="content">Hash of the submission, which is copied into each lease.</param>
+/// <param name="cellsToVerify">Indices of the cells that a second silo must verify, or null for none.</param>
 public sealed class ShardLedger(
-    ILedgerStore store, string campaign, int shard, int cells, byte[]? life = null, string content = "",
-    IEnumerable<int>? twice = null)
+    ILedgerStore store, string campaign, int shard, int cells, byte[]? incarnation = null, string content = "",
+    IEnumerable<int>? cellsToVerify = null)
 {
-    private const int TriesMost = 1000;
+    private const int MaxTries = 1000;
 
-    private volatile Seen? _seen;
+    private volatile Snapshot? _snapshot;
 
-    /// <summary>A shard of a campaign.</summary>
+    /// <summary>Creates the repository for one shard of a campaign.</summary>
     public ShardLedger(ILedgerStore store, CampaignRecord campaign, int shard)
         : this(store, campaign.Id, shard, Shard.CellsOf(shard, campaign.Cells), campaign.Life(), campaign.Content,
             ShardChecks.SampleOf(campaign, shard))
     {
     }
 
-    /// <summary>Number of the shard.</summary>
+    /// <summary>The shard's number.</summary>
     public int Number => shard;
 
     private string Key => LedgerKeys.Shard(campaign, shard);
 
-    /// <summary>The record as it is in the store now.</summary>
-    public async Task<ShardRecord> Look() => Record(await Refresh());
+    /// <summary>Reads the current record from the store.</summary>
+    public async Task<ShardRecord> Look() => ToRecord(await Refresh());
 
-    /// <summary>Leases cells: free ones, else those of a lost holder, else those of a late one.</summary>
-    /// <param name="wish">Who wants how many.</param>
+    /// <summary>
+    /// Leases cells. It reclaims abandoned leases, then leases free cells or, if there are none, hedges the lease of a
+    /// slow worker.
+    /// </summary>
+    /// <param name="request">The worker and the number of cells that it wants.</param>
     /// <param name="nowMs">The store's clock.</param>
-    /// <param name="holder">Says what is known of a lease's holder; null to hand out free cells only.</param>
-    /// <param name="executing">The cell that a lease's worker last said it computes, by its place, or -1.</param>
-    /// <param name="lives">Says whether a silo that was silent once has spoken since.</param>
-    /// <param name="areChecksLate">True when checks, which alone are left, take too long.</param>
+    /// <param name="holderState">Returns the state of a lease's holder. Pass null to lease free cells only.</param>
+    /// <param name="currentCell">
+    /// Returns the index of the cell that a lease's worker last reported computing, or -1.
+    /// </param>
+    /// <param name="hasRecovered">Returns true if a silo that was unresponsive has since sent a heartbeat.</param>
+    /// <param name="isVerificationOverdue">True if only verification remains and it is overdue.</param>
     public Task<Lease?> Take(
-        LeaseWish wish, long nowMs, Func<ShardLease, Holder>? holder, Func<ShardLease, int> executing,
-        Func<string, bool> lives, bool areChecksLate = false) =>
-        Change<Lease?>(nowMs, (record, effects) =>
+        LeaseWish request, long nowMs, Func<ShardLease, Holder>? holderState, Func<ShardLease, int> currentCell,
+        Func<string, bool> hasRecovered, bool isVerificationOverdue = false) =>
+        Update<Lease?>(nowMs, (record, effects) =>
         {
-            if (holder is not null)
+            if (holderState is not null)
             {
-                Reclaim(record, effects, holder, executing, lives);
+                Reclaim(record, effects, holderState, currentCell, hasRecovered);
             }
 
-            var lease = record.Take(wish, nowMs) ?? (holder is null ? null : record.Hedge(wish, nowMs, holder));
+            var lease = record.Take(request, nowMs)
+                ?? (holderState is null ? null : record.Hedge(request, nowMs, holderState));
             if (lease is null)
             {
-                record.WaiveLate(areChecksLate);
+                record.WaiveLate(isVerificationOverdue);
 
-                // Results of an earlier run may have completed the shard before it was begun.
+                // Results restored from an earlier run may have completed the shard before it was started.
                 effects.Close(record);
                 return null;
             }
@@ -71,77 +79,78 @@ public sealed class ShardLedger(
             if (lease.IsHedge)
             {
                 effects.Count(Counter.Hedges, 1);
-                effects.Log($"late: {lease.Cells.Count} cells are given to {lease.Silo} as well");
+                effects.Log($"late: {lease.Cells.Count} cells of a slow worker are also leased to {lease.Silo}");
             }
 
             return new Lease(campaign, shard, lease.Token, lease.Attempt,
                 [.. lease.Cells.Places.Select(p => Shard.First(shard) + p)], lease.IsHedge, content);
-        }, whenGone: null);
+        }, ifRemoved: null);
 
-    /// <summary>Stores results of a lease, each cell once.</summary>
-    /// <param name="token">The worker's token; 0 for results of an earlier run.</param>
-    /// <param name="batch">Canonical results.</param>
-    /// <param name="nowMs">The store's clock; 0 leaves no line in the campaign's log.</param>
-    /// <param name="silo">Who computed them; "" for results of an earlier run.</param>
+    /// <summary>Stores the results of a lease. Each cell is stored at most once.</summary>
+    /// <param name="token">The lease's fencing token, or 0 for results restored from an earlier run.</param>
+    /// <param name="batch">The canonical results.</param>
+    /// <param name="nowMs">The store's clock, or 0 to write nothing to the campaign's log.</param>
+    /// <param name="silo">The silo that computed the results, or "" for results restored from an earlier run.</param>
     public Task<CommitSummary> Commit(long token, ResultBatch batch, long nowMs = 0, string silo = "")
     {
         var results = batch.Results.Select(bytes => CellResult.Read(bytes)).ToList();
-        var refused = new CommitSummary(0, 0, results.Count, 0, IsLive: false, IsComplete: false);
+        var rejected = new CommitSummary(0, 0, results.Count, 0, IsLive: false, IsComplete: false);
 
-        // A shard that the store lost knows no token: nothing of it is changed.
-        return Change(nowMs, (record, effects) => token != 0 && record.IsFresh
-            ? refused
-            : Commit(record, effects, token, silo, batch.PathTicks, results), whenGone: refused);
+        // If the store has lost the shard record, no token is valid and the record must stay unchanged.
+        return Update(nowMs, (record, effects) => token != 0 && record.IsFresh
+            ? rejected
+            : Commit(record, effects, token, silo, batch.PathTicks, results), ifRemoved: rejected);
     }
 
-    /// <summary>Gives a lease back; its open cells are free again, without blame.</summary>
-    /// <returns>True when the lease was live.</returns>
-    public Task<bool> Release(long token) => Change(0, (record, _) =>
+    /// <summary>Releases a lease. Its unfinished cells become free, and no failure is recorded.</summary>
+    /// <returns>True if the lease was still valid.</returns>
+    public Task<bool> Release(long token) => Update(0, (record, _) =>
     {
         var isLive = record.IsLive(token);
         record.Release(token);
         return isLive;
-    }, whenGone: false);
+    }, ifRemoved: false);
 
-    /// <summary>Gives a lease back because the engine failed on a cell; the third time the cell is
-    /// quarantined.</summary>
-    /// <param name="token">The worker's token.</param>
-    /// <param name="cell">The cell, or -1 when it is not known.</param>
-    /// <param name="error">What happened.</param>
-    /// <param name="nowMs">The store's clock; 0 leaves no line in the campaign's log.</param>
-    /// <returns>True when the cell was quarantined.</returns>
-    public Task<bool> Fail(long token, long cell, string error, long nowMs = 0) => Change(nowMs, (record, effects) =>
+    /// <summary>Releases a lease because the engine failed on a cell. The third failure quarantines the cell.</summary>
+    /// <param name="token">The lease's fencing token.</param>
+    /// <param name="cell">The cell that failed, or -1 if it is not known.</param>
+    /// <param name="error">The error message.</param>
+    /// <param name="nowMs">The store's clock, or 0 to write nothing to the campaign's log.</param>
+    /// <returns>True if the cell was quarantined.</returns>
+    public Task<bool> Fail(long token, long cell, string error, long nowMs = 0) => Update(nowMs, (record, effects) =>
     {
-        var place = cell < 0 ? -1 : (int)(cell - Shard.First(shard));
-        var isPoison = record.Fail(token, place);
-        Quarantine(record, effects, isPoison ? [place] : [], error);
+        var index = cell < 0 ? -1 : (int)(cell - Shard.First(shard));
+        var isPoison = record.Fail(token, index);
+        Quarantine(record, effects, isPoison ? [index] : [], error);
         return isPoison;
-    }, whenGone: false);
+    }, ifRemoved: false);
 
-    /// <summary>Opens cells again, and has the shard found by whoever looks for work.</summary>
-    /// <param name="which">Chooses places from the record as it is.</param>
-    /// <param name="counter">Counter of the reason, or null.</param>
-    /// <param name="claim">The campaign as the auditor claimed it: nothing is opened once it is another's or
-    /// ended.</param>
-    /// <returns>How many were opened.</returns>
+    /// <summary>Reopens cells and returns the shard to the set of open shards.</summary>
+    /// <param name="select">Selects the indices of the cells to reopen from the current record.</param>
+    /// <param name="counter">The counter to which the number of reopened cells is added, or null.</param>
+    /// <param name="claim">
+    /// The campaign record as the auditor claimed it. Nothing is reopened if the record has changed, because the
+    /// campaign has ended or another silo has taken over the audit.
+    /// </param>
+    /// <returns>The number of cells that were reopened.</returns>
     public Task<int> Reopen(
-        Func<ShardRecord, IReadOnlyCollection<int>> which, string? counter, CampaignRecord claim) =>
-        Change(0, (record, effects) =>
+        Func<ShardRecord, IReadOnlyCollection<int>> select, string? counter, CampaignRecord claim) =>
+        Update(0, (record, effects) =>
         {
-            var places = which(record);
-            effects.Count(Counter.Done, -places.Count(record.Done.Contains));
-            effects.Count(Counter.Failed, -places.Count(record.Failed.Contains));
+            var indices = select(record);
+            effects.Count(Counter.Done, -indices.Count(record.Done.Contains));
+            effects.Count(Counter.Failed, -indices.Count(record.Failed.Contains));
             if (counter is not null)
             {
-                effects.Count(counter, places.Count);
+                effects.Count(counter, indices.Count);
             }
 
-            record.Reopen(places);
+            record.Reopen(indices);
             effects.Open(record);
-            return places.Count;
-        }, whenGone: 0, new StoreEffect.Require(LedgerKeys.Campaign(campaign), claim.ToBytes()));
+            return indices.Count;
+        }, ifRemoved: 0, new StoreEffect.Require(LedgerKeys.Campaign(campaign), claim.ToBytes()));
 
-    /// <summary>Packed results from a position on.</summary>
+    /// <summary>Reads compressed batches of results, starting at a position.</summary>
     public Task<StoreEntries> Results(long from, int most) =>
         store.Entries(LedgerKeys.Results(campaign, shard), from, most);
 
@@ -151,21 +160,21 @@ public sealed class ShardLedger(
         var (stored, repeated, confirmed, stale, conflicts) = (new List<CellResult>(), 0, 0, 0, 0);
         foreach (var result in results)
         {
-            var place = PlaceOf(result);
+            var index = GetIndex(result);
             var (before, author, hadFailed) =
-                (record.HashOf(place), record.Checks.AuthorOf(place), record.Failed.Contains(place));
-            var answer = record.Commit(token, place, HashOf(result), result.Error is not null, silo);
-            stored.AddRange(answer == CellAnswer.Stored ? [result] : []);
-            repeated += answer == CellAnswer.Repeated ? 1 : 0;
-            confirmed += answer == CellAnswer.Confirmed ? 1 : 0;
-            stale += answer == CellAnswer.Stale ? 1 : 0;
-            if (answer is CellAnswer.Conflict or CellAnswer.Corrected)
+                (record.HashOf(index), record.Checks.AuthorOf(index), record.Failed.Contains(index));
+            var outcome = record.Commit(token, index, HashOf(result), result.Error is not null, silo);
+            stored.AddRange(outcome == CellAnswer.Stored ? [result] : []);
+            repeated += outcome == CellAnswer.Repeated ? 1 : 0;
+            confirmed += outcome == CellAnswer.Confirmed ? 1 : 0;
+            stale += outcome == CellAnswer.Stale ? 1 : 0;
+            if (outcome is CellAnswer.Conflict or CellAnswer.Corrected)
             {
                 effects.KeepConflict(result, silo, author, before, HashOf(result));
                 conflicts++;
             }
 
-            if (answer == CellAnswer.Corrected)
+            if (outcome == CellAnswer.Corrected)
             {
                 effects.Correct(result, hadFailed);
             }
@@ -185,60 +194,62 @@ public sealed class ShardLedger(
             stored.Count, repeated, stale, conflicts, token == 0 || record.IsLive(token), record.IsComplete);
     }
 
-    /// <summary>Voids the leases that nobody works on.</summary>
+    /// <summary>Revokes the leases that no worker is processing.</summary>
     private void Reclaim(
-        ShardRecord record, ShardEffects effects, Func<ShardLease, Holder> holder, Func<ShardLease, int> executing,
-        Func<string, bool> lives)
+        ShardRecord record, ShardEffects effects, Func<ShardLease, Holder> holderState,
+        Func<ShardLease, int> currentCell, Func<string, bool> hasRecovered)
     {
-        var lost = record.Leases.Where(l => holder(l) is Holder.Lost or Holder.Idle).ToList();
+        var lost = record.Leases.Where(l => holderState(l) is Holder.Lost or Holder.Idle).ToList();
         effects.Count(Counter.Lost, lost.Count);
         lost.ForEach(l => effects.Log($"lost: {l.Cells.Count} cells of {l.Silo} are free again"));
-        Quarantine(record, effects, record.Reclaim(holder, executing, lives),
-            $"SILO_DEATH: {ShardRecord.DeathsMost} silos died while they computed it");
+        Quarantine(record, effects, record.Reclaim(holderState, currentCell, hasRecovered),
+            $"SILO_DEATH: {ShardRecord.DeathsMost} silos died while computing this cell");
     }
 
-    /// <summary>Closes cells with an error as their result.</summary>
-    private void Quarantine(ShardRecord record, ShardEffects effects, IReadOnlyList<int> places, string error)
+    /// <summary>Completes cells with an error as their result.</summary>
+    private void Quarantine(ShardRecord record, ShardEffects effects, IReadOnlyList<int> indices, string error)
     {
-        var results = places.Select(p => new CellResult(Shard.First(shard) + p, [], error)).ToList();
-        results.ForEach(r => record.Quarantine(PlaceOf(r), HashOf(r)));
+        var results = indices.Select(p => new CellResult(Shard.First(shard) + p, [], error)).ToList();
+        results.ForEach(r => record.Quarantine(GetIndex(r), HashOf(r)));
         effects.Keep(record, results, 0);
     }
 
-    private static int PlaceOf(CellResult result) => (int)(result.Cell % Shard.Cells);
+    private static int GetIndex(CellResult result) => (int)(result.Cell % Shard.Cells);
 
     private static ulong HashOf(CellResult result) => PackedResults.HashOf(result.CanonicalBytes());
 
-    /// <summary>Changes the record; when another was faster, looks again and decides anew.</summary>
-    /// <param name="nowMs">The store's clock; 0 leaves no line in the campaign's log.</param>
-    /// <param name="change">Changes the record, says what happens with it, and what is answered.</param>
-    /// <param name="whenGone">Answer when the campaign was removed, or what is required holds no more.</param>
-    /// <param name="only">What the change requires, or null.</param>
-    private async Task<T> Change<T>(
-        long nowMs, Func<ShardRecord, ShardEffects, T> change, T whenGone, StoreEffect.Require? only = null)
+    /// <summary>Updates the record. After a conflict, the record is read again and the update is repeated.</summary>
+    /// <param name="nowMs">The store's clock, or 0 to write nothing to the campaign's log.</param>
+    /// <param name="change">Modifies the record, adds effects and returns the result.</param>
+    /// <param name="ifRemoved">
+    /// The result to return if the campaign was removed or the precondition no longer holds.
+    /// </param>
+    /// <param name="precondition">A precondition of the update, or null.</param>
+    private async Task<T> Update<T>(
+        long nowMs, Func<ShardRecord, ShardEffects, T> change, T ifRemoved, StoreEffect.Require? precondition = null)
     {
-        for (var tries = 0; tries < TriesMost; tries++)
+        for (var tries = 0; tries < MaxTries; tries++)
         {
-            var cached = _seen;
-            var seen = cached ?? await Refresh();
-            if (!seen.IsAlive)
+            var cached = _snapshot;
+            var snapshot = cached ?? await Refresh();
+            if (!snapshot.IsAlive)
             {
-                return whenGone;
+                return ifRemoved;
             }
 
-            var record = Record(seen);
-            var before = seen.Bytes ?? record.ToBytes();
+            var record = ToRecord(snapshot);
+            var before = snapshot.Bytes ?? record.ToBytes();
             var effects = new ShardEffects(campaign, shard, nowMs);
             var disputed = record.Checks.Disputed;
-            var answer = change(record, effects);
+            var outcome = change(record, effects);
             effects.Judge(record.Checks, disputed);
             var after = record.ToBytes();
             if (effects.All.Count == 0 && after.AsSpan().SequenceEqual(before))
             {
-                // Nothing is written, so it must be known that what was seen is what is there.
-                if (cached is null || (await Refresh()) is { IsAlive: true } now && now.Version == seen.Version)
+                // No write will check the version, so a cached record must be compared with the store.
+                if (cached is null || (await Refresh()) is { IsAlive: true } now && now.Version == snapshot.Version)
                 {
-                    return answer;
+                    return outcome;
                 }
 
                 continue;
@@ -246,47 +257,49 @@ public sealed class ShardLedger(
 
             if (cached is { Bytes: { } bytes })
             {
-                // A store that lost its last writes gives the same version to another record.
+                // A store that has lost its latest writes can reuse a version, so the content is compared too.
                 effects.Require(Key, bytes);
             }
 
-            if (only is not null)
+            if (precondition is not null)
             {
-                effects.Require(only.Key, only.Value);
+                effects.Require(precondition.Key, precondition.Value);
             }
 
-            if (life is not null)
+            if (incarnation is not null)
             {
-                effects.Require(LedgerKeys.Life(campaign), life);
+                effects.Require(LedgerKeys.Life(campaign), incarnation);
             }
 
-            // Whether it fails or is lost on the way: what was seen may not be what is there.
-            _seen = null;
-            if (await store.Apply(new StoreChange(Key, seen.Version, after, [.. effects.All])))
+            // The cache is cleared first, because it is stale if the write is rejected or its response is lost.
+            _snapshot = null;
+            if (await store.Apply(new StoreChange(Key, snapshot.Version, after, [.. effects.All])))
             {
-                _seen = new Seen(after, seen.Version + 1, IsAlive: true);
-                return answer;
+                _snapshot = new Snapshot(after, snapshot.Version + 1, IsAlive: true);
+                return outcome;
             }
 
-            if (only is not null && !((await store.Read(only.Key))[0].Value ?? []).AsSpan().SequenceEqual(only.Value))
+            if (precondition is not null
+                && !((await store.Read(precondition.Key))[0].Value ?? []).AsSpan().SequenceEqual(precondition.Value))
             {
-                return whenGone;
+                return ifRemoved;
             }
         }
 
-        throw new StoreException($"shard {campaign}/{shard} is changed by others all the time");
+        throw new StoreException($"shard {campaign}/{shard} was not updated because of constant concurrent changes");
     }
 
-    private ShardRecord Record(Seen seen) =>
-        seen.Bytes is { } bytes ? ShardRecord.Read(bytes) : new ShardRecord(cells, twice);
+    private ShardRecord ToRecord(Snapshot snapshot) =>
+        snapshot.Bytes is { } bytes ? ShardRecord.Read(bytes) : new ShardRecord(cells, cellsToVerify);
 
-    private async Task<Seen> Refresh()
+    private async Task<Snapshot> Refresh()
     {
-        var read = await (life is null ? store.Read(Key) : store.Read(Key, LedgerKeys.Life(campaign)));
-        var isAlive = life is null || (read[1].Value is { } there && there.AsSpan().SequenceEqual(life));
-        return _seen = new Seen(read[0].Value, read[0].Version, isAlive);
+        var read = await (incarnation is null ? store.Read(Key) : store.Read(Key, LedgerKeys.Life(campaign)));
+        var isAlive = incarnation is null
+            || (read[1].Value is { } stored && stored.AsSpan().SequenceEqual(incarnation));
+        return _snapshot = new Snapshot(read[0].Value, read[0].Version, isAlive);
     }
 
-    /// <summary>The record as it was seen.</summary>
-    private sealed record Seen(byte[]? Bytes, long Version, bool IsAlive);
+    /// <summary>The record as it was last read or written.</summary>
+    private sealed record Snapshot(byte[]? Bytes, long Version, bool IsAlive);
 }

@@ -1,97 +1,97 @@
 namespace ScenarioGrid.Grains;
 
-/// <content>The record as bytes.</content>
+/// <content>Binary serialisation of the shard record.</content>
 public sealed partial class ShardRecord
 {
     private const byte Format = 1;
 
-    /// <summary>The record as bytes.</summary>
+    /// <summary>Serialises the record.</summary>
     public byte[] ToBytes()
     {
         using var bytes = new MemoryStream(128 + Count * sizeof(ulong));
-        using var to = new BinaryWriter(bytes);
-        to.Write(Format);
-        to.Write(Count);
-        to.Write(_token);
-        _done.Write(to);
-        _failed.Write(to);
-        _abandoned.Write(to);
-        foreach (var place in _done.Places)
+        using var writer = new BinaryWriter(bytes);
+        writer.Write(Format);
+        writer.Write(Count);
+        writer.Write(_token);
+        _done.Write(writer);
+        _failed.Write(writer);
+        _abandoned.Write(writer);
+        foreach (var index in _done.Places)
         {
-            to.Write(_hashes[place]);
+            writer.Write(_hashes[index]);
         }
 
-        to.Write(_leases.Count);
-        _leases.ForEach(l => l.Write(to));
-        to.Write(_trouble.Count);
-        foreach (var (place, trouble) in _trouble)
+        writer.Write(_leases.Count);
+        _leases.ForEach(l => l.Write(writer));
+        writer.Write(_failures.Count);
+        foreach (var (index, failures) in _failures)
         {
-            to.Write(place);
-            to.Write(trouble.Attempts);
-            to.Write(trouble.Deaths);
-            to.Write(trouble.Errors);
-            to.Write(trouble.By ?? "");
+            writer.Write(index);
+            writer.Write(failures.Attempts);
+            writer.Write(failures.Deaths);
+            writer.Write(failures.Errors);
+            writer.Write(failures.By ?? "");
         }
 
-        // Last, as records written before do not have them.
-        foreach (var trouble in _trouble.Values)
+        // These fields come last because records written by older versions do not have them.
+        foreach (var failures in _failures.Values)
         {
-            to.Write(string.Join(' ', trouble.FailedOn ?? []));
+            writer.Write(string.Join(' ', failures.FailedOn ?? []));
         }
 
         if (!Checks.IsEmpty)
         {
-            Checks.Write(to);
+            Checks.Write(writer);
         }
 
         return bytes.ToArray();
     }
 
-    /// <summary>Reads a record back.</summary>
-    /// <exception cref="InvalidDataException">The bytes are of another format.</exception>
+    /// <summary>Deserialises a record.</summary>
+    /// <exception cref="InvalidDataException">The bytes have an unsupported format.</exception>
     public static ShardRecord Read(byte[] bytes)
     {
-        using var from = new BinaryReader(new MemoryStream(bytes));
-        var format = from.ReadByte();
+        using var reader = new BinaryReader(new MemoryStream(bytes));
+        var format = reader.ReadByte();
         if (format != Format)
         {
-            throw new InvalidDataException($"shard record of format {format}; this engine reads {Format}");
+            throw new InvalidDataException($"the shard record has format {format}; this engine reads format {Format}");
         }
 
-        var record = new ShardRecord(from.ReadInt32())
+        var record = new ShardRecord(reader.ReadInt32())
         {
-            _token = from.ReadInt64(), _done = CellSet.Read(from), _failed = CellSet.Read(from),
-            _abandoned = CellSet.Read(from),
+            _token = reader.ReadInt64(), _done = CellSet.Read(reader), _failed = CellSet.Read(reader),
+            _abandoned = CellSet.Read(reader),
         };
-        foreach (var place in record._done.Places)
+        foreach (var index in record._done.Places)
         {
-            record._hashes[place] = from.ReadUInt64();
+            record._hashes[index] = reader.ReadUInt64();
         }
 
-        for (var left = from.ReadInt32(); left > 0; left--)
+        for (var remaining = reader.ReadInt32(); remaining > 0; remaining--)
         {
-            record._leases.Add(ShardLease.Read(from));
+            record._leases.Add(ShardLease.Read(reader));
         }
 
-        for (var left = from.ReadInt32(); left > 0; left--)
+        for (var remaining = reader.ReadInt32(); remaining > 0; remaining--)
         {
-            record._trouble[from.ReadInt32()] = new CellTrouble(
-                from.ReadInt32(), from.ReadInt32(), from.ReadInt32(),
-                from.ReadString() is { Length: > 0 } by ? by : null);
+            record._failures[reader.ReadInt32()] = new CellTrouble(
+                reader.ReadInt32(), reader.ReadInt32(), reader.ReadInt32(),
+                reader.ReadString() is { Length: > 0 } lastDeadSilo ? lastDeadSilo : null);
         }
 
-        foreach (var place in from.BaseStream.Position < bytes.Length ? record._trouble.Keys.ToArray() : [])
+        foreach (var index in reader.BaseStream.Position < bytes.Length ? record._failures.Keys.ToArray() : [])
         {
-            var failedOn = from.ReadString();
-            record._trouble[place] = record._trouble[place] with
+            var failedOn = reader.ReadString();
+            record._failures[index] = record._failures[index] with
             {
                 FailedOn = failedOn.Length > 0 ? failedOn.Split(' ') : null,
             };
         }
 
-        if (from.BaseStream.Position < bytes.Length)
+        if (reader.BaseStream.Position < bytes.Length)
         {
-            record.Checks = ShardChecks.Read(from, record.Count);
+            record.Checks = ShardChecks.Read(reader, record.Count);
         }
 
         return record;

@@ -6,10 +6,10 @@ namespace ScenarioGrid.Grains;
 /// <summary>The client of a grid, embedded or remote. Runs, searches and model checks all use it.</summary>
 /// <remarks>This class contains the only code that collects results. It returns the status of a completed campaign only
 /// after the collected results match the hash that the grid's audit recorded.</remarks>
-/// <param name="front">The grid's API.</param>
+/// <param name="service">The grid's API.</param>
 /// <param name="caller">The user on whose behalf the client calls.</param>
 /// <param name="address">The cluster's address for messages; null for a grid in this process.</param>
-public sealed class CampaignClient(ICampaignFront front, Caller caller, string? address = null)
+public sealed class CampaignClient(ICampaignFront service, Caller caller, string? address = null)
 {
     /// <summary>Error code: the campaign is completed, but some of its stored results cannot be read.</summary>
     public const string ResultsDamaged = "RESULTS_DAMAGED";
@@ -24,14 +24,14 @@ public sealed class CampaignClient(ICampaignFront front, Caller caller, string? 
     /// <param name="tables">The tables to upload first, or null if the grid has all that the campaign needs.</param>
     /// <exception cref="GridException">INVALID, CONFLICT, BUSY, FORBIDDEN.</exception>
     public Task<SubmitAnswer> Submit(CampaignSubmission submission, TableSet? tables = null) =>
-        TableTransfer.SubmitAsync(front, submission, tables ?? TableSet.Empty, caller);
+        TableTransfer.SubmitAsync(service, submission, tables ?? TableSet.Empty, caller);
 
     /// <summary>Returns the status of a campaign.</summary>
     /// <exception cref="GridException">UNKNOWN_CAMPAIGN, STORE_LOST, STORE_DOWN.</exception>
-    public Task<CampaignStatus> Status(string campaign) => front.Status(campaign, caller);
+    public Task<CampaignStatus> Status(string campaign) => service.Status(campaign, caller);
 
     /// <summary>Cancels a campaign. Its finished cells stay readable.</summary>
-    public Task Cancel(string campaign, string reason) => front.Cancel(campaign, reason, caller);
+    public Task Cancel(string campaign, string reason) => service.Cancel(campaign, reason, caller);
 
     /// <summary>Returns the status of a campaign, or null if the grid does not have it.</summary>
     public async Task<CampaignStatus?> FindAsync(string campaign)
@@ -54,12 +54,12 @@ public sealed class CampaignClient(ICampaignFront front, Caller caller, string? 
     {
         try
         {
-            await front.Remove(campaign, caller);
+            await service.Remove(campaign, caller);
         }
         catch (GridException e) when (e.Code == "NOT_ENDED")
         {
             await Cancel(campaign, reason);
-            await front.Remove(campaign, caller);
+            await service.Remove(campaign, caller);
         }
         catch (GridException e) when (IsUnknown(e))
         {
@@ -77,8 +77,8 @@ public sealed class CampaignClient(ICampaignFront front, Caller caller, string? 
     public async Task<CampaignStatus> FollowAsync(
         string campaign, IResultSink results, Func<CampaignStatus, Task>? progress, CancellationToken stop)
     {
-        var reader = new ResultReader(front, campaign, caller, results.IsSettled);
-        var pace = new PollPace();
+        var reader = new ResultReader(service, campaign, caller, results.IsSettled);
+        var backoff = new PollPace();
         while (true)
         {
             var status = await Status(campaign);
@@ -94,7 +94,7 @@ public sealed class CampaignClient(ICampaignFront front, Caller caller, string? 
                 return status;
             }
 
-            await pace.Wait(results.Count > countBefore, stop);
+            await backoff.Wait(results.Count > countBefore, stop);
         }
     }
 
@@ -105,17 +105,17 @@ public sealed class CampaignClient(ICampaignFront front, Caller caller, string? 
     /// <exception cref="GridException">RESULTS_DAMAGED, RESULTS_DIFFER.</exception>
     public Task FetchAsync(CampaignStatus status, IResultSink results, CancellationToken stop)
     {
-        var reader = new ResultReader(front, status.Campaign, caller, results.IsSettled);
+        var reader = new ResultReader(service, status.Campaign, caller, results.IsSettled);
         return CollectAsync(status.Campaign, reader, status, results, stop);
     }
 
     /// <summary>Submits a model check and returns once it is admitted.</summary>
     /// <exception cref="GridException">INVALID, BUSY, FORBIDDEN.</exception>
-    public Task<CheckJob> SubmitCheckAsync(CheckQuestion question) => front.SubmitCheck(question, caller);
+    public Task<CheckJob> SubmitCheckAsync(CheckQuestion question) => service.SubmitCheck(question, caller);
 
     /// <summary>Cancels a model check.</summary>
     /// <exception cref="GridException">UNKNOWN_CHECK, FORBIDDEN.</exception>
-    public Task<CheckJob> CancelCheckAsync(string check, string reason) => front.CancelCheck(check, reason, caller);
+    public Task<CheckJob> CancelCheckAsync(string check, string reason) => service.CancelCheck(check, reason, caller);
 
     /// <summary>Polls a model check until it has completed.</summary>
     /// <param name="check">The check's id.</param>
@@ -126,11 +126,11 @@ public sealed class CampaignClient(ICampaignFront front, Caller caller, string? 
     /// BUSY.</exception>
     public async Task<CheckJob> FollowCheckAsync(string check, Action<CheckStatus> progress, CancellationToken stop)
     {
-        var pace = new PollPace();
+        var backoff = new PollPace();
         var statesBefore = 0L;
         while (true)
         {
-            var job = await front.PollCheck(check, caller);
+            var job = await service.PollCheck(check, caller);
             switch (job.State)
             {
                 case CheckState.Completed:
@@ -143,7 +143,7 @@ public sealed class CampaignClient(ICampaignFront front, Caller caller, string? 
 
             var status = job.Status!;
             progress(status);
-            await pace.Wait(status.Distinct > statesBefore, stop);
+            await backoff.Wait(status.Distinct > statesBefore, stop);
             statesBefore = status.Distinct;
         }
     }
@@ -173,8 +173,8 @@ public sealed class CampaignClient(ICampaignFront front, Caller caller, string? 
         {
             var clusterOption = address is null ? "" : $" --cluster {address}";
             throw new GridException(ResultsDamaged, FormattableString.Invariant(
-                $"{missing} results of {campaign} came damaged from {address ?? "the grid"}; ")
-                + $"have them computed again with: scenariogrid retry {campaign}{clusterOption}");
+                $"{missing} results of {campaign} from {address ?? "the grid"} are damaged; ")
+                + $"recompute them with: scenariogrid retry {campaign}{clusterOption}");
         }
 
         if (status.ResultHash is not { } auditedHash || auditedHash == results.ComputeHash())
@@ -183,7 +183,7 @@ public sealed class CampaignClient(ICampaignFront front, Caller caller, string? 
         }
 
         // The grid replaces the results of a faulty silo, possibly in shards that this client has already read.
-        await ReadAsync(new ResultReader(front, campaign, caller), status, results, stop);
+        await ReadAsync(new ResultReader(service, campaign, caller), status, results, stop);
         var collectedHash = results.ComputeHash();
         if (collectedHash != auditedHash)
         {
@@ -194,25 +194,27 @@ public sealed class CampaignClient(ICampaignFront front, Caller caller, string? 
     }
 }
 
-/// <summary>Reads the results of a campaign shard by shard, each entry once.</summary>
-/// <param name="front">The way to the grid.</param>
-/// <param name="campaign">The campaign.</param>
-/// <param name="caller">Who asks.</param>
-/// <param name="isKnown">True for a shard that need not be read; null for none.</param>
+/// <summary>
+/// An incremental reader for the results of a campaign. It reads shard by shard, and reads each entry once.
+/// </summary>
+/// <param name="service">The grid's API.</param>
+/// <param name="campaign">The campaign's id.</param>
+/// <param name="caller">The user on whose behalf the results are read.</param>
+/// <param name="canSkip">Returns true for a shard that need not be read. Pass null to read all shards.</param>
 public sealed class ResultReader(
-    ICampaignFront front, string campaign, Caller caller, Func<int, bool>? isKnown = null)
+    ICampaignFront service, string campaign, Caller caller, Func<int, bool>? canSkip = null)
 {
-    private readonly SortedDictionary<int, long> _open = [];
+    private readonly SortedDictionary<int, long> _readPositions = [];
     private int _nextShard;
 
-    /// <summary>What came since the last call.</summary>
-    /// <param name="cells">Cells of the campaign.</param>
-    /// <param name="isEnd">True when no more will come: then everything is read.</param>
-    /// <param name="stop">Stops.</param>
+    /// <summary>Reads the results that have arrived since the previous call.</summary>
+    /// <param name="cells">Number of cells in the campaign.</param>
+    /// <param name="hasEnded">True if the campaign has ended. All remaining shards are then read.</param>
+    /// <param name="stop">Cancels the read.</param>
     public async IAsyncEnumerable<IReadOnlyList<CellResult>> Read(
-        long cells, bool isEnd, [System.Runtime.CompilerServices.EnumeratorCancellation] CancellationToken stop)
+        long cells, bool hasEnded, [System.Runtime.CompilerServices.EnumeratorCancellation] CancellationToken stop)
     {
-        foreach (var shard in _open.Keys.ToList())
+        foreach (var shard in _readPositions.Keys.ToList())
         {
             await foreach (var page in ReadShard(shard, stop))
             {
@@ -220,22 +222,22 @@ public sealed class ResultReader(
             }
         }
 
-        // Shards are begun in order: a fresh one without results means that the later ones have none yet.
-        for (var isQuiet = false; _nextShard < Shard.Of(cells) && (isEnd || !isQuiet);)
+        // Shards are started in order, so reading stops for now at the first new shard that has no results.
+        for (var isEmpty = false; _nextShard < Shard.Of(cells) && (hasEnded || !isEmpty);)
         {
             var shard = _nextShard++;
-            if (isKnown?.Invoke(shard) == true)
+            if (canSkip?.Invoke(shard) == true)
             {
                 continue;
             }
 
-            _open[shard] = 0;
+            _readPositions[shard] = 0;
             await foreach (var page in ReadShard(shard, stop))
             {
                 yield return page;
             }
 
-            isQuiet = _open.TryGetValue(shard, out var from) && from == 0;
+            isEmpty = _readPositions.TryGetValue(shard, out var from) && from == 0;
         }
     }
 
@@ -245,8 +247,8 @@ public sealed class ResultReader(
         while (true)
         {
             stop.ThrowIfCancellationRequested();
-            var page = await front.Results(campaign, shard, _open[shard], caller);
-            _open[shard] = page.Next;
+            var page = await service.Results(campaign, shard, _readPositions[shard], caller);
+            _readPositions[shard] = page.Next;
             var results = page.Batches.SelectMany(PackedResults.ReadSound).ToList();
             if (results.Count > 0)
             {
@@ -255,7 +257,7 @@ public sealed class ResultReader(
 
             if (page.IsComplete)
             {
-                _open.Remove(shard);
+                _readPositions.Remove(shard);
                 yield break;
             }
 

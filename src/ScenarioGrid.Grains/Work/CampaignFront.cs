@@ -5,52 +5,55 @@ using ScenarioGrid.Scenarios;
 
 namespace ScenarioGrid.Grains;
 
-/// <summary>Answers consoles from the store: the same on every silo, embedded or in a cluster.</summary>
+/// <summary>
+/// The implementation of the grid's API. It serves requests from the job store and runs on every silo, whether embedded
+/// or in a cluster.
+/// </summary>
 public sealed class CampaignFront(
-    ILedgerStore store, CampaignLedger campaigns, PlanCache plans, Neighbours neighbours, Dispatcher dispatcher,
-    SiloPulse pulse, SiloFence fence, IGrainFactory grains, ILogger<CampaignFront> log) : ICampaignFront
+    ILedgerStore store, CampaignLedger campaigns, PlanCache plans, Neighbours cluster, Dispatcher dispatcher,
+    SiloPulse heartbeat, SiloFence fence, IGrainFactory grains, ILogger<CampaignFront> log) : ICampaignFront
 {
-    /// <summary>Campaigns that a list names at most: the newest.</summary>
+    /// <summary>Maximum number of campaigns in a list. The newest are returned.</summary>
     public const int CampaignsListed = 1000;
 
-    private const int EntriesMost = 32;
-    private const int TextMost = 256 * 1024;
+    private const int PageSize = 32;
+    private const int MaxTextLength = 256 * 1024;
 
     private readonly CampaignNames _names = new(campaigns);
     private readonly CheckService _checks = new(store, campaigns, grains, log);
 
     public async Task<SubmitAnswer> Submit(CampaignSubmission submission, Caller caller)
     {
-        Demand(caller, Role.Submitter);
+        RequireRole(caller, Role.Submitter);
         CheckStore();
         CheckSize(submission.Text);
-        Check(ScenarioPlan.IsBlock(submission.BlockPaths),
+        Require(ScenarioPlan.IsBlock(submission.BlockPaths),
             $"blockPaths is {submission.BlockPaths}; it must be {ScenarioPlan.BlockRule}");
         CheckName(submission.Id);
         submission = submission with { Id = await Guard(() => _names.ToKeep(submission.Id, caller)) };
         var content = CampaignLedger.ContentOf(submission, caller.Name, RunFolder.EngineVersion);
-        var answer = await Guard(() => campaigns.Known(content, caller.Name, RunFolder.EngineVersion));
-        if (answer is null)
+        var response = await Guard(() => campaigns.Known(content, caller.Name, RunFolder.EngineVersion));
+        if (response is null)
         {
             var plan = await Guard(() => plans.CreateAsync(submission, caller.Name));
-            Check(!submission.Spread || plan.Campaign.Rare is null,
-                "RARE: paths that are led to a rare event cannot be spread over silos; submit without spreading");
-            var problem = WorkerMemory.Problem(plan, pulse.WorkerBytes);
-            Check(problem is null, problem!);
-            answer = await Guard(() => campaigns.Accept(submission, plan.Campaign.Name, plan.Cells.Count, caller.Name,
+            Require(!submission.Spread || plan.Campaign.Rare is null,
+                "RARE: a rare-event campaign cannot be partitioned across silos; submit it without --spread");
+            var problem = WorkerMemory.Problem(plan, heartbeat.WorkerBytes);
+            Require(problem is null, problem!);
+            response = await Guard(() => campaigns.Accept(submission, plan.Campaign.Name, plan.Cells.Count, caller.Name,
                 RunFolder.EngineVersion, CellSize.Of(plan), content));
-            plans.Keep(answer.Campaign, content, submission, plan);
+            plans.Keep(response.Campaign, content, submission, plan);
         }
 
         log.LogInformation("campaign {Campaign} of {Owner}: {Cells} cells, {State}",
-            answer.Campaign, caller.Name, answer.Cells, answer.IsNew ? "accepted" : "known already");
+            response.Campaign, caller.Name, response.Cells, response.IsNew ? "accepted" : "already accepted");
         dispatcher.Changed();
-        return answer with { Campaign = CampaignNames.Shown(answer.Campaign, caller) };
+        return response with { Campaign = CampaignNames.Shown(response.Campaign, caller) };
     }
 
     public async Task<int> WriteTable(TableChunk chunk, Caller caller)
     {
-        Demand(caller, Role.Submitter);
+        RequireRole(caller, Role.Submitter);
         CheckStore();
         return await Guard(() => campaigns.Tables.WriteAsync(caller.Name, chunk));
     }
@@ -79,7 +82,7 @@ public sealed class CampaignFront(
     public async Task<CampaignSubmission> Submission(string campaign, Caller caller)
     {
         var id = (await Known(campaign, caller)).Id;
-        var submission = (await Guard(() => campaigns.Submitted(id)))?.Submission ?? throw Unknown(campaign);
+        var submission = (await Guard(() => campaigns.Submitted(id)))?.Submission ?? throw UnknownCampaign(campaign);
         return submission with { Id = submission.Id is null ? null : CampaignNames.Shown(id, caller) };
     }
 
@@ -91,12 +94,13 @@ public sealed class CampaignFront(
             throw new GridException("INVALID", $"campaign '{campaign}' has shards 0 to {Shard.Of(record.Cells) - 1}");
         }
 
-        var ledger = new ShardLedger(store, record, shard);
+        var repository = new ShardLedger(store, record, shard);
 
-        // The ledger first: what it calls complete has its results in the store, and a retry opens no cell of it again.
-        var isComplete = (await Guard(ledger.Look)).IsComplete && !record.IsRetrying;
-        var entries = await Guard(() => ledger.Results(from, EntriesMost));
-        return new ShardPage(entries.Values, entries.Next, isComplete && entries.Values.Length < EntriesMost);
+        // The shard record is read first. If it is complete and no retry is pending, all its results are in the store
+        // and none will be reopened.
+        var isComplete = (await Guard(repository.Look)).IsComplete && !record.IsRetrying;
+        var entries = await Guard(() => repository.Results(from, PageSize));
+        return new ShardPage(entries.Values, entries.Next, isComplete && entries.Values.Length < PageSize);
     }
 
     public async Task<LogPage> Log(string campaign, long from, Caller caller)
@@ -107,7 +111,7 @@ public sealed class CampaignFront(
 
     public async Task<CampaignStatus> Cancel(string campaign, string reason, Caller caller)
     {
-        Demand(caller, Role.Submitter);
+        RequireRole(caller, Role.Submitter);
         var id = (await Known(campaign, caller)).Id;
         await Guard(() => campaigns.Cancel(id, reason));
         log.LogInformation("campaign {Campaign} cancelled by {Caller}: {Reason}", id, caller.Name, reason);
@@ -117,12 +121,12 @@ public sealed class CampaignFront(
 
     public async Task<CampaignStatus> Retry(string campaign, Caller caller)
     {
-        Demand(caller, Role.Submitter);
+        RequireRole(caller, Role.Submitter);
         var record = await Known(campaign, caller);
-        if (!await IsServed(record.Engine))
+        if (!await IsEngineAvailable(record.Engine))
         {
-            throw new GridException("CONFLICT", $"campaign '{campaign}' belongs to engine {record.Engine}, and no silo "
-                + $"of it is up: submit it again for engine {RunFolder.EngineVersion}");
+            throw new GridException("CONFLICT", $"campaign '{campaign}' needs engine {record.Engine}, which no silo is "
+                + $"running: submit it again for engine {RunFolder.EngineVersion}");
         }
 
         await Guard(() => campaigns.Retry(record.Id));
@@ -132,8 +136,8 @@ public sealed class CampaignFront(
 
     public async Task Remove(string campaign, Caller caller)
     {
-        Demand(caller, Role.Submitter);
-        var id = (await Known(campaign, caller, evenRemoving: true)).Id;
+        RequireRole(caller, Role.Submitter);
+        var id = (await Known(campaign, caller, includeRemoving: true)).Id;
         await Guard(async () =>
         {
             await campaigns.Remove(id);
@@ -143,7 +147,7 @@ public sealed class CampaignFront(
 
     public async Task<ClusterStatus> Cluster(Caller caller)
     {
-        Demand(caller, Role.Operator);
+        RequireRole(caller, Role.Operator);
         CheckStore();
         return await Guard(async () =>
         {
@@ -156,24 +160,24 @@ public sealed class CampaignFront(
 
     public async Task Drain(string silo, Caller caller)
     {
-        Demand(caller, Role.Operator);
+        RequireRole(caller, Role.Operator);
         CheckStore();
         if ((await Guard(store.Beats)).All(b => b.Silo != silo))
         {
             throw new GridException("UNKNOWN_SILO", $"there is no silo '{silo}'");
         }
 
-        // Refused where it was asked before, which is as good.
+        // The write is rejected if a drain was already requested, which has the same effect.
         await Guard(() => store.Apply(new StoreChange(LedgerKeys.Drain(silo), 0, [1])));
-        log.LogInformation("{Caller} asks silo {Silo} to end", caller.Name, silo);
+        log.LogInformation("{Caller} asked silo {Silo} to drain", caller.Name, silo);
     }
 
-    public Task<CheckJob> SubmitCheck(CheckQuestion question, Caller caller) => Guard(() =>
+    public Task<CheckJob> SubmitCheck(CheckQuestion request, Caller caller) => Guard(() =>
     {
-        Demand(caller, Role.Submitter);
+        RequireRole(caller, Role.Submitter);
         CheckStore();
-        CheckSize(question.Text);
-        return _checks.SubmitAsync(question, caller);
+        CheckSize(request.Text);
+        return _checks.SubmitAsync(request, caller);
     });
 
     public Task<CheckJob> PollCheck(string check, Caller caller) => Guard(() =>
@@ -190,63 +194,73 @@ public sealed class CampaignFront(
 
     public Task<CheckJob> CancelCheck(string check, string reason, Caller caller) => Guard(() =>
     {
-        Demand(caller, Role.Submitter);
+        RequireRole(caller, Role.Submitter);
         CheckStore();
         return _checks.CancelAsync(check, reason, caller);
     });
 
-    private static void Demand(Caller caller, Role least)
+    private static void RequireRole(Caller caller, Role requiredRole)
     {
-        if (caller.Role < least)
+        if (caller.Role < requiredRole)
         {
             throw new GridException(
-                "FORBIDDEN", $"{caller.Name} is {caller.Role}; this needs {least}".ToLowerInvariant());
+                "FORBIDDEN", $"{caller.Name} is {caller.Role}; this needs {requiredRole}".ToLowerInvariant());
         }
     }
 
-    private static void Check(bool isOk, string problem)
+    private static void Require(bool condition, string problem)
     {
-        if (!isOk)
+        if (!condition)
         {
             throw new GridException("INVALID", problem);
         }
     }
 
     private static void CheckSize(string text) =>
-        Check(text.Length <= TextMost, $"SPEC_SIZE: {text.Length} characters, limit {TextMost}");
+        Require(text.Length <= MaxTextLength, $"SPEC_SIZE: {text.Length} characters, limit {MaxTextLength}");
 
-    private static void CheckName(string? id) => Check(
-        id is null || PlainName.Is(id), $"OUTPUT_NAME: '{id}' is no plain name; {PlainName.Rule}");
+    private static void CheckName(string? id) => Require(
+        id is null || PlainName.Is(id), $"OUTPUT_NAME: '{id}' is not a valid name; {PlainName.Rule}");
 
-    /// <summary>A campaign as clients see it, with the reason when no silo can compute it.</summary>
+    /// <summary>
+    /// Builds the status that clients receive, including an explanation if no silo can compute the campaign.
+    /// </summary>
     private async Task<CampaignStatus> Shown(CampaignRecord record, Caller caller)
     {
         var status = record.Status(await campaigns.Counters(record.Id)) with
         {
             Campaign = CampaignNames.Shown(record.Id, caller),
         };
-        return record.IsRemoving ? status with { Reason = "it is being removed; if that broke off, remove it again" }
-            : status.HasEnded || await IsServed(record.Engine) ? status
-            : status with
-            {
-                Reason = $"no silo of engine {record.Engine} is up, so nobody computes it: submit it again for engine "
-                    + $"{RunFolder.EngineVersion}, or cancel it",
-            };
+        if (record.IsRemoving)
+        {
+            return status with { Reason = "it is being removed; if the removal was interrupted, remove it again" };
+        }
+
+        if (status.HasEnded || await IsEngineAvailable(record.Engine))
+        {
+            return status;
+        }
+
+        return status with
+        {
+            Reason = $"no silo is running engine {record.Engine}, so the campaign cannot progress: submit it again "
+                + $"for engine {RunFolder.EngineVersion}, or cancel it",
+        };
     }
 
-    /// <summary>True while a silo is up that computes campaigns of this engine.</summary>
-    private async Task<bool> IsServed(string engine) => engine == RunFolder.EngineVersion
-        || (await Guard(() => neighbours.Look(Neighbours.FreshFor))).Silos.Have(engine);
+    /// <summary>Returns true if a live silo runs this engine version.</summary>
+    private async Task<bool> IsEngineAvailable(string engine) => engine == RunFolder.EngineVersion
+        || (await Guard(() => cluster.Look(Neighbours.FreshFor))).Silos.Have(engine);
 
-    private static GridException Unknown(string campaign) =>
+    private static GridException UnknownCampaign(string campaign) =>
         new("UNKNOWN_CAMPAIGN", $"there is no campaign '{campaign}'");
 
-    /// <summary>A store that does not answer is said to clients by its own code.</summary>
-    private static async Task<T> Guard<T>(Func<Task<T>> ask)
+    /// <summary>Runs an operation and reports a store failure to the client as STORE_DOWN.</summary>
+    private static async Task<T> Guard<T>(Func<Task<T>> operation)
     {
         try
         {
-            return await ask();
+            return await operation();
         }
         catch (StoreException e)
         {
@@ -254,21 +268,25 @@ public sealed class CampaignFront(
         }
     }
 
-    /// <summary>The campaign; one that is being removed is gone for all but its removal.</summary>
-    private async Task<CampaignRecord> Known(string campaign, Caller caller, bool evenRemoving = false)
+    /// <summary>
+    /// Returns a campaign or throws. A campaign that is being removed counts as unknown, except when the removal is
+    /// repeated.
+    /// </summary>
+    private async Task<CampaignRecord> Known(string campaign, Caller caller, bool includeRemoving = false)
     {
         CheckStore();
         var record = await Guard(() => _names.Find(campaign, caller));
-        if (record is { IsRemoving: true } && !evenRemoving)
+        if (record is { IsRemoving: true } && !includeRemoving)
         {
-            throw Unknown(campaign);
+            throw UnknownCampaign(campaign);
         }
 
         if (record is null)
         {
-            // There was none, or it was removed; or the store lost its data, and the next beat would find out.
-            await Guard(pulse.HasLostStore);
-            await Guard(pulse.Others);
+            // The campaign never existed, was removed, or was lost with the store's data. Check for data loss now
+            // instead of waiting for the next heartbeat.
+            await Guard(heartbeat.HasLostStore);
+            await Guard(heartbeat.Others);
             CheckStore();
         }
 
@@ -277,17 +295,17 @@ public sealed class CampaignFront(
             return record;
         }
 
-        throw await Guard(campaigns.Loss) is { } at
+        throw await Guard(campaigns.Loss) is { } lostAt
             ? new GridException(SiloPulse.StoreLost, FormattableString.Invariant(
-                $"there is no campaign '{campaign}'; the store lost its data at {at:u}: submit it again"))
-            : Unknown(campaign);
+                $"there is no campaign '{campaign}'; the store lost its data at {lostAt:u}: submit it again"))
+            : UnknownCampaign(campaign);
     }
 
     private void CheckStore()
     {
         if (fence.Has(SiloPulse.StoreLost))
         {
-            throw new GridException("STORE_LOST", "the store lost its data: nothing here is reported as success; "
+            throw new GridException("STORE_LOST", "the store lost its data, so no campaign is reported as successful; "
                 + "restore a backup and restart the silos, or submit the campaigns again");
         }
     }

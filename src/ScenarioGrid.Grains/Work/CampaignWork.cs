@@ -1,146 +1,180 @@
 namespace ScenarioGrid.Grains;
 
-/// <summary>What one silo knows of a campaign it works on.</summary>
+/// <summary>One silo's local scheduling state for a campaign that it works on.</summary>
 public sealed class CampaignWork(CampaignRecord record, ILedgerStore store)
 {
-    private const double LateFactor = 3;
-    private const double LateLeastMs = 3000;
-    private const double CheckLeastMs = 2000;
+    private const double DeadlineFactor = 3;
+    private const double MinDeadlineMs = 3000;
+    private const double MinVerificationMs = 2000;
 
-    /// <summary>Cells by whose slowest the others are judged: so few that the first ones, which also compile, are soon
-    /// forgotten.</summary>
-    private const int SlowestOf = 20;
+    /// <summary>
+    /// Number of recent cell durations used to estimate deadlines. It is small so that the first cells, which include
+    /// JIT compilation, soon drop out.
+    /// </summary>
+    private const int RecentCellCount = 20;
 
-    private const double AskAgainSecondsMost = 1;
-    private const double RestSecondsLeast = 0.1;
-    private const double RestSecondsMost = 30;
-    private const int Thieves = 7919;
+    private const double MaxRetrySeconds = 1;
+    private const double MinPauseSeconds = 0.1;
+    private const double MaxPauseSeconds = 30;
+    private const int StealStride = 7919;
 
     private readonly Lock _lock = new();
     private readonly Queue<double> _cellMs = new();
     private ShardLedger? _current;
-    private int _thieves;
-    private int _refusals;
+    private int _stealCursor;
+    private int _emptyRequests;
     private long _idleSince;
     private long _confirmed;
     private long _confirmedBeforeIdle;
-    private long _askAgainAt;
-    private double _restSeconds = RestSecondsLeast;
-    private long _restsUntil;
+    private long _retryAt;
+    private double _pauseSeconds = MinPauseSeconds;
+    private long _pausedUntil;
 
-    /// <summary>Record as last seen.</summary>
+    /// <summary>The campaign record as last read.</summary>
     public CampaignRecord Record { get; set; } = record;
 
-    /// <summary>Cells with a result as last seen.</summary>
+    /// <summary>Number of cells with a result, as last read.</summary>
     public long Done { get; set; }
 
-    /// <summary>The shard that last gave cells and may have more.</summary>
+    /// <summary>The shard from which cells were last leased, which may have more.</summary>
     public ShardLedger? Current
     {
         get => Volatile.Read(ref _current);
         set => Volatile.Write(ref _current, value);
     }
 
-    /// <summary>True when every shard was begun by somebody.</summary>
+    /// <summary>True if every shard has been started by some worker in the cluster.</summary>
     public bool AllBegun { get; set; }
 
-    /// <summary>When it is worth asking again, after nothing was free or something failed; a timestamp.</summary>
-    public long AskAgainAt => Math.Max(_askAgainAt, _restsUntil);
+    /// <summary>
+    /// The timestamp before which no lease should be requested, because no cell was free or an attempt failed.
+    /// </summary>
+    public long AskAgainAt => Math.Max(_retryAt, _pausedUntil);
 
-    /// <summary>True while some worker of this silo looks whether the campaign is complete.</summary>
+    /// <summary>True while a worker of this silo is checking whether the campaign is complete.</summary>
     public bool IsBeingAudited { get; set; }
 
-    /// <summary>Where the next thief of this silo begins among so many open shards: each at another.</summary>
-    public int StealFrom(int open) => (int)((uint)Interlocked.Add(ref _thieves, Thieves) % (uint)open);
+    /// <summary>
+    /// Returns the index of the open shard at which the next work-stealing search starts. Successive calls return
+    /// different shards.
+    /// </summary>
+    public int StealFrom(int openShards) =>
+        (int)((uint)Interlocked.Add(ref _stealCursor, StealStride) % (uint)openShards);
 
-    /// <summary>Takes note of the campaign's counters.</summary>
+    /// <summary>Updates the local state from the campaign's counters.</summary>
     public void Count(IReadOnlyDictionary<string, long> counters) => (Done, _confirmed) =
         (counters.GetValueOrDefault(Counter.Done), Math.Max(_confirmed, counters.GetValueOrDefault(Counter.Confirmed)));
 
-    /// <summary>A worker has asked; when there was nothing, the next one waits longer and longer.</summary>
+    /// <summary>
+    /// Records a lease request. Each consecutive request that found no work doubles the delay before the next one.
+    /// </summary>
     public void Asked(bool isTaken, TimeProvider time)
     {
         _confirmedBeforeIdle = _idleSince == 0 ? _confirmed : _confirmedBeforeIdle;
-        _idleSince = isTaken || Done < Record.Cells ? 0 : _idleSince == 0 ? time.GetTimestamp() : _idleSince;
-        _refusals = isTaken ? 0 : Math.Min(_refusals + 1, 5);
-        var wait = isTaken ? 0 : Math.Min(AskAgainSecondsMost, 0.05 * (1 << _refusals));
-        _askAgainAt = time.GetTimestamp() + (long)(wait * time.TimestampFrequency);
+        if (isTaken || Done < Record.Cells)
+        {
+            _idleSince = 0;
+        }
+        else if (_idleSince == 0)
+        {
+            _idleSince = time.GetTimestamp();
+        }
+
+        _emptyRequests = isTaken ? 0 : Math.Min(_emptyRequests + 1, 5);
+        var wait = isTaken ? 0 : Math.Min(MaxRetrySeconds, 0.05 * (1 << _emptyRequests));
+        _retryAt = time.GetTimestamp() + (long)(wait * time.TimestampFrequency);
     }
 
-    /// <summary>True when only checks by other silos are left, and the next one is overdue. They are judged by their
-    /// pace, not by how many are left: the slower a silo is, the more it has left.</summary>
+    /// <summary>
+    /// Returns true if only verification by other silos remains and the next verification is overdue. The deadline
+    /// depends on the verifications completed, not on those remaining, because a slower silo has more remaining.
+    /// </summary>
     public bool AreChecksLate(TimeProvider time) => _idleSince is not 0 and var since
         && time.GetElapsedTime(since).TotalMilliseconds
-            > DueMs((int)(_confirmed - _confirmedBeforeIdle) + 1, CheckLeastMs);
+            > DueMs((int)(_confirmed - _confirmedBeforeIdle) + 1, MinVerificationMs);
 
-    /// <summary>Leaves the campaign to other silos for a while, as this one may be the bad one: a moment after a cell
-    /// failed, and longer and longer while the store does not answer, until a cell is finished.</summary>
+    /// <summary>
+    /// Pauses this silo's work on the campaign, because the silo itself may be at fault. The pause is short after a
+    /// cell has failed. While the store is unavailable, it doubles each time until a cell is finished.
+    /// </summary>
     public void Rest(bool isStoreDown, TimeProvider time)
     {
         lock (_lock)
         {
             var now = time.GetTimestamp();
-            if (now >= _restsUntil)
+            if (now >= _pausedUntil)
             {
-                var seconds = isStoreDown ? _restSeconds : RestSecondsLeast;
-                _restsUntil = now + (long)(seconds * time.TimestampFrequency);
-                _restSeconds = Math.Min(RestSecondsMost, 2 * seconds);
+                var seconds = isStoreDown ? _pauseSeconds : MinPauseSeconds;
+                _pausedUntil = now + (long)(seconds * time.TimestampFrequency);
+                _pauseSeconds = Math.Min(MaxPauseSeconds, 2 * seconds);
             }
         }
     }
 
-    /// <summary>A shard has no more cells; does not forget one that another worker has begun meanwhile.</summary>
+    /// <summary>
+    /// Clears the current shard because it has no free cells, unless another worker has already moved on to a new
+    /// shard.
+    /// </summary>
     public void Exhausted(ShardLedger? shard) => Interlocked.CompareExchange(ref _current, null, shard);
 
-    /// <summary>A shard's ledger.</summary>
+    /// <summary>Creates the repository for one of the campaign's shards.</summary>
     public ShardLedger Shard(int number) => new(store, Record, number);
 
-    /// <summary>Cells of one lease, 1 to 256: work that fills some 8 windows, but never so much that the other workers
-    /// run dry at the end.</summary>
-    /// <param name="cellPathTicks">Path-ticks of one cell.</param>
-    /// <param name="windowPathTicks">Path-ticks of one window of work.</param>
-    /// <param name="workers">Workers that share the campaign.</param>
-    public int CellsToLease(long cellPathTicks, long windowPathTicks, int workers)
+    /// <summary>
+    /// Computes the size of the next lease, from 1 to 256 cells. A lease covers about 8 time slices, but shrinks near
+    /// the end of the campaign so that other workers do not sit idle.
+    /// </summary>
+    /// <param name="cellPathTicks">Number of path-ticks in one cell.</param>
+    /// <param name="slicePathTicks">Number of path-ticks in one time slice.</param>
+    /// <param name="workers">Number of workers that share the campaign.</param>
+    public int CellsToLease(long cellPathTicks, long slicePathTicks, int workers)
     {
-        var windows = Math.Clamp(8 * windowPathTicks / Math.Max(1, cellPathTicks), 1, Grains.Shard.Cells);
-        var open = Record.Cells - Done;
+        var preferred = Math.Clamp(8 * slicePathTicks / Math.Max(1, cellPathTicks), 1, Grains.Shard.Cells);
+        var remaining = Record.Cells - Done;
 
-        // When all are done, what is left are the few cells of each shard that a second silo checks.
-        return (int)(open == 0 ? windows : Math.Min(windows, Math.Max(1, open / (2L * Math.Max(1, workers)))));
+        // Once all cells are done, only the few cells of each shard that await verification remain.
+        if (remaining == 0)
+        {
+            return (int)preferred;
+        }
+
+        var halfShare = Math.Max(1, remaining / (2L * Math.Max(1, workers)));
+        return (int)Math.Min(preferred, halfShare);
     }
 
-    /// <summary>A worker of this silo has finished cells in so much time each.</summary>
+    /// <summary>Records that a worker of this silo finished some cells in the given total time.</summary>
     public void Finished(int cells, double milliseconds)
     {
         lock (_lock)
         {
-            _restSeconds = RestSecondsLeast;
+            _pauseSeconds = MinPauseSeconds;
             for (var i = 0; i < Math.Min(cells, 8); i++)
             {
                 _cellMs.Enqueue(milliseconds / cells);
             }
 
-            while (_cellMs.Count > SlowestOf)
+            while (_cellMs.Count > RecentCellCount)
             {
                 _cellMs.Dequeue();
             }
         }
     }
 
-    /// <summary>
-    /// Time that a lease of so many cells takes at most if its worker is sound: three times that of the slowest of the
-    /// last cells here, and 3 s at least; without bound while this silo has finished none.
-    /// </summary>
-    /// <param name="cells">Cells of the lease.</param>
-    /// <param name="leastMs">The least, where it is another.</param>
-    public double DueMs(int cells, double leastMs = LateLeastMs)
+    /// <summary>Estimates the longest time that a healthy worker needs for a lease, in milliseconds.</summary>
+    /// <remarks>
+    /// Each cell is allowed three times the duration of the slowest recent cell on this silo. There is no deadline
+    /// until this silo has finished a cell.
+    /// </remarks>
+    /// <param name="cells">Number of cells in the lease.</param>
+    /// <param name="minMs">The minimum result, which is 3 seconds by default.</param>
+    public double DueMs(int cells, double minMs = MinDeadlineMs)
     {
         lock (_lock)
         {
-            return _cellMs.Count == 0 ? double.MaxValue : Math.Max(leastMs, LateFactor * _cellMs.Max() * cells);
+            return _cellMs.Count == 0 ? double.MaxValue : Math.Max(minMs, DeadlineFactor * _cellMs.Max() * cells);
         }
     }
 }
 
-/// <summary>A lease with its ledger and its campaign.</summary>
+/// <summary>A lease together with its shard repository and the local state of its campaign.</summary>
 public sealed record Work(Lease Lease, ShardLedger Shard, CampaignWork Campaign);

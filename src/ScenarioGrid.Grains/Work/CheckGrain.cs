@@ -4,7 +4,7 @@ namespace ScenarioGrid.Grains;
 
 /// <inheritdoc cref="ICheckGrain"/>
 [CollectionAgeLimit(Minutes = 6)]
-public sealed class CheckGrain(CheckLedger ledger, CheckRunner runner) : Grain, ICheckGrain, IDisposable
+public sealed class CheckGrain(CheckLedger checks, CheckRunner runner) : Grain, ICheckGrain, IDisposable
 {
     private static readonly TimeSpan WatchInterval = TimeSpan.FromSeconds(1);
 
@@ -59,7 +59,7 @@ public sealed class CheckGrain(CheckLedger ledger, CheckRunner runner) : Grain, 
 
     private async Task<CheckRecord?> FindRunningAsync(string check)
     {
-        var record = await ledger.FindAsync(check);
+        var record = await checks.FindAsync(check);
         return record is { IsRunning: true } && record.Attempt.ToString("N") == this.GetPrimaryKeyString()
             ? record
             : null;

@@ -3,63 +3,71 @@ using ScenarioGrid.Checks;
 
 namespace ScenarioGrid.Grains;
 
-/// <summary>A part of a check on the compute threads of a silo.</summary>
-/// <param name="compute">The threads.</param>
-/// <param name="room">Memory that checks may take.</param>
-internal sealed class CheckPart(ComputePool compute, CheckRoom room) : IDisposable
+/// <summary>One partition of a model check, which runs on the silo's compute threads.</summary>
+/// <param name="compute">The compute threads.</param>
+/// <param name="budget">The memory budget of the silo's checks.</param>
+internal sealed class CheckPart(ComputePool compute, CheckRoom budget) : IDisposable
 {
-    /// <summary>Bounds what one slice sends, whatever the model.</summary>
-    private const int SuccessorsMost = 1 << 18;
+    /// <summary>
+    /// Maximum number of successors in one time slice, which bounds the size of messages for any model.
+    /// </summary>
+    private const int MaxSuccessors = 1 << 18;
 
-    /// <summary>What a part takes beside its states.</summary>
-    private const long OwnBytes = 4 << 20;
+    /// <summary>Memory that a partition needs in addition to its states.</summary>
+    private const long OverheadBytes = 4 << 20;
 
     private static readonly TimeSpan SliceTime = TimeSpan.FromMilliseconds(50);
 
-    private StatePart? _part;
-    private int _slice = 64, _sliceMost;
+    private StatePart? _partition;
+    private int _batchSize = 64, _maxBatchSize;
     private long _bytes;
     private string _owner = "";
 
-    /// <summary>Takes the first state, if it falls to this part.</summary>
-    public Task Start(CheckQuestion question, string owner, int part, int parts)
+    /// <summary>Creates the partition and adds the initial state if this partition owns it.</summary>
+    public Task Start(CheckQuestion request, string owner, int partition, int partitionCount)
     {
         _owner = owner;
-        _bytes = OwnBytes;
-        room.Take(_owner, _bytes);
+        _bytes = OverheadBytes;
+        budget.Take(_owner, _bytes);
         return compute.Run(() =>
         {
-            var model = question.Read();
-            _sliceMost = Math.Max(1, SuccessorsMost / Math.Max(1, model.Actions.Count));
-            _part = new StatePart(model, part, parts, long.MaxValue);
+            var model = request.Read();
+            _maxBatchSize = Math.Max(1, MaxSuccessors / Math.Max(1, model.Actions.Count));
+            _partition = new StatePart(model, partition, partitionCount, long.MaxValue);
         });
     }
 
-    /// <summary>Looks at as many states as take a moment: campaigns wait for the same threads.</summary>
-    public Task<T> Slice<T>(Func<StatePart, int, T> act) => Do(part =>
+    /// <summary>
+    /// Processes a batch of states. The batch size adapts to about one time slice, because campaigns share the same
+    /// threads.
+    /// </summary>
+    public Task<T> Slice<T>(Func<StatePart, int, T> action) => Do(partition =>
     {
-        var (since, states) = (Stopwatch.GetTimestamp(), _slice);
-        var result = act(part, states);
-        _slice = Stopwatch.GetElapsedTime(since) > SliceTime
-            ? Math.Max(1, states / 2) : Math.Min(_sliceMost, 2 * states);
+        var (since, states) = (Stopwatch.GetTimestamp(), _batchSize);
+        var result = action(partition, states);
+        _batchSize = Stopwatch.GetElapsedTime(since) > SliceTime
+            ? Math.Max(1, states / 2) : Math.Min(_maxBatchSize, 2 * states);
         return result;
     });
 
-    /// <summary>Does something with the part, one thing at a time.</summary>
-    /// <exception cref="GridException">LOST_PART: it was not started here. BUSY: it has no more room.</exception>
-    public async Task<T> Do<T>(Func<StatePart, T> act)
+    /// <summary>Runs an action with exclusive access to the partition.</summary>
+    /// <exception cref="GridException">
+    /// LOST_PART: this activation was not started. BUSY: the memory budget is used up.
+    /// </exception>
+    public async Task<T> Do<T>(Func<StatePart, T> action)
     {
-        var part = _part ?? throw new GridException(SpreadRunner.LostPart, "a part of the check was activated anew");
+        var partition = _partition ?? throw new GridException(
+            SpreadRunner.LostPart, "a partition of the check was reactivated and has lost its states");
         T? result = default;
         await compute.Run(() =>
         {
-            // Other parts hand over states while this one works.
-            lock (part)
+            // Other partitions send states while this one is working.
+            lock (partition)
             {
-                result = act(part);
-                var more = OwnBytes + part.Bytes - _bytes;
-                _bytes += more;
-                room.Take(_owner, more);
+                result = action(partition);
+                var addedBytes = OverheadBytes + partition.Bytes - _bytes;
+                _bytes += addedBytes;
+                budget.Take(_owner, addedBytes);
             }
         });
         return result!;
@@ -67,7 +75,7 @@ internal sealed class CheckPart(ComputePool compute, CheckRoom room) : IDisposab
 
     public void Dispose()
     {
-        room.Take(_owner, -_bytes);
-        _part?.Dispose();
+        budget.Take(_owner, -_bytes);
+        _partition?.Dispose();
     }
 }

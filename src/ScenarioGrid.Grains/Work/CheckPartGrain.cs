@@ -7,46 +7,47 @@ namespace ScenarioGrid.Grains;
 /// <inheritdoc cref="ICheckPartGrain"/>
 [Reentrant]
 [CollectionAgeLimit(Minutes = 5)]
-public sealed class CheckPartGrain(ComputePool compute, CheckRoom room) : Grain, ICheckPartGrain, IDisposable
+[GrainType("checkpart")]
+public sealed class CheckPartGrain(ComputePool compute, CheckRoom budget) : Grain, ICheckPartGrain, IDisposable
 {
-    private readonly CheckPart _part = new(compute, room);
-    private ICheckPartGrain[] _all = [];
+    private readonly CheckPart _partition = new(compute, budget);
+    private ICheckPartGrain[] _partitions = [];
 
-    public Task Start(CheckQuestion question, string owner, string check, int part, int parts)
+    public Task Start(CheckQuestion request, string owner, string check, int partition, int partitionCount)
     {
-        _all = [.. SiloParts.Of(GrainFactory, check, parts)];
-        return _part.Start(question, owner, part, parts);
+        _partitions = [.. SiloParts.Of(GrainFactory, check, partitionCount)];
+        return _partition.Start(request, owner, partition, partitionCount);
     }
 
-    public Task<LevelEnd> NextLevel() => _part.Do(part => part.NextLevel());
+    public Task<LevelEnd> NextLevel() => _partition.Do(partition => partition.NextLevel());
 
     public async Task<bool> Expand()
     {
-        var (isMore, sent) = await _part.Slice((part, states) =>
-            (part.Expand(states), _all.Select((_, p) =>
-                MemoryMarshal.AsBytes(part.OutboxOf(p)).ToArray()).ToList()));
-        await Task.WhenAll(_all.Zip(sent).Where(s => s.Second.Length > 0).Select(s => s.First.Take(s.Second)));
-        return isMore;
+        var (hasMore, sent) = await _partition.Slice((partition, states) =>
+            (partition.Expand(states), _partitions.Select((_, p) =>
+                MemoryMarshal.AsBytes(partition.OutboxOf(p)).ToArray()).ToList()));
+        await Task.WhenAll(_partitions.Zip(sent).Where(s => s.Second.Length > 0).Select(s => s.First.Take(s.Second)));
+        return hasMore;
     }
 
-    public Task Take(byte[] states) => _part.Do(part =>
+    public Task Take(byte[] states) => _partition.Do(partition =>
     {
-        part.Take(MemoryMarshal.Cast<byte, ulong>(states));
+        partition.Take(MemoryMarshal.Cast<byte, ulong>(states));
         return true;
     });
 
     public async Task<Found?> Before(int level, ulong low, ulong high)
     {
-        var (least, from) = ((Found?)null, 0L);
-        while (await _part.Slice((part, states) =>
+        var (smallest, from) = ((Found?)null, 0L);
+        while (await _partition.Slice((partition, states) =>
         {
-            least = Found.First(least, part.Before(level, low, high, from, states));
-            return (from += states) < part.CountOf(level);
+            smallest = Found.First(smallest, partition.Before(level, low, high, from, states));
+            return (from += states) < partition.CountOf(level);
         }))
         {
         }
 
-        return least;
+        return smallest;
     }
 
     public Task End()
@@ -55,5 +56,5 @@ public sealed class CheckPartGrain(ComputePool compute, CheckRoom room) : Grain,
         return Task.CompletedTask;
     }
 
-    public void Dispose() => _part.Dispose();
+    public void Dispose() => _partition.Dispose();
 }

@@ -4,16 +4,16 @@ using ScenarioGrid.Reports.Runs;
 
 namespace ScenarioGrid.Grains;
 
-/// <summary>Runs admitted model checks on the silos of a cluster and stores how they ended.</summary>
-/// <param name="ledger">The stored checks.</param>
+/// <summary>The service that runs admitted model checks on the silos of a cluster and stores their outcomes.</summary>
+/// <param name="checks">The stored checks.</param>
 /// <param name="grains">The grain factory.</param>
-/// <param name="places">The silos that may hold states.</param>
+/// <param name="placement">The silos that may hold states.</param>
 /// <param name="compute">This silo's compute threads.</param>
-/// <param name="room">The memory budget of this silo's checks.</param>
+/// <param name="budget">The memory budget of this silo's checks.</param>
 /// <param name="time">The clock.</param>
 /// <param name="log">The silo's log.</param>
 public sealed class CheckRunner(
-    CheckLedger ledger, IGrainFactory grains, PartPlaces places, ComputePool compute, CheckRoom room,
+    CheckLedger checks, IGrainFactory grains, PartPlaces placement, ComputePool compute, CheckRoom budget,
     TimeProvider time, ILogger<CheckRunner> log)
 {
     private const int MaxRestarts = 5;
@@ -27,7 +27,7 @@ public sealed class CheckRunner(
     /// <exception cref="StoreException">The store is unavailable.</exception>
     public async Task RunAsync(CheckRecord record, Action<ExplorationProgress> progress, CancellationToken stop)
     {
-        if (await ledger.ReadQuestionAsync(record.Job.Id) is not { } question)
+        if (await checks.ReadQuestionAsync(record.Job.Id) is not { } request)
         {
             return;
         }
@@ -35,7 +35,7 @@ public sealed class CheckRunner(
         var job = record.Job with { Engine = RunFolder.EngineVersion };
         try
         {
-            var result = await ExploreAsync(question, job.Owner, progress, stop);
+            var result = await ExploreAsync(request, job.Owner, progress, stop);
             job = job with { State = CheckState.Completed, Status = result };
         }
         catch (GridException e) when (e.Code is "INVALID" or "BUSY")
@@ -53,26 +53,26 @@ public sealed class CheckRunner(
             };
         }
 
-        await ledger.EndAsync(record, job);
+        await checks.EndAsync(record, job);
         log.LogInformation("model check {Check} of {Owner} ended: {State}", job.Id, job.Owner, job.State);
     }
 
     private async Task<CheckStatus> ExploreAsync(
-        CheckQuestion question, string owner, Action<ExplorationProgress> progress, CancellationToken stop)
+        CheckQuestion request, string owner, Action<ExplorationProgress> progress, CancellationToken stop)
     {
         CheckModel? model = null;
-        await compute.Run(() => model = question.Read());
+        await compute.Run(() => model = request.Read());
         var start = time.GetTimestamp();
         for (var restarts = 0; ; restarts++)
         {
             // Each silo gets one partition per worker. The number of partitions does not affect the result.
-            var silos = (await places.Now()).SelectMany(silo => Enumerable.Repeat(silo, compute.Threads)).ToList();
-            var parts = new SiloParts(grains, silos, stop);
+            var silos = (await placement.Now()).SelectMany(silo => Enumerable.Repeat(silo, compute.Threads)).ToList();
+            var partitions = new SiloParts(grains, silos, stop);
             try
             {
-                await parts.Start(question, owner);
-                var outcome = await Exploration.Run(model!, parts, question.StatesMost, progress, stop);
-                outcome = await SiloLiveness.DecideAsync(model!, outcome, room, owner, stop);
+                await partitions.Start(request, owner);
+                var outcome = await Exploration.Run(model!, partitions, request.StatesMost, progress, stop);
+                outcome = await SiloLiveness.DecideAsync(model!, outcome, budget, owner, stop);
                 return CheckStatus.Of(outcome, time.GetElapsedTime(start));
             }
             catch (Exception lost) when (restarts < MaxRestarts
@@ -83,7 +83,7 @@ public sealed class CheckRunner(
             }
             finally
             {
-                parts.End();
+                partitions.End();
             }
         }
     }

@@ -11,12 +11,12 @@ namespace ScenarioGrid.Grains;
 /// <param name="log">The silo's log.</param>
 internal sealed class CheckService(ILedgerStore store, CampaignLedger campaigns, IGrainFactory grains, ILogger log)
 {
-    private readonly CheckLedger _ledger = new(store, campaigns);
+    private readonly CheckLedger _checks = new(store, campaigns);
 
     /// <inheritdoc cref="ICampaignFront.SubmitCheck"/>
-    public async Task<CheckJob> SubmitAsync(CheckQuestion question, Caller caller)
+    public async Task<CheckJob> SubmitAsync(CheckQuestion request, Caller caller)
     {
-        var record = await _ledger.AcceptAsync(question, caller.Name, RunFolder.EngineVersion);
+        var record = await _checks.AcceptAsync(request, caller.Name, RunFolder.EngineVersion);
         log.LogInformation("model check {Check} of {Owner}: accepted", record.Job.Id, caller.Name);
         return await WithProgressAsync(record);
     }
@@ -27,12 +27,12 @@ internal sealed class CheckService(ILedgerStore store, CampaignLedger campaigns,
         var record = await FindAsync(id, caller);
         if (record.IsRunning)
         {
-            await _ledger.TouchAsync(id);
+            await _checks.TouchAsync(id);
             return await WithProgressAsync(record);
         }
 
         return record.Job.State == CheckState.Completed
-            ? record.Job with { Status = await _ledger.ReadResultAsync(id) ?? throw Unknown(id) }
+            ? record.Job with { Status = await _checks.ReadResultAsync(id) ?? throw Unknown(id) }
             : record.Job;
     }
 
@@ -44,7 +44,7 @@ internal sealed class CheckService(ILedgerStore store, CampaignLedger campaigns,
     public async Task<CheckJob> CancelAsync(string id, string reason, Caller caller)
     {
         var record = await FindAsync(id, caller);
-        await _ledger.EndAsync(record, record.Job with { State = CheckState.Cancelled, Reason = reason });
+        await _checks.EndAsync(record, record.Job with { State = CheckState.Cancelled, Reason = reason });
         log.LogInformation("model check {Check} cancelled by {Caller}: {Reason}", id, caller.Name, reason);
         return (await FindAsync(id, caller)).Job;
     }
@@ -55,7 +55,7 @@ internal sealed class CheckService(ILedgerStore store, CampaignLedger campaigns,
 
     private async Task<CheckRecord> FindAsync(string id, Caller caller)
     {
-        var record = await _ledger.FindAsync(id);
+        var record = await _checks.FindAsync(id);
         return record is not null && MaySee(record.Job, caller) ? record : throw Unknown(id);
     }
 
@@ -69,7 +69,7 @@ internal sealed class CheckService(ILedgerStore store, CampaignLedger campaigns,
         }
         catch (Exception e) when (e is OrleansException or TimeoutException)
         {
-            throw new GridException(GridFilter.StoreDown, "the silo that coordinates the check does not answer");
+            throw new GridException(GridFilter.StoreDown, "the silo that coordinates the check does not respond");
         }
     }
 }

@@ -1,36 +1,38 @@
 namespace ScenarioGrid.Grains;
 
-/// <summary>Lets clients of the cluster call the front grain and nothing else.</summary>
+/// <summary>A call filter that allows external clients to call only the campaign service grain.</summary>
 /// <remarks>
-/// Whoever reaches a gateway can call any grain by name, so the door is here. Calls from grains, and from the code of
-/// a silo itself, have another source and pass.
+/// Any client that reaches a gateway can address any grain by name, so access is restricted here. Calls from grains and
+/// from the silo's own code are not restricted.
 /// </remarks>
 public sealed class ClientFilter : IIncomingGrainCallFilter
 {
-    /// <summary>Code of a call that a client may not make.</summary>
+    /// <summary>Error code: the client is not allowed to make this call.</summary>
     public const string Forbidden = "FORBIDDEN";
 
     private const string HostedClient = "hosted-";
 
-    /// <summary>What a client asks of the silo itself: which grains there are. The type is Orleans' own.</summary>
+    /// <summary>The Orleans system target from which clients read the list of grain types.</summary>
     private const string Manifest = "Orleans.Runtime.IClusterManifestSystemTarget";
 
     public Task Invoke(IIncomingGrainCallContext context) =>
         MayCall(context.SourceId, context.TargetId, context.InterfaceMethod.DeclaringType)
             ? context.Invoke()
-            : throw new GridException(Forbidden, "clients may call the front of the grid only");
+            : throw new GridException(Forbidden, "clients may only call the campaign service");
 
-    /// <summary>Whether a call may go on.</summary>
-    /// <param name="source">Who calls; null for the silo itself.</param>
-    /// <param name="target">Who is called. System targets are parts of a silo: they end it, move its grains and
-    /// read its statistics.</param>
+    /// <summary>Returns true if a call is allowed.</summary>
+    /// <param name="source">The caller, or null for the silo itself.</param>
+    /// <param name="target">
+    /// The target of the call. System targets are silo internals that can stop the silo, migrate its grains and read
+    /// its statistics.
+    /// </param>
     /// <param name="contract">The interface that declares the method.</param>
     public static bool MayCall(GrainId? source, GrainId target, Type? contract) =>
-        source is not { } caller || !IsOutside(caller)
+        source is not { } caller || !IsExternalClient(caller)
         || (target.IsSystemTarget()
             ? contract?.FullName == Manifest
             : contract == typeof(IFrontGrain) || contract == typeof(ICampaignFront));
 
-    private static bool IsOutside(GrainId caller) =>
+    private static bool IsExternalClient(GrainId caller) =>
         caller.IsClient() && !caller.Key.ToString()!.StartsWith(HostedClient, StringComparison.Ordinal);
 }

@@ -3,67 +3,70 @@ using System.Diagnostics;
 namespace ScenarioGrid.Grains;
 
 /// <summary>
-/// The threads that compute: one per core, below normal priority, so that the silo's own scheduler stays responsive.
+/// The pool of compute threads, one per core. They run below normal priority so that the silo's scheduler stays
+/// responsive.
 /// </summary>
 /// <remarks>
-/// A thread that does not come back from its work is given up and replaced; it ends by itself should the work ever end.
+/// A thread whose work does not return in time is abandoned and replaced. It exits if its work ever finishes.
 /// </remarks>
 public sealed class ComputePool : IDisposable
 {
-    /// <summary>Time that all threads together have to end with the pool.</summary>
-    private static readonly TimeSpan s_patience = TimeSpan.FromSeconds(1);
+    /// <summary>Total time to wait for the threads to exit when the pool is disposed.</summary>
+    private static readonly TimeSpan s_shutdownTimeout = TimeSpan.FromSeconds(1);
 
     private readonly Queue<Job> _jobs = new();
     private readonly List<Job> _running = [];
     private readonly List<Job> _stuck = [];
     private readonly List<Thread> _threads = [];
-    private readonly TimeSpan _most;
+    private readonly TimeSpan _timeout;
     private readonly TimeProvider _time;
-    private readonly ITimer _watch;
-    private bool _isEnding;
+    private readonly ITimer _watchdog;
+    private bool _isDisposed;
 
-    /// <param name="threads">Number of threads, and so of worker slots.</param>
-    /// <param name="most">Time after which work counts as stuck.</param>
-    /// <param name="time">Time.</param>
-    public ComputePool(int threads, TimeSpan most, TimeProvider time)
+    /// <param name="threads">Number of threads, which is also the number of worker slots.</param>
+    /// <param name="timeout">Time after which a job counts as stuck.</param>
+    /// <param name="time">The clock.</param>
+    public ComputePool(int threads, TimeSpan timeout, TimeProvider time)
     {
-        (Threads, _most, _time) = (threads, most, time);
+        (Threads, _timeout, _time) = (threads, timeout, time);
         for (var i = 0; i < threads; i++)
         {
             Add();
         }
 
-        var look = TimeSpan.FromTicks(Math.Max(most.Ticks / 4, TimeSpan.TicksPerMillisecond));
-        _watch = time.CreateTimer(_ => GiveUpStuck(), null, look, look);
+        var interval = TimeSpan.FromTicks(Math.Max(timeout.Ticks / 4, TimeSpan.TicksPerMillisecond));
+        _watchdog = time.CreateTimer(_ => AbandonStuckThreads(), null, interval, interval);
     }
 
-    /// <summary>Number of threads, and so of worker slots.</summary>
+    /// <summary>Number of threads, which is also the number of worker slots.</summary>
     public int Threads { get; }
 
-    /// <summary>Threads that were given up.</summary>
+    /// <summary>Number of threads that have been abandoned.</summary>
     public int Lost { get; private set; }
 
-    /// <summary>How long as many threads as the pool has have been stuck, or zero: each still takes a core from the
-    /// others, and only a new process frees them.</summary>
+    /// <summary>
+    /// Time for which at least <see cref="Threads"/> abandoned threads have been stuck, or zero if there are fewer.
+    /// Each of them still occupies a core, which only a restart of the process can free.
+    /// </summary>
     public TimeSpan StuckFor
     {
         get
         {
             lock (_jobs)
             {
-                return _stuck.Count < Threads ? TimeSpan.Zero : _time.GetElapsedTime(_stuck[Threads - 1].Began);
+                return _stuck.Count < Threads ? TimeSpan.Zero : _time.GetElapsedTime(_stuck[Threads - 1].StartedAt);
             }
         }
     }
 
     /// <summary>Runs an action on a compute thread.</summary>
-    /// <exception cref="TimeoutException">The action did not end in time; its thread is given up.</exception>
+    /// <exception cref="TimeoutException">The action did not finish in time, and its thread was abandoned.</exception>
     public Task Run(Action action)
     {
         var job = new Job(action);
         lock (_jobs)
         {
-            ObjectDisposedException.ThrowIf(_isEnding, this);
+            ObjectDisposedException.ThrowIf(_isDisposed, this);
             _jobs.Enqueue(job);
             Monitor.Pulse(_jobs);
         }
@@ -73,21 +76,21 @@ public sealed class ComputePool : IDisposable
 
     public void Dispose()
     {
-        _watch.Dispose();
+        _watchdog.Dispose();
         Thread[] threads;
         lock (_jobs)
         {
-            _isEnding = true;
+            _isDisposed = true;
             threads = [.. _threads];
             Monitor.PulseAll(_jobs);
         }
 
-        // Threads in the background do not keep the process.
+        // The wait can be short, because background threads do not keep the process alive.
         var since = Stopwatch.GetTimestamp();
         foreach (var thread in threads)
         {
-            var left = s_patience - Stopwatch.GetElapsedTime(since);
-            thread.Join(left > TimeSpan.Zero ? left : TimeSpan.Zero);
+            var remaining = s_shutdownTimeout - Stopwatch.GetElapsedTime(since);
+            thread.Join(remaining > TimeSpan.Zero ? remaining : TimeSpan.Zero);
         }
     }
 
@@ -103,16 +106,16 @@ public sealed class ComputePool : IDisposable
 
     private void Loop()
     {
-        while (Next() is { } job)
+        while (TakeNextJob() is { } job)
         {
-            Exception? broken = null;
+            Exception? failure = null;
             try
             {
                 job.Action();
             }
             catch (Exception e)
             {
-                broken = e;
+                failure = e;
             }
 
             lock (_jobs)
@@ -124,22 +127,22 @@ public sealed class ComputePool : IDisposable
                 }
             }
 
-            if (broken is null)
+            if (failure is null)
             {
                 job.Done.SetResult();
             }
             else
             {
-                job.Done.SetException(broken);
+                job.Done.SetException(failure);
             }
         }
     }
 
-    private Job? Next()
+    private Job? TakeNextJob()
     {
         lock (_jobs)
         {
-            while (_jobs.Count == 0 && !_isEnding)
+            while (_jobs.Count == 0 && !_isDisposed)
             {
                 Monitor.Wait(_jobs);
             }
@@ -150,17 +153,17 @@ public sealed class ComputePool : IDisposable
             }
 
             job.Thread = Thread.CurrentThread;
-            job.Began = _time.GetTimestamp();
+            job.StartedAt = _time.GetTimestamp();
             _running.Add(job);
             return job;
         }
     }
 
-    private void GiveUpStuck()
+    private void AbandonStuckThreads()
     {
         lock (_jobs)
         {
-            foreach (var stuck in _running.Where(j => _time.GetElapsedTime(j.Began) > _most).ToList())
+            foreach (var stuck in _running.Where(j => _time.GetElapsedTime(j.StartedAt) > _timeout).ToList())
             {
                 _running.Remove(stuck);
                 _stuck.Add(stuck);
@@ -168,7 +171,7 @@ public sealed class ComputePool : IDisposable
                 Lost++;
                 Add();
                 stuck.Done.SetException(new TimeoutException(FormattableString.Invariant(
-                    $"the window did not end within {_most.TotalSeconds:0.#} s; its thread is given up")));
+                    $"the time slice did not finish within {_timeout.TotalSeconds:0.#} s; its thread was abandoned")));
             }
         }
     }
@@ -181,6 +184,6 @@ public sealed class ComputePool : IDisposable
 
         public Thread? Thread { get; set; }
 
-        public long Began { get; set; }
+        public long StartedAt { get; set; }
     }
 }

@@ -3,62 +3,69 @@ using Microsoft.Extensions.Logging;
 namespace ScenarioGrid.Grains;
 
 /// <summary>
-/// Finds work for the workers of one silo: which campaign, which shard, which cells. It asks the store and nobody else,
-/// so no other silo can hold it up.
+/// The scheduler that chooses a campaign, a shard and cells for each worker of one silo. It communicates only with the
+/// job store, so no other silo can block it.
 /// </summary>
 public sealed class Dispatcher(
-    ILedgerStore store, CampaignLedger campaigns, PlanCache plans, Neighbours neighbours, SiloPulse pulse,
+    ILedgerStore store, CampaignLedger campaigns, PlanCache plans, Neighbours cluster, SiloPulse heartbeat,
     SiloFence fence, WorkSignal signal, TimeProvider time, ILogger<Dispatcher> log)
 {
-    private const int StealTries = 16;
+    private const int MaxStealAttempts = 16;
 
-    private static readonly TimeSpan LookEvery = TimeSpan.FromMilliseconds(500);
+    private static readonly TimeSpan RefreshInterval = TimeSpan.FromMilliseconds(500);
 
-    /// <summary>How often workers are counted: the more there are, the smaller the last leases are.</summary>
-    private static readonly TimeSpan CountEvery = TimeSpan.FromSeconds(10);
+    /// <summary>
+    /// Interval at which the cluster's workers are counted. With more workers, the last leases of a campaign are
+    /// smaller.
+    /// </summary>
+    private static readonly TimeSpan WorkerCountInterval = TimeSpan.FromSeconds(10);
 
     private readonly Audit _audit = new(campaigns, store, plans.CreateAssessorAsync);
-    private readonly FairShare _fair = new();
+    private readonly FairShare _fairShare = new();
     private readonly Dictionary<string, CampaignWork> _known = new(StringComparer.Ordinal);
     private readonly Lock _lock = new();
     private IReadOnlyList<CampaignWork> _active = [];
-    private Task _look = Task.CompletedTask;
-    private long _lookedAt = long.MinValue;
+    private Task _refresh = Task.CompletedTask;
+    private long _refreshedAt = long.MinValue;
     private int _changes;
     private int _changesSeen;
 
-    /// <summary>Has the next question look at the store again: a campaign has come or ended.</summary>
+    /// <summary>
+    /// Invalidates the cached campaign list and wakes the workers, because a campaign has started or ended.
+    /// </summary>
     public void Changed()
     {
         Interlocked.Increment(ref _changes);
         signal.Set();
     }
 
-    /// <summary>True when a campaign that this silo works on has ended or is gone, as last seen. Has the store looked
-    /// at again without waiting for it: one that hangs must not hold up the computing.</summary>
+    /// <summary>
+    /// Returns true if a campaign is no longer running according to the cached list. The list is refreshed in the
+    /// background, so that an unresponsive store does not block computation.
+    /// </summary>
     public bool HasEnded(string campaign)
     {
-        _ = LookAhead();
+        _ = RefreshInBackground();
         return !_active.Any(w => w.Record.Id == campaign && w.Record.State is CampaignState.Running);
     }
 
-    /// <summary>Campaigns with work and their cells without a result, as last seen.</summary>
+    /// <summary>The cached number of active campaigns and of their cells without a result.</summary>
     public (int Campaigns, long Cells) Waiting => (_active.Count, _active.Sum(w => w.Record.Cells - w.Done));
 
-    /// <summary>Cells for a worker, or null when nothing is free now.</summary>
-    /// <exception cref="StoreException">The store does not answer.</exception>
+    /// <summary>Leases cells for a worker, or returns null if no work is available.</summary>
+    /// <exception cref="StoreException">The store is unavailable.</exception>
     public async Task<Work?> Take(int slot)
     {
-        if (fence.IsFenced || pulse.IsDraining)
+        if (fence.IsFenced || heartbeat.IsDraining)
         {
             return null;
         }
 
         await Look();
         IReadOnlyList<CampaignRecord> order;
-        lock (_fair)
+        lock (_fairShare)
         {
-            order = _fair.Order([.. _active.Select(w => w.Record)]);
+            order = _fairShare.Order([.. _active.Select(w => w.Record)]);
         }
 
         foreach (var record in order)
@@ -66,28 +73,29 @@ public sealed class Dispatcher(
             try
             {
                 if (_active.FirstOrDefault(w => w.Record.Id == record.Id) is { } work
-                    && await TakeFrom(work, slot) is { } taken)
+                    && await TryCampaign(work, slot) is { } taken)
                 {
                     return taken;
                 }
             }
             catch (Exception e) when (e is not StoreException)
             {
-                // What is wrong with one campaign must not keep the others from their turn.
-                log.LogError(e, "campaign {Campaign} gives no work", record.Id);
+                // An error in one campaign must not prevent work on the others.
+                log.LogError(e, "failed to lease cells of campaign {Campaign}", record.Id);
             }
         }
 
         return null;
     }
 
-    /// <summary>Looks whether a campaign is complete, and if so has its results audited.</summary>
+    /// <summary>Audits a campaign if all its shards are complete.</summary>
     /// <param name="work">The campaign, or null.</param>
     public async Task Finish(CampaignWork? work)
     {
-        // A campaign whose auditor died is begun, though a silo that came later has not seen its last shard taken.
-        var isBegun = work is not null && (work.AllBegun || work.Record.State == CampaignState.Auditing);
-        if (work is null || !isBegun || work.IsBeingAudited || fence.IsFenced)
+        // A campaign under audit has had all its shards started, even if this silo joined too late to see that. This
+        // allows the silo to take over from an auditor that has died.
+        var isStarted = work is not null && (work.AllBegun || work.Record.State == CampaignState.Auditing);
+        if (work is null || !isStarted || work.IsBeingAudited || fence.IsFenced)
         {
             return;
         }
@@ -103,8 +111,9 @@ public sealed class Dispatcher(
             }
 
             Interlocked.Increment(ref _changes);
-            var silos = (await neighbours.Look(Neighbours.FreshFor)).Silos;
-            if (await _audit.Run(work.Record, pulse.Silo, s => pulse.IsSteady && silos.IsGone(s)) is { } audited)
+            var silos = (await cluster.Look(Neighbours.FreshFor)).Silos;
+            bool IsDead(string silo) => heartbeat.IsSteady && silos.IsGone(silo);
+            if (await _audit.Run(work.Record, heartbeat.Silo, IsDead) is { } audited)
             {
                 log.LogInformation("campaign {Campaign} is {State}: {Done} of {Cells} cells, sha256 {Hash}",
                     audited.Id, audited.State, work.Done, audited.Cells, audited.ResultHash);
@@ -117,7 +126,7 @@ public sealed class Dispatcher(
         }
     }
 
-    private async Task<Work?> TakeFrom(CampaignWork work, int slot)
+    private async Task<Work?> TryCampaign(CampaignWork work, int slot)
     {
         if (work.Record.State == CampaignState.Running && time.GetTimestamp() >= work.AskAgainAt)
         {
@@ -144,18 +153,19 @@ public sealed class Dispatcher(
     private async Task<Work?> Find(CampaignWork work, int slot)
     {
         var size = work.Record.Size;
-        if (size.WorkerBytes > pulse.WorkerBytes
-            && neighbours.Able(work.Record, await neighbours.Look(Neighbours.FreshFor)) is not [])
+        if (size.WorkerBytes > heartbeat.WorkerBytes
+            && cluster.Able(work.Record, await cluster.Look(Neighbours.FreshFor)) is not [])
         {
-            // Cells that are too large for every silo are tried all the same, so that they end with an error.
+            // A silo with more memory will take these cells. If there is none, they are attempted here so that they end
+            // with an error instead of waiting forever.
             return null;
         }
 
-        var most = work.CellsToLease(size.PathTicks, size.WindowPathTicks,
-            Math.Max(1, (await neighbours.Look(CountEvery)).Silos.Workers));
-        var wish = new LeaseWish(pulse.Silo, slot, most);
+        var maxCells = work.CellsToLease(size.PathTicks, size.WindowPathTicks,
+            Math.Max(1, (await cluster.Look(WorkerCountInterval)).Silos.Workers));
+        var request = new LeaseWish(heartbeat.Silo, slot, maxCells);
         var current = work.Current;
-        if (current is not null && await Lease(work, current, wish, null) is { } more)
+        if (current is not null && await Lease(work, current, request, null) is { } more)
         {
             return more;
         }
@@ -167,26 +177,28 @@ public sealed class Dispatcher(
                 LedgerKeys.Cursor(work.Record.Id), Shard.Of(work.Record.Cells), LedgerKeys.Open(work.Record.Id),
                 new StoreEffect.Require(LedgerKeys.Life(work.Record.Id), work.Record.Life()));
             work.AllBegun = number < 0;
-            if (number >= 0 && await Lease(work, work.Shard((int)number), wish, null) is { } fresh)
+            if (number >= 0 && await Lease(work, work.Shard((int)number), request, null) is { } fresh)
             {
                 work.Current = fresh.Shard;
                 return fresh;
             }
         }
 
-        return await Steal(work, wish);
+        return await Steal(work, request);
     }
 
-    /// <summary>Cells of shards that others began: free ones, those of lost workers, those of late ones.</summary>
-    private async Task<Work?> Steal(CampaignWork work, LeaseWish wish)
+    /// <summary>
+    /// Leases cells from shards that other workers have started: free cells, and cells held by dead or slow workers.
+    /// </summary>
+    private async Task<Work?> Steal(CampaignWork work, LeaseWish request)
     {
-        var seen = await neighbours.Look(Neighbours.FreshFor);
-        wish = wish with { Others = neighbours.Able(work.Record, seen) };
+        var view = await cluster.Look(Neighbours.FreshFor);
+        request = request with { Others = cluster.Able(work.Record, view) };
         var open = await store.Members(LedgerKeys.Open(work.Record.Id));
 
-        // Thieves begin at different shards, so that they do not all meet at the first.
+        // Workers start at different shards so that they do not all contend for the first one.
         var first = open.Length == 0 ? 0 : work.StealFrom(open.Length);
-        for (var i = 0; i < Math.Min(open.Length, StealTries); i++)
+        for (var i = 0; i < Math.Min(open.Length, MaxStealAttempts); i++)
         {
             var number = int.Parse(open[(first + i) % open.Length], null);
             if (number >= Shard.Of(work.Record.Cells))
@@ -196,9 +208,9 @@ public sealed class Dispatcher(
             }
 
             var shard = work.Shard(number);
-            var taken = await Lease(work, shard, wish, lease => neighbours.MayJudge(seen)
-                ? seen.Silos.HolderOf(lease, work.Record.Id, shard.Number,
-                    work.DueMs(seen.Silos.Begun(lease, work.Record.Id, shard.Number)))
+            var taken = await Lease(work, shard, request, lease => cluster.MayJudge(view)
+                ? view.Silos.HolderOf(lease, work.Record.Id, shard.Number,
+                    work.DueMs(view.Silos.Begun(lease, work.Record.Id, shard.Number)))
                 : Holder.Alive);
             if (taken is not null)
             {
@@ -210,11 +222,12 @@ public sealed class Dispatcher(
     }
 
     private async Task<Work?> Lease(
-        CampaignWork work, ShardLedger shard, LeaseWish wish, Func<ShardLease, Holder>? holder)
+        CampaignWork work, ShardLedger shard, LeaseWish request, Func<ShardLease, Holder>? holderState)
     {
-        var silos = neighbours.Last.Silos;
-        var lease = await shard.Take(wish, pulse.StoreNowMs, holder,
-            l => silos.Executing(l, work.Record.Id, shard.Number), s => !silos.IsSilent(s), work.AreChecksLate(time));
+        var silos = cluster.Last.Silos;
+        var lease = await shard.Take(
+            request, heartbeat.StoreNowMs, holderState, held => silos.Executing(held, work.Record.Id, shard.Number),
+            silo => !silos.IsSilent(silo), work.AreChecksLate(time));
         if (lease is null)
         {
             return null;
@@ -222,32 +235,34 @@ public sealed class Dispatcher(
 
         GridMeter.Leases.Add(1);
         GridMeter.Hedges.Add(lease.IsHedge ? 1 : 0);
-        lock (_fair)
+        lock (_fairShare)
         {
-            _fair.Charge(work.Record, (double)lease.Cells.Length * work.Record.Size.PathTicks);
+            _fairShare.Charge(work.Record, (double)lease.Cells.Length * work.Record.Size.PathTicks);
         }
 
         return new Work(lease, shard, work);
     }
 
-    /// <summary>Looks at the store for campaigns with work, some times a second at most; who asks meanwhile gets the
-    /// same answer, or the same failure.</summary>
+    /// <summary>
+    /// Refreshes the list of active campaigns if it is stale. Concurrent callers share one request and its result or
+    /// failure.
+    /// </summary>
     private async Task Look()
     {
         do
         {
-            Task look;
+            Task refresh;
             lock (_lock)
             {
-                look = _look.IsCompleted && IsOld() ? _look = LookNow() : _look;
+                refresh = _refresh.IsCompleted && IsStale() ? _refresh = RefreshNow() : _refresh;
             }
 
-            await look;
+            await refresh;
         }
         while (HasChanged);
     }
 
-    private async Task LookAhead()
+    private async Task RefreshInBackground()
     {
         try
         {
@@ -255,30 +270,30 @@ public sealed class Dispatcher(
         }
         catch (StoreException)
         {
-            // What was known last still holds.
+            // The cached list stays in use.
         }
     }
 
-    private async Task LookNow()
+    private async Task RefreshNow()
     {
         Volatile.Write(ref _changesSeen, Volatile.Read(ref _changes));
         try
         {
             var records = (await campaigns.List(isActive: true)).Where(r => r.Engine == EngineVersion).ToList();
-            Know(records, await Task.WhenAll(records.Select(r => campaigns.Counters(r.Id))));
+            UpdateCache(records, await Task.WhenAll(records.Select(r => campaigns.Counters(r.Id))));
         }
         finally
         {
-            // The pause counts from the answer on: a store that hangs is not asked all the time.
-            Volatile.Write(ref _lookedAt, time.GetTimestamp());
+            // The interval starts when the request ends, so that an unresponsive store is not queried continuously.
+            Volatile.Write(ref _refreshedAt, time.GetTimestamp());
         }
     }
 
-    private void Know(List<CampaignRecord> records, Dictionary<string, long>[] counts)
+    private void UpdateCache(List<CampaignRecord> records, Dictionary<string, long>[] counts)
     {
-        foreach (var gone in _known.Keys.Except(records.Select(r => r.Id)).ToList())
+        foreach (var ended in _known.Keys.Except(records.Select(r => r.Id)).ToList())
         {
-            _known.Remove(gone);
+            _known.Remove(ended);
         }
 
         plans.Retain(records);
@@ -299,8 +314,8 @@ public sealed class Dispatcher(
 
     private bool HasChanged => Volatile.Read(ref _changes) != Volatile.Read(ref _changesSeen);
 
-    private bool IsOld() => HasChanged || Volatile.Read(ref _lookedAt) is var at
-        && (at == long.MinValue || time.GetElapsedTime(at) > LookEvery);
+    private bool IsStale() => HasChanged || Volatile.Read(ref _refreshedAt) is var at
+        && (at == long.MinValue || time.GetElapsedTime(at) > RefreshInterval);
 
     private static string EngineVersion => Reports.Runs.RunFolder.EngineVersion;
 }

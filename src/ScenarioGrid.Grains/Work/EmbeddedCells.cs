@@ -4,13 +4,13 @@ using ScenarioGrid.Scenarios;
 
 namespace ScenarioGrid.Grains;
 
-/// <summary>Runs cells on a silo inside this process.</summary>
-/// <param name="catalog">The kinds that instances may have.</param>
-/// <param name="campaign">Id of the campaign on the grid.</param>
-/// <param name="workers">Worker slots.</param>
-/// <param name="kept">Keeps what each path comes to, or null.</param>
+/// <summary>A cell source that computes cells on a silo embedded in this process.</summary>
+/// <param name="catalog">The available component kinds.</param>
+/// <param name="campaign">The id to give the campaign on the grid.</param>
+/// <param name="workers">Number of worker slots.</param>
+/// <param name="pathValues">Receives the values of the individual paths. May be null.</param>
 public sealed class EmbeddedCells(
-    ComponentCatalog catalog, string campaign, int workers, IPathValues? kept = null) : ICellSource
+    ComponentCatalog catalog, string campaign, int workers, IPathValues? pathValues = null) : ICellSource
 {
     public async Task Run(
         ScenarioPlan plan, IReadOnlyList<CellResult> known, Action<IReadOnlyList<CellResult>> arrived,
@@ -21,7 +21,7 @@ public sealed class EmbeddedCells(
             return;
         }
 
-        await using var grid = await EmbeddedGrid.Start(catalog, workers, plan, kept);
+        await using var grid = await EmbeddedGrid.Start(catalog, workers, plan, pathValues);
         await grid.Restore(campaign, plan.Cells.Count, known);
         var client = new CampaignClient(grid.Front, Caller.Local);
         var submission = new CampaignSubmission(plan.Campaign.Text, plan.BlockPaths, Id: campaign);

@@ -11,7 +11,8 @@ using ScenarioGrid.Scenarios;
 namespace ScenarioGrid.Grains;
 
 /// <summary>
-/// One silo inside this process, for a campaign on this machine: same grains, no server, nothing to configure.
+/// A single silo inside this process, for running a campaign locally. It uses the same grains as a cluster, but needs
+/// no server or configuration.
 /// </summary>
 public sealed class EmbeddedGrid : IAsyncDisposable
 {
@@ -19,17 +20,19 @@ public sealed class EmbeddedGrid : IAsyncDisposable
 
     private EmbeddedGrid(IHost host) => _host = host;
 
-    /// <summary>The way to the grains.</summary>
+    /// <summary>The silo's grain factory.</summary>
     public IGrainFactory Grains => _host.Services.GetRequiredService<IGrainFactory>();
 
-    /// <summary>The way to the campaigns.</summary>
+    /// <summary>The grid's API.</summary>
     public ICampaignFront Front => _host.Services.GetRequiredService<ICampaignFront>();
 
-    /// <summary>Puts in results of an earlier run, before their campaign is submitted: they are not computed
-    /// again.</summary>
-    /// <param name="campaign">Id of the campaign.</param>
-    /// <param name="cells">Its cells.</param>
-    /// <param name="known">The results.</param>
+    /// <summary>
+    /// Stores results from an earlier run so that they are not computed again. Call this before submitting the
+    /// campaign.
+    /// </summary>
+    /// <param name="campaign">The campaign's id.</param>
+    /// <param name="cells">Number of cells in the campaign.</param>
+    /// <param name="known">The results of the earlier run.</param>
     public async Task Restore(string campaign, long cells, IReadOnlyList<CellResult> known)
     {
         var store = _host.Services.GetRequiredService<ILedgerStore>();
@@ -41,18 +44,18 @@ public sealed class EmbeddedGrid : IAsyncDisposable
     }
 
     /// <summary>Starts the silo on a free loopback port.</summary>
-    /// <param name="catalog">The kinds that instances may have.</param>
-    /// <param name="workers">Worker slots.</param>
-    /// <param name="plan">The campaign that it is for, where it is known.</param>
-    /// <param name="kept">Keeps what each path comes to, or null.</param>
+    /// <param name="catalog">The available component kinds.</param>
+    /// <param name="workers">Number of worker slots.</param>
+    /// <param name="plan">The plan of the campaign that the silo will run, or null if it is not built yet.</param>
+    /// <param name="pathValues">Receives the values of the individual paths. May be null.</param>
     public static async Task<EmbeddedGrid> Start(
-        ComponentCatalog catalog, int workers, ScenarioPlan? plan = null, IPathValues? kept = null)
+        ComponentCatalog catalog, int workers, ScenarioPlan? plan = null, IPathValues? pathValues = null)
     {
         var builder = Host.CreateEmptyApplicationBuilder(new HostApplicationBuilderSettings { DisableDefaults = true });
         builder.Logging.AddConsole(o => o.LogToStandardErrorThreshold = LogLevel.Trace).SetMinimumLevel(LogLevel.Error)
             .AddFilter("Orleans", LogLevel.Critical);
         builder.UseOrleans(silo => silo
-            .UseLocalhostClustering(siloPort: FreePort(), gatewayPort: 0)
+            .UseLocalhostClustering(siloPort: FindFreePort(), gatewayPort: 0)
             .Configure<EndpointOptions>(o => o.AdvertisedIPAddress = IPAddress.Loopback)
             .AddScenarioGrid(catalog, workers));
         if (plan is not null)
@@ -60,9 +63,9 @@ public sealed class EmbeddedGrid : IAsyncDisposable
             builder.Services.AddSingleton(plan);
         }
 
-        if (kept is not null)
+        if (pathValues is not null)
         {
-            builder.Services.AddSingleton(kept);
+            builder.Services.AddSingleton(pathValues);
         }
 
         var host = builder.Build();
@@ -76,7 +79,7 @@ public sealed class EmbeddedGrid : IAsyncDisposable
         _host.Dispose();
     }
 
-    private static int FreePort()
+    private static int FindFreePort()
     {
         using var listener = new TcpListener(IPAddress.Loopback, 0);
         listener.Start();

@@ -1,49 +1,49 @@
 namespace ScenarioGrid.Grains;
 
 /// <summary>
-/// Whose turn it is: campaigns share the workers by priority, whatever the size of their cells (stride scheduling).
+/// A stride scheduler that shares the workers among campaigns by priority, regardless of the size of their cells.
 /// </summary>
 /// <remarks>
-/// Every campaign has a pass value that grows with the work it was given, divided by its weight; the lowest is next.
-/// Who is new, or had nothing to give for a while, begins where the last one served stood: so it neither waits for the
-/// others nor takes all.
+/// Each campaign has a pass value, which grows by the work that it receives divided by its weight. The campaign with
+/// the lowest pass value is served next. A campaign that is new, or has had no work available, starts from the pass
+/// value of the campaign served last. It therefore neither starves nor monopolises the workers.
 /// </remarks>
 public sealed class FairShare
 {
     private readonly Dictionary<string, double> _passes = new(StringComparer.Ordinal);
-    private double _served;
+    private double _lastServedPass;
 
-    /// <summary>The campaigns in the order in which they should be asked for work.</summary>
+    /// <summary>Returns the campaigns in the order in which they should be served.</summary>
     public IReadOnlyList<CampaignRecord> Order(IReadOnlyCollection<CampaignRecord> campaigns)
     {
         var ids = campaigns.Select(c => c.Id).ToHashSet(StringComparer.Ordinal);
-        foreach (var gone in _passes.Keys.Where(k => !ids.Contains(k)).ToList())
+        foreach (var ended in _passes.Keys.Where(k => !ids.Contains(k)).ToList())
         {
-            _passes.Remove(gone);
+            _passes.Remove(ended);
         }
 
         foreach (var id in ids)
         {
-            _passes.TryAdd(id, _served);
+            _passes.TryAdd(id, _lastServedPass);
         }
 
         return [.. campaigns.OrderBy(c => _passes[c.Id]).ThenBy(c => c.SubmittedMs)
             .ThenBy(c => c.Id, StringComparer.Ordinal)];
     }
 
-    /// <summary>A campaign was given work.</summary>
+    /// <summary>Charges a campaign for work that was leased from it.</summary>
     /// <param name="campaign">The campaign.</param>
-    /// <param name="pathTicks">How much.</param>
+    /// <param name="pathTicks">The amount of work, in path-ticks.</param>
     public void Charge(CampaignRecord campaign, double pathTicks)
     {
         if (_passes.TryGetValue(campaign.Id, out var pass))
         {
-            _served = Math.Max(_served, pass);
-            _passes[campaign.Id] = _served + pathTicks / WeightOf(campaign.Priority);
+            _lastServedPass = Math.Max(_lastServedPass, pass);
+            _passes[campaign.Id] = _lastServedPass + pathTicks / WeightOf(campaign.Priority);
         }
     }
 
-    /// <summary>Share of a priority beside others.</summary>
+    /// <summary>Returns the scheduling weight of a priority.</summary>
     public static double WeightOf(Priority priority) => priority switch
     {
         Priority.Low => 1,

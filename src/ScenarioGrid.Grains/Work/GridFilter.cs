@@ -2,13 +2,16 @@ using ScenarioGrid.Scenarios;
 
 namespace ScenarioGrid.Grains;
 
-/// <summary>Turns every exception that would leave a grain into the one type that all sides can read.</summary>
+/// <summary>
+/// A call filter that converts exceptions leaving a grain to <see cref="GridException"/>, which every silo and client
+/// can deserialise.
+/// </summary>
 public sealed class GridFilter : IIncomingGrainCallFilter
 {
-    /// <summary>Code of an exception that nobody foresaw.</summary>
+    /// <summary>Error code: an unexpected exception occurred.</summary>
     public const string Internal = "INTERNAL";
 
-    /// <summary>Code of a store that does not answer.</summary>
+    /// <summary>Error code: the store is unavailable.</summary>
     public const string StoreDown = "STORE_DOWN";
 
     public async Task Invoke(IIncomingGrainCallContext context)
@@ -24,7 +27,7 @@ public sealed class GridFilter : IIncomingGrainCallFilter
         }
     }
 
-    /// <summary>The exception as all sides can read it.</summary>
+    /// <summary>Converts an exception to a <see cref="GridException"/> with the matching error code.</summary>
     public static GridException Named(Exception e, string call) => e switch
     {
         ScenarioFault => new GridException(SpreadRunner.FaultCode, e.Message),

@@ -2,23 +2,24 @@ using System.Diagnostics.Metrics;
 
 namespace ScenarioGrid.Grains;
 
-/// <summary>What a silo shows of itself and of the queue, as it was when last looked at.</summary>
+/// <summary>The gauges that report a silo's state and its cached view of the queue.</summary>
 public sealed class GridGauges : IDisposable
 {
     private readonly Meter _meter = new(GridMeter.Name);
 
-    public GridGauges(SiloPulse pulse, Dispatcher dispatcher, SiloFence fence, ComputePool compute)
+    public GridGauges(SiloPulse heartbeat, Dispatcher dispatcher, SiloFence fence, ComputePool compute)
     {
-        _meter.CreateObservableGauge("scenariogrid.workers", () => pulse.Workers, null, "Workers of this silo.");
-        _meter.CreateObservableGauge("scenariogrid.workers_busy", () => pulse.BusySlots, null, "Workers with a lease.");
+        _meter.CreateObservableGauge("scenariogrid.workers", () => heartbeat.Workers, null, "Workers of this silo.");
+        _meter.CreateObservableGauge("scenariogrid.workers_busy", () => heartbeat.BusySlots, null,
+            "Workers with a lease.");
         _meter.CreateObservableGauge("scenariogrid.fenced", () => fence.IsFenced ? 1 : 0, null,
-            "1 while this silo takes no work because its store or its place in the cluster is lost.");
+            "1 while this silo is fenced and takes no work, such as after losing its store or cluster membership.");
         _meter.CreateObservableGauge("scenariogrid.stuck_threads", () => compute.Lost, null,
-            "Compute threads given up because their work did not end.");
+            "Compute threads abandoned because their work did not finish.");
         _meter.CreateObservableGauge("scenariogrid.campaigns_running", () => dispatcher.Waiting.Campaigns, null,
-            "Campaigns with work, over the cluster.");
+            "Active campaigns in the cluster.");
         _meter.CreateObservableGauge("scenariogrid.queue_cells", () => dispatcher.Waiting.Cells, null,
-            "Cells without a result, over the cluster.");
+            "Cells without a result in the cluster.");
     }
 
     public void Dispose() => _meter.Dispose();

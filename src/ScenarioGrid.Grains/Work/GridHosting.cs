@@ -9,22 +9,25 @@ using ScenarioGrid.Scenarios;
 
 namespace ScenarioGrid.Grains;
 
-/// <summary>What every silo of ScenarioGrid has, embedded or in a cluster.</summary>
+/// <summary>The service registrations that every silo needs, whether embedded or in a cluster.</summary>
 public static class GridHosting
 {
-    /// <summary>Time after which a window of work counts as stuck; a sound one takes some 50 ms.</summary>
+    /// <summary>Time after which a time slice counts as stuck. A normal slice takes about 50 ms.</summary>
     public static readonly TimeSpan WindowMost = TimeSpan.FromSeconds(60);
 
-    /// <summary>
-    /// Adds grains, ledger, workers and front to a silo. The store in memory and the limits without bound are for a
-    /// silo on its own: a cluster registers <see cref="ILedgerStore"/> and <see cref="AdmissionLimits"/> before.
-    /// </summary>
+    /// <summary>Adds the grains, repositories, workers and campaign service to a silo.</summary>
+    /// <remarks>
+    /// The defaults, an in-memory store and no limits, suit a standalone silo. A cluster must register its own
+    /// <see cref="ILedgerStore"/> and <see cref="AdmissionLimits"/> before calling this method.
+    /// </remarks>
     /// <param name="silo">The silo.</param>
-    /// <param name="catalog">The kinds that instances may have.</param>
-    /// <param name="workers">Worker slots, one compute thread each; 0 for a silo that only keeps grains.</param>
-    /// <param name="windowMost">Time after which a window of work counts as stuck.</param>
+    /// <param name="catalog">The available component kinds.</param>
+    /// <param name="workers">
+    /// Number of worker slots, each with one compute thread. Use 0 for a silo that only hosts grains.
+    /// </param>
+    /// <param name="sliceTimeout">Time after which a time slice counts as stuck.</param>
     public static ISiloBuilder AddScenarioGrid(
-        this ISiloBuilder silo, ComponentCatalog catalog, int workers, TimeSpan? windowMost = null)
+        this ISiloBuilder silo, ComponentCatalog catalog, int workers, TimeSpan? sliceTimeout = null)
     {
         var services = silo.Services;
         silo.AddIncomingGrainCallFilter<GridFilter>();
@@ -47,19 +50,25 @@ public static class GridHosting
         services.AddSingleton<CampaignFront>();
         services.AddSingleton<ICampaignFront>(s => s.GetRequiredService<CampaignFront>());
         services.AddSingleton(s => new ComputePool(
-            Math.Max(1, workers), windowMost ?? WindowMost, s.GetRequiredService<TimeProvider>()));
-        services.AddSingleton(s => new SiloPulse(
-            s.GetRequiredService<ILedgerStore>(),
-            s.GetRequiredService<ILocalSiloDetails>().SiloAddress.ToParsableString(), workers, RunFolder.EngineVersion,
-            s.GetRequiredService<TimeProvider>(), s.GetRequiredService<SiloFence>(),
-            s.GetRequiredService<ILogger<SiloPulse>>())
-        {
-            WorkerBytes = s.GetRequiredService<AdmissionLimits>().WorkerBytes ?? WorkerMemory.ShareOf(workers),
-        });
+            Math.Max(1, workers), sliceTimeout ?? WindowMost, s.GetRequiredService<TimeProvider>()));
+        services.AddSingleton(s => CreateHeartbeatService(s, workers));
         services.AddSingleton<ISiloHealth, SiloHealth>();
         services.AddSingleton<GridGauges>();
         services.AddSingleton<WorkerService>();
         services.AddSingleton<ILifecycleParticipant<ISiloLifecycle>>(s => s.GetRequiredService<WorkerService>());
         return silo;
+    }
+
+    private static SiloPulse CreateHeartbeatService(IServiceProvider services, int workers)
+    {
+        var store = services.GetRequiredService<ILedgerStore>();
+        var name = services.GetRequiredService<ILocalSiloDetails>().SiloAddress.ToParsableString();
+        var time = services.GetRequiredService<TimeProvider>();
+        var fence = services.GetRequiredService<SiloFence>();
+        var log = services.GetRequiredService<ILogger<SiloPulse>>();
+        return new SiloPulse(store, name, workers, RunFolder.EngineVersion, time, fence, log)
+        {
+            WorkerBytes = services.GetRequiredService<AdmissionLimits>().WorkerBytes ?? WorkerMemory.ShareOf(workers),
+        };
     }
 }

@@ -2,7 +2,7 @@ using System.Diagnostics.Metrics;
 
 namespace ScenarioGrid.Grains;
 
-/// <summary>The meter of a silo.</summary>
+/// <summary>The counters and histograms that a silo publishes.</summary>
 public static class GridMeter
 {
     /// <summary>Name of the meter.</summary>
@@ -20,16 +20,16 @@ public static class GridMeter
         Meter.CreateCounter<long>("scenariogrid.leases", null, "Leases taken by this silo.");
 
     public static readonly Counter<long> Hedges =
-        Meter.CreateCounter<long>("scenariogrid.hedges", null, "Leases taken of cells that a late worker has too.");
+        Meter.CreateCounter<long>("scenariogrid.hedges", null, "Leases that duplicate the cells of a slow worker.");
 
     public static readonly Counter<long> Reexecutions =
-        Meter.CreateCounter<long>("scenariogrid.reexecutions", null, "Cells computed that had their result already.");
+        Meter.CreateCounter<long>("scenariogrid.reexecutions", null, "Computed cells that already had a result.");
 
     public static readonly Counter<long> Quarantined =
         Meter.CreateCounter<long>("scenariogrid.quarantined", null, "Cells that ended with an error.");
 
     public static readonly Counter<long> StaleCommits =
-        Meter.CreateCounter<long>("scenariogrid.stale_commits", null, "Results refused because their lease was void.");
+        Meter.CreateCounter<long>("scenariogrid.stale_commits", null, "Results rejected because of a revoked lease.");
 
     public static readonly Counter<long> Conflicts =
         Meter.CreateCounter<long>("scenariogrid.conflicts", null, "Results that differ from stored ones: must stay 0.");
@@ -38,7 +38,7 @@ public static class GridMeter
         Meter.CreateCounter<long>("scenariogrid.store_failures", null, "Store operations that failed.");
 
     public static readonly Histogram<double> StoreMilliseconds =
-        Meter.CreateHistogram<double>("scenariogrid.store", "ms", "Time of a store operation.");
+        Meter.CreateHistogram<double>("scenariogrid.store", "ms", "Duration of a store operation.");
 
     public static readonly Histogram<double> CellSeconds =
         Meter.CreateHistogram<double>("scenariogrid.cell", "s", "Time to compute a cell.");

@@ -1,18 +1,20 @@
 namespace ScenarioGrid.Grains;
 
-/// <summary>What a health check asks of a silo.</summary>
+/// <summary>The state of a silo that health checks read.</summary>
 public interface ISiloHealth
 {
-    /// <summary>Time since the silo last tried to speak with the store, whether it was answered or not.</summary>
+    /// <summary>Time since the silo last attempted to send a heartbeat, whether or not it succeeded.</summary>
     TimeSpan SinceRound { get; }
 
-    /// <summary>Time since a busy worker last finished a window, or since all cores are taken by work that does not
-    /// end; zero when no worker is busy.</summary>
+    /// <summary>
+    /// Time since a busy worker last finished a time slice, or for which all cores have been occupied by stuck threads,
+    /// whichever is longer. It is zero if the silo is idle.
+    /// </summary>
     TimeSpan SinceProgress { get; }
 
-    /// <summary>True once the silo is asked to end.</summary>
+    /// <summary>True once the silo has been asked to shut down.</summary>
     bool IsDraining { get; }
 
-    /// <summary>True when its code runs at full speed.</summary>
+    /// <summary>True once the warm-up has finished, so that the code runs at full speed.</summary>
     bool IsWarm => true;
 }

@@ -2,34 +2,34 @@ using ScenarioGrid.Measures;
 
 namespace ScenarioGrid.Grains;
 
-/// <summary>Results of a lease that are not stored yet.</summary>
+/// <summary>A buffer for the results of a lease that have not been stored yet.</summary>
 public sealed class KeptResults(Work work, TimeProvider time)
 {
-    private static readonly TimeSpan StoreEvery = TimeSpan.FromMilliseconds(200);
-    private static readonly TimeSpan AgainAfter = TimeSpan.FromSeconds(5);
+    private static readonly TimeSpan FlushInterval = TimeSpan.FromMilliseconds(200);
+    private static readonly TimeSpan RetryDelay = TimeSpan.FromSeconds(5);
 
     private readonly List<byte[]> _results = [];
-    private TimeSpan _wait = StoreEvery;
+    private TimeSpan _wait = FlushInterval;
     private long _pathTicks;
     private long _since = time.GetTimestamp();
     private long _lastResult = time.GetTimestamp();
 
-    /// <summary>Cells of the last report.</summary>
+    /// <summary>The cells that were finished in the latest report.</summary>
     public IReadOnlyList<long> LastCells { get; private set; } = [];
 
-    /// <summary>Results that are kept.</summary>
+    /// <summary>Number of buffered results.</summary>
     public int Count => _results.Count;
 
-    /// <summary>Kept results that are errors.</summary>
+    /// <summary>Number of buffered results that are errors.</summary>
     public int Failed { get; private set; }
 
-    /// <summary>True when it is time to store what is kept.</summary>
+    /// <summary>True if the buffered results are due to be stored.</summary>
     public bool IsDue => _results.Count > 0 && time.GetElapsedTime(_since) > _wait;
 
-    /// <summary>What is kept, as a batch.</summary>
+    /// <summary>The buffered results as a batch.</summary>
     public ResultBatch Batch => new([.. _results], _pathTicks);
 
-    /// <summary>Keeps what a scenario has finished.</summary>
+    /// <summary>Adds the finished results of a report to the buffer.</summary>
     public void Add(WorkReport report)
     {
         if (_results.Count == 0)
@@ -51,13 +51,15 @@ public sealed class KeptResults(Work work, TimeProvider time)
         }
     }
 
-    /// <summary>The store did not take what is kept: the next try is later, and computing goes on.</summary>
-    public void Postpone() => _wait = time.GetElapsedTime(_since) + AgainAfter;
+    /// <summary>
+    /// Delays the next attempt to store the results after a failed write. Computation continues in the meantime.
+    /// </summary>
+    public void Postpone() => _wait = time.GetElapsedTime(_since) + RetryDelay;
 
-    /// <summary>Forgets what was stored.</summary>
+    /// <summary>Empties the buffer after its results have been stored.</summary>
     public void Clear()
     {
         _results.Clear();
-        (_pathTicks, Failed, _wait) = (0, 0, StoreEvery);
+        (_pathTicks, Failed, _wait) = (0, 0, FlushInterval);
     }
 }

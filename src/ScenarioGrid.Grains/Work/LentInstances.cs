@@ -6,7 +6,8 @@ using ScenarioGrid.Scenarios;
 namespace ScenarioGrid.Grains;
 
 /// <summary>
-/// The instance grains of one scenario grain: all are borrowed for a window under one fence, and given back.
+/// The instance grains of one scenario grain. All instances are checked out for a time slice under one fencing token,
+/// and checked in afterwards.
 /// </summary>
 public sealed class LentInstances(IGrainFactory grains, string key, Lease lease, IReadOnlyList<InstanceSpec> specs)
 {
@@ -14,38 +15,38 @@ public sealed class LentInstances(IGrainFactory grains, string key, Lease lease,
         [.. specs.Select(i => grains.GetGrain<IInstanceGrain>(
             GrainId.Create(GrainTypes.Of(i.Kind.Family), $"{key}/{i.Name}")))];
 
-    private long _fence;
+    private long _fencingToken;
 
-    /// <summary>Borrows every instance, in tick order.</summary>
-    [SuppressMessage("Reliability", "CA2012", Justification = "Each loan is awaited once, after all were asked for.")]
+    /// <summary>Checks out every instance, in the order in which they are stepped.</summary>
+    [SuppressMessage("Reliability", "CA2012", Justification = "Each task is awaited once, after all are started.")]
     public async Task<Instance[]> Borrow()
     {
-        _fence++;
-        var loans = new ValueTask<Loan>[_grains.Length];
-        for (var i = 0; i < loans.Length; i++)
+        _fencingToken++;
+        var handles = new ValueTask<Loan>[_grains.Length];
+        for (var i = 0; i < handles.Length; i++)
         {
-            loans[i] = _grains[i].Lend(_fence, lease.Campaign, lease.Content, i);
+            handles[i] = _grains[i].Lend(_fencingToken, lease.Campaign, lease.Content, i);
         }
 
-        var instances = new Instance[loans.Length];
-        for (var i = 0; i < loans.Length; i++)
+        var instances = new Instance[handles.Length];
+        for (var i = 0; i < handles.Length; i++)
         {
-            instances[i] = (await loans[i]).Instance;
+            instances[i] = (await handles[i]).Instance;
         }
 
         return instances;
     }
 
-    /// <summary>Gives every instance back and tells where the runner stands.</summary>
+    /// <summary>Checks in every instance and reports the runner's position to it.</summary>
     public async Task GiveBack(CellRunner runner)
     {
         foreach (var instance in _grains)
         {
-            await instance.Return(_fence, runner.Cell, runner.BlockIndex, runner.TicksDone);
+            await instance.Return(_fencingToken, runner.Cell, runner.BlockIndex, runner.TicksDone);
         }
     }
 
-    /// <summary>Frees every instance.</summary>
+    /// <summary>Releases every instance.</summary>
     public async Task End()
     {
         foreach (var instance in _grains)

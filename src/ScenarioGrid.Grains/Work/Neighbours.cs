@@ -1,45 +1,48 @@
 namespace ScenarioGrid.Grains;
 
-/// <summary>All silos as this one last saw them in the store.</summary>
+/// <summary>This silo's cached view of all silos, built from their heartbeats.</summary>
 /// <remarks>
-/// Who asks reads what every silo said, so that many silos that ask all the time are much for the store: they are asked
-/// for only when somebody needs to know.
+/// A refresh reads the heartbeat of every silo, which would overload the store if all silos did so continuously. The
+/// view is therefore refreshed only on demand.
 /// </remarks>
-public sealed class Neighbours(SiloPulse pulse, TimeProvider time)
+public sealed class Neighbours(SiloPulse heartbeat, TimeProvider time)
 {
-    /// <summary>Age at which a view is taken anew by whoever judges others by it.</summary>
+    /// <summary>Age at which a view is refreshed before it is used to assess other silos.</summary>
     public static readonly TimeSpan FreshFor = TimeSpan.FromSeconds(1);
 
-    private static readonly TimeSpan JudgeMost = TimeSpan.FromSeconds(3);
+    private static readonly TimeSpan MaxReliableAge = TimeSpan.FromSeconds(3);
 
-    private long _askedAt = long.MinValue;
+    private long _requestedAt = long.MinValue;
 
-    /// <summary>The silos and when they were asked for.</summary>
+    /// <summary>A snapshot of the silos and the timestamp at which it was requested.</summary>
     public sealed record View(Silos Silos, long At);
 
-    /// <summary>The last view.</summary>
+    /// <summary>The most recent view.</summary>
     public View Last { get; private set; } = new(new Silos([], 0), long.MinValue);
 
-    /// <summary>The silos, asked for again when the last time is longer ago than this.</summary>
-    /// <exception cref="StoreException">The store does not answer.</exception>
-    public async Task<View> Look(TimeSpan most)
+    /// <summary>Returns the view, refreshing it first if it is older than the given age.</summary>
+    /// <exception cref="StoreException">The store is unavailable.</exception>
+    public async Task<View> Look(TimeSpan maxAge)
     {
-        if (IsOld(Volatile.Read(ref _askedAt), most))
+        if (IsOlderThan(Volatile.Read(ref _requestedAt), maxAge))
         {
-            Volatile.Write(ref _askedAt, time.GetTimestamp());
-            var (at, ms) = (time.GetTimestamp(), pulse.StoreNowMs);
-            Last = new View(new Silos(await pulse.Others(), ms, pulse.LossMs), at);
+            Volatile.Write(ref _requestedAt, time.GetTimestamp());
+            var (at, storeMs) = (time.GetTimestamp(), heartbeat.StoreNowMs);
+            Last = new View(new Silos(await heartbeat.Others(), storeMs, heartbeat.LossMs), at);
         }
 
         return Last;
     }
 
-    /// <summary>True when others may be called lost by a view: it is new, and this silo was not cut off.</summary>
-    public bool MayJudge(View view) => pulse.IsSteady && !IsOld(view.At, JudgeMost);
+    /// <summary>
+    /// Returns true if a view can be trusted to declare other silos dead. It must be recent, and this silo's own
+    /// connection to the store must be stable.
+    /// </summary>
+    public bool MayJudge(View view) => heartbeat.IsSteady && !IsOlderThan(view.At, MaxReliableAge);
 
-    /// <summary>Other silos that could compute a campaign, or null when others may not be judged by the view.</summary>
+    /// <summary>Returns the other silos that could compute a campaign, or null if the view cannot be trusted.</summary>
     public IReadOnlyList<string>? Able(CampaignRecord campaign, View view) =>
-        MayJudge(view) ? view.Silos.Able(pulse.Silo, campaign.Engine, campaign.Size.WorkerBytes) : null;
+        MayJudge(view) ? view.Silos.Able(heartbeat.Silo, campaign.Engine, campaign.Size.WorkerBytes) : null;
 
-    private bool IsOld(long at, TimeSpan most) => at == long.MinValue || time.GetElapsedTime(at) > most;
+    private bool IsOlderThan(long at, TimeSpan maxAge) => at == long.MinValue || time.GetElapsedTime(at) > maxAge;
 }

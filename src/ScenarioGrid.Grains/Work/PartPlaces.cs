@@ -2,23 +2,26 @@ using ScenarioGrid.Reports.Runs;
 
 namespace ScenarioGrid.Grains;
 
-/// <summary>Where parts of a spread scenario may be: on silos of the same engine that speak and stay.</summary>
-public sealed class PartPlaces(Neighbours neighbours, ISiloStatusOracle members, ILocalSiloDetails local)
+/// <summary>
+/// The placement policy for partitions. Eligible silos run the same engine version, send heartbeats and are neither
+/// draining nor fenced.
+/// </summary>
+public sealed class PartPlaces(Neighbours cluster, ISiloStatusOracle members, ILocalSiloDetails local)
 {
-    /// <summary>This silo.</summary>
+    /// <summary>The address of this silo.</summary>
     public SiloAddress Own => local.SiloAddress;
 
-    /// <summary>The silos, in one order; this one at least.</summary>
+    /// <summary>Returns the eligible silos in a stable order. This silo is always included.</summary>
     public async Task<IReadOnlyList<SiloAddress>> Now()
     {
         Silos silos;
         try
         {
-            silos = (await neighbours.Look(Neighbours.FreshFor)).Silos;
+            silos = (await cluster.Look(Neighbours.FreshFor)).Silos;
         }
         catch (StoreException)
         {
-            silos = neighbours.Last.Silos;
+            silos = cluster.Last.Silos;
         }
 
         return [.. members.GetActiveSilos().Append(Own).Distinct().Order().Where(s =>

@@ -7,40 +7,42 @@ using ScenarioGrid.Scenarios;
 
 namespace ScenarioGrid.Grains;
 
-/// <summary>The plans of a silo: each campaign's text is read once per silo, and only where its cells are
-/// computed. Campaigns that have the same id one after the other are told apart by their content.</summary>
-/// <param name="ledger">What was submitted.</param>
-/// <param name="catalog">The kinds that instances may have.</param>
-/// <param name="own">Plan that the process has made already of the campaign that it runs, or null.</param>
-public sealed class PlanCache(CampaignLedger ledger, ComponentCatalog catalog, ScenarioPlan? own = null)
+/// <summary>
+/// A silo's cache of scenario plans. Each campaign is parsed once per silo, and only when the silo needs it. Campaigns
+/// that reuse an id are distinguished by their content hash.
+/// </summary>
+/// <param name="repository">The stored campaigns.</param>
+/// <param name="catalog">The available component kinds.</param>
+/// <param name="localPlan">The plan that this process has already built for its own campaign, or null.</param>
+public sealed class PlanCache(CampaignLedger repository, ComponentCatalog catalog, ScenarioPlan? localPlan = null)
 {
-    private readonly ConcurrentDictionary<(string Campaign, string Content), Lazy<Task<KnownPlan>>> _plans = new();
+    private readonly ConcurrentDictionary<(string Campaign, string Content), Lazy<Task<CachedPlan>>> _plans = new();
 
-    /// <summary>The plan of a campaign.</summary>
-    /// <param name="campaign">Its id.</param>
-    /// <param name="content">Hash of what was submitted.</param>
-    /// <exception cref="GridException">UNKNOWN_CAMPAIGN, or INVALID with all problems, a line each.</exception>
-    public async Task<ScenarioPlan> Get(string campaign, string content) =>
-        (await Find(campaign, content)).Plan;
+    /// <summary>Returns the plan of a campaign.</summary>
+    /// <param name="campaign">The campaign's id.</param>
+    /// <param name="contentHash">Hash of the submission.</param>
+    /// <exception cref="GridException">UNKNOWN_CAMPAIGN, or INVALID with one line per error.</exception>
+    public async Task<ScenarioPlan> Get(string campaign, string contentHash) =>
+        (await Find(campaign, contentHash)).Plan;
 
-    /// <summary>True when scenarios of the campaign are spread.</summary>
-    /// <exception cref="GridException">UNKNOWN_CAMPAIGN, or INVALID with all problems, a line each.</exception>
-    public async Task<bool> IsSpread(string campaign, string content) =>
-        (await Find(campaign, content)).IsSpread;
+    /// <summary>Returns true if the campaign's scenarios are partitioned across silos.</summary>
+    /// <exception cref="GridException">UNKNOWN_CAMPAIGN, or INVALID with one line per error.</exception>
+    public async Task<bool> IsSpread(string campaign, string contentHash) =>
+        (await Find(campaign, contentHash)).IsPartitioned;
 
     /// <summary>Creates the assessor for the results of a campaign.</summary>
-    /// <exception cref="GridException">UNKNOWN_CAMPAIGN, or INVALID with all problems, a line each.</exception>
+    /// <exception cref="GridException">UNKNOWN_CAMPAIGN, or INVALID with one line per error.</exception>
     public async Task<RunAssessor> CreateAssessorAsync(CampaignRecord campaign)
     {
         var plan = await Get(campaign.Id, campaign.Content);
         return RunAssessor.Create(plan.Campaign, plan.Cells);
     }
 
-    /// <summary>Keeps the plan that was made of a campaign when it was handed in here.</summary>
-    public void Keep(string campaign, string content, CampaignSubmission submission, ScenarioPlan plan) =>
-        _plans[(campaign, content)] = new(Task.FromResult(new KnownPlan(plan, submission.Spread)));
+    /// <summary>Adds the plan that was built when a campaign was submitted to this silo.</summary>
+    public void Keep(string campaign, string contentHash, CampaignSubmission submission, ScenarioPlan plan) =>
+        _plans[(campaign, contentHash)] = new(Task.FromResult(new CachedPlan(plan, submission.Spread)));
 
-    /// <summary>Forgets every plan but those of these campaigns.</summary>
+    /// <summary>Evicts all plans except those of the given campaigns.</summary>
     public void Retain(IReadOnlyCollection<CampaignRecord> campaigns)
     {
         foreach (var old in _plans.Keys.Except(campaigns.Select(c => (c.Id, c.Content))))
@@ -50,44 +52,46 @@ public sealed class PlanCache(CampaignLedger ledger, ComponentCatalog catalog, S
     }
 
     /// <summary>Creates the plan of a campaign from its text and its owner's tables.</summary>
-    /// <exception cref="GridException">INVALID with one line per problem, TABLE_MISSING, TABLE_DAMAGED.</exception>
+    /// <exception cref="GridException">INVALID with one line per error, TABLE_MISSING, TABLE_DAMAGED.</exception>
     public async Task<ScenarioPlan> CreateAsync(CampaignSubmission submission, string owner)
     {
         ArgumentNullException.ThrowIfNull(submission);
-        if (own is not null && own.Campaign.Text == submission.Text && own.BlockPaths == submission.BlockPaths)
+        if (localPlan is not null
+            && localPlan.Campaign.Text == submission.Text && localPlan.BlockPaths == submission.BlockPaths)
         {
-            return own;
+            return localPlan;
         }
 
-        var problems = new Problems();
-        var tables = await ledger.Tables.LoadAsync(owner, TableReferences.Find(submission.Text));
+        var diagnostics = new Problems();
+        var tables = await repository.Tables.LoadAsync(owner, TableReferences.Find(submission.Text));
         var campaign = CampaignFile.Read(
-            "campaign", Encoding.UTF8.GetBytes(submission.Text), catalog, problems, tables);
+            "campaign", Encoding.UTF8.GetBytes(submission.Text), catalog, diagnostics, tables);
         return campaign is not null
             ? new ScenarioPlan(campaign, submission.BlockPaths)
-            : throw new GridException("INVALID", problems.ToString());
+            : throw new GridException("INVALID", diagnostics.ToString());
     }
 
-    private async Task<KnownPlan> Find(string campaign, string content)
+    private async Task<CachedPlan> Find(string campaign, string contentHash)
     {
         var plan = _plans.GetOrAdd(
-            (campaign, content), _ => new Lazy<Task<KnownPlan>>(() => Fetch(campaign, content)));
+            (campaign, contentHash), _ => new Lazy<Task<CachedPlan>>(() => Fetch(campaign, contentHash)));
         try
         {
             return await plan.Value;
         }
         catch
         {
-            // A campaign that is submitted a moment later must not meet a remembered failure.
-            _plans.TryRemove(new((campaign, content), plan));
+            // Failures are not cached, because the campaign may be submitted a moment later.
+            _plans.TryRemove(new((campaign, contentHash), plan));
             throw;
         }
     }
 
-    private async Task<KnownPlan> Fetch(string campaign, string content) =>
-        await ledger.Submitted(campaign) is var (record, submission) && record.Content == content
-            ? new KnownPlan(await CreateAsync(submission, record.Owner), submission.Spread)
-            : throw new GridException("UNKNOWN_CAMPAIGN", $"there is no campaign '{campaign}' of content {content}");
+    private async Task<CachedPlan> Fetch(string campaign, string contentHash) =>
+        await repository.Submitted(campaign) is var (record, submission) && record.Content == contentHash
+            ? new CachedPlan(await CreateAsync(submission, record.Owner), submission.Spread)
+            : throw new GridException(
+                "UNKNOWN_CAMPAIGN", $"there is no campaign '{campaign}' with content hash {contentHash}");
 
-    private sealed record KnownPlan(ScenarioPlan Plan, bool IsSpread);
+    private sealed record CachedPlan(ScenarioPlan Plan, bool IsPartitioned);
 }

@@ -1,19 +1,21 @@
 namespace ScenarioGrid.Grains;
 
-/// <summary>How often one looks for results: more often while much comes in.</summary>
+/// <summary>
+/// An exponential backoff for polling. The delay doubles after each empty poll and resets when results arrive.
+/// </summary>
 public sealed class PollPace
 {
-    private static readonly TimeSpan Least = TimeSpan.FromMilliseconds(100);
-    private static readonly TimeSpan Most = TimeSpan.FromSeconds(1);
+    private static readonly TimeSpan MinDelay = TimeSpan.FromMilliseconds(100);
+    private static readonly TimeSpan MaxDelay = TimeSpan.FromSeconds(1);
 
-    private TimeSpan _pause = Least;
+    private TimeSpan _delay = MinDelay;
 
-    /// <summary>Waits until it is time to look again.</summary>
-    /// <param name="hasCome">True when the last look brought something.</param>
-    /// <param name="stop">Ends the waiting.</param>
-    public Task Wait(bool hasCome, CancellationToken stop)
+    /// <summary>Waits until the next poll is due.</summary>
+    /// <param name="madeProgress">True if the previous poll returned new data.</param>
+    /// <param name="stop">Cancels the wait.</param>
+    public Task Wait(bool madeProgress, CancellationToken stop)
     {
-        _pause = hasCome ? Least : TimeSpan.FromTicks(Math.Min(_pause.Ticks * 2, Most.Ticks));
-        return Task.Delay(_pause, stop);
+        _delay = madeProgress ? MinDelay : TimeSpan.FromTicks(Math.Min(_delay.Ticks * 2, MaxDelay.Ticks));
+        return Task.Delay(_delay, stop);
     }
 }

@@ -8,41 +8,45 @@ using ScenarioGrid.Reports.Runs;
 
 namespace ScenarioGrid.Grains;
 
-/// <summary>A cluster as it is asked for results.</summary>
-/// <param name="Front">The way to its campaigns.</param>
-/// <param name="Caller">Who asks.</param>
-/// <param name="Address">Its address, without secrets.</param>
+/// <summary>A connection to a cluster on behalf of one user.</summary>
+/// <param name="Front">The cluster's API.</param>
+/// <param name="Caller">The user on whose behalf requests are made.</param>
+/// <param name="Address">The cluster's address, without credentials.</param>
 public sealed record RemoteCluster(ICampaignFront Front, Caller Caller, string Address)
 {
     /// <summary>The client for this cluster and caller.</summary>
     public CampaignClient Client => new(Front, Caller, Address);
 }
 
-/// <summary>Brings the results of a campaign on a cluster into a run folder of this machine.</summary>
+/// <summary>The download of a cluster campaign's results into a local run folder.</summary>
 /// <remarks>
-/// Nothing is remembered beside the results themselves, so whatever broke it off before, the next one goes on: a shard
-/// is read again while it is not whole here, or has failed cells that a retry may replace.
+/// The results are the only state, so an interrupted download can always be resumed. A shard is read again as long as
+/// the local copy is incomplete or contains failed cells that a retry may replace.
 /// </remarks>
 /// <param name="client">The cluster's client.</param>
-/// <param name="folder">The run folder; it is held while results come.</param>
+/// <param name="folder">The run folder, which is locked while results are written.</param>
 public sealed class RemoteRun(CampaignClient client, RunFolder folder)
 {
     private readonly Stopwatch _clock = Stopwatch.StartNew();
 
-    /// <summary>What the run came to, once it is complete; null before, and of a large run.</summary>
+    /// <summary>
+    /// The outcome of the completed run. It is null until then, and always null for a run that is too large to analyse
+    /// in memory.
+    /// </summary>
     public RunOutcome? Outcome { get; private set; }
 
-    /// <summary>Opens the folder of a campaign, or makes it.</summary>
+    /// <summary>Opens or creates the run folder of a campaign.</summary>
     /// <param name="cluster">The cluster.</param>
-    /// <param name="id">Id of the campaign: the name of the folder.</param>
-    /// <param name="root">Folder of runs.</param>
-    /// <exception cref="RunFolderException">A folder of that name has another campaign, or the id names
-    /// none.</exception>
+    /// <param name="id">The campaign's id, which is also the name of the folder.</param>
+    /// <param name="root">The folder that contains all runs.</param>
+    /// <exception cref="RunFolderException">
+    /// The folder belongs to a different campaign, or the id is not a valid folder name.
+    /// </exception>
     public static async Task<RunFolder> Open(RemoteCluster cluster, string id, string root)
     {
         if (!id.Split('@', 2).All(PlainName.Is))
         {
-            throw new RunFolderException($"'{id}' is no plain name; {PlainName.Rule}");
+            throw new RunFolderException($"'{id}' is not a valid name; {PlainName.Rule}");
         }
 
         var submission = await cluster.Front.Submission(id, cluster.Caller);
@@ -51,20 +55,20 @@ public sealed class RemoteRun(CampaignClient client, RunFolder folder)
         var path = Path.Combine(root, id);
         if (Directory.Exists(path))
         {
-            var known = await RunFolder.Open(path, ComponentCatalog.Default, isMended: true);
-            if (known.Manifest.InputHash != RunFolder.HashOf(text))
+            var existing = await RunFolder.Open(path, ComponentCatalog.Default, isMended: true);
+            if (existing.Manifest.InputHash != RunFolder.HashOf(text))
             {
                 throw new RunFolderException($"{path} is a run of another campaign file than {id} at "
                     + $"{cluster.Address}; move it away, or name another folder with --runs");
             }
 
-            if (known.Manifest.Engine != status.Engine)
+            if (existing.Manifest.Engine != status.Engine)
             {
-                throw new RunFolderException($"{path} was computed by engine {known.Manifest.Engine}, and {id} at "
+                throw new RunFolderException($"{path} was computed by engine {existing.Manifest.Engine}, and {id} at "
                     + $"{cluster.Address} by {status.Engine}; move it away, or name another folder with --runs");
             }
 
-            return known;
+            return existing;
         }
 
         var campaign = await ReadCampaignAsync(cluster, status, submission.Text);
@@ -72,22 +76,22 @@ public sealed class RemoteRun(CampaignClient client, RunFolder folder)
             new RunOrigin(cluster.Address, status.Engine));
     }
 
-    /// <summary>Opens the folder of a campaign with all results that the cluster has now.</summary>
-    /// <remarks>While another process writes the folder, what is there is what there is.</remarks>
+    /// <summary>Opens the run folder of a campaign and downloads all results that the cluster currently has.</summary>
+    /// <remarks>If another process is writing to the folder, it is returned with its current content.</remarks>
     /// <param name="cluster">The cluster.</param>
-    /// <param name="status">How far the campaign is.</param>
-    /// <param name="root">Folder of runs.</param>
-    /// <param name="fetching">Hears how many results come.</param>
-    /// <param name="stop">Stops.</param>
+    /// <param name="status">The campaign's current status.</param>
+    /// <param name="root">The folder that contains all runs.</param>
+    /// <param name="fetching">Receives the number of results that will be downloaded.</param>
+    /// <param name="stop">Cancels the download.</param>
     public static async Task<RunFolder> Fetch(
         RemoteCluster cluster, CampaignStatus status, string root, Action<long> fetching, CancellationToken stop)
     {
         var folder = await Open(cluster, status.Campaign, root);
         try
         {
-            var isAllHere = status.ResultHash is not null && status.ResultHash == folder.Manifest.ResultHash
+            var isUpToDate = status.ResultHash is not null && status.ResultHash == folder.Manifest.ResultHash
                 && folder.Count == folder.Grid.Count && status.Doubtful == folder.Manifest.Doubtful;
-            if (isAllHere || (!folder.IsHolding && RunFolder.IsHeld(folder.FullPath)))
+            if (isUpToDate || (!folder.IsHolding && RunFolder.IsHeld(folder.FullPath)))
             {
                 return folder;
             }
@@ -145,9 +149,11 @@ public sealed class RemoteRun(CampaignClient client, RunFolder folder)
         return folder;
     }
 
-    /// <summary>Takes results as they come, until the campaign ends.</summary>
-    /// <param name="progress">Receives the state after each look.</param>
-    /// <param name="stop">Stops looking; the campaign goes on.</param>
+    /// <summary>
+    /// Collects results as they arrive until the campaign ends, and writes the report if it completed.
+    /// </summary>
+    /// <param name="progress">Receives the status after each poll.</param>
+    /// <param name="stop">Stops collecting. The campaign keeps running.</param>
     public async Task<CampaignStatus> Follow(Func<CampaignStatus, Task> progress, CancellationToken stop)
     {
         var status = await CollectAsync(sink => client.FollowAsync(folder.Id, sink, progress, stop));
@@ -171,10 +177,10 @@ public sealed class RemoteRun(CampaignClient client, RunFolder folder)
         var hashes = TableReferences.Find(text);
         var tables = await TableTransfer.DownloadAsync(cluster.Front, hashes, status.Campaign, cluster.Caller);
         var bytes = Encoding.UTF8.GetBytes(text);
-        var problems = new Problems();
-        return CampaignFile.Read(status.Campaign, bytes, ComponentCatalog.Default, problems, tables)
+        var diagnostics = new Problems();
+        return CampaignFile.Read(status.Campaign, bytes, ComponentCatalog.Default, diagnostics, tables)
             ?? throw new RunFolderException($"{status.Campaign} was accepted by version {status.Engine}, and this is "
-                + $"{RunFolder.EngineVersion}, which cannot read it: {problems.Sorted()[0]}");
+                + $"{RunFolder.EngineVersion}, which cannot read it: {diagnostics.Sorted()[0]}");
     }
 
     /// <summary>Collects results into the folder, and marks the run as interrupted if verification fails.</summary>

@@ -8,36 +8,41 @@ namespace ScenarioGrid.Grains;
 [PreferLocalPlacement]
 [GrainDirectory(SiloDirectory.Name)]
 public sealed class ScenarioGrain(
-    PlanCache plans, ComputePool compute, PartPlaces places, IGrainFactory grains, TimeProvider time,
-    IPathValues? kept = null) : Grain, IScenarioGrain
+    PlanCache plans, ComputePool compute, PartPlaces placement, IGrainFactory grains, TimeProvider time,
+    IPathValues? pathValues = null) : Grain, IScenarioGrain
 {
     private Lease? _lease;
     private ScenarioPlan _plan = null!;
     private LentInstances? _instances;
     private CellRunner? _runner;
-    private SpreadRunner? _spread;
+    private SpreadRunner? _partitioned;
     private int _abandoned;
 
     public async Task Begin(Lease lease)
     {
         _plan = await plans.Get(lease.Campaign, lease.Content);
-        _spread?.End();
+        _partitioned?.End();
         var key = this.GetPrimaryKeyString();
-        var isSpread = await plans.IsSpread(lease.Campaign, lease.Content);
-        _spread = isSpread ? new SpreadRunner(_plan, lease, key, places, grains, time) : null;
-        _instances ??= isSpread ? null : new LentInstances(
-            grains, _abandoned == 0 ? key : $"{key}~{_abandoned}", lease, _plan.Campaign.Instances);
+        var isPartitioned = await plans.IsSpread(lease.Campaign, lease.Content);
+        _partitioned = isPartitioned ? new SpreadRunner(_plan, lease, key, placement, grains, time) : null;
+        if (!isPartitioned && _instances is null)
+        {
+            var instanceKey = _abandoned == 0 ? key : $"{key}~{_abandoned}";
+            _instances = new LentInstances(grains, instanceKey, lease, _plan.Campaign.Instances);
+        }
+
         (_lease, _runner) = (lease, null);
     }
 
     public async Task End()
     {
-        _spread?.End();
+        _partitioned?.End();
         await (_instances?.End() ?? Task.CompletedTask);
-        (_lease, _runner, _spread, _instances) = (null, null, null, null);
+        (_lease, _runner, _partitioned, _instances) = (null, null, null, null);
         if (_abandoned == 0)
         {
-            // Else it must stay: it alone knows which of its instances a lost thread may still use.
+            // Otherwise the grain stays active, because only it records which instances an abandoned thread may still
+            // be using.
             DeactivateOnIdle();
         }
     }
@@ -47,16 +52,17 @@ public sealed class ScenarioGrain(
         cancellation.ThrowIfCancellationRequested();
         var lease = _lease
             ?? throw new GridException("NO_ORDER", $"{this.GetPrimaryKeyString()} has no cells to run");
-        if (_spread is not null)
+        if (_partitioned is not null)
         {
-            return await _spread.Advance(CellRunner.WindowOf(_plan), cancellation);
+            return await _partitioned.Advance(CellRunner.WindowOf(_plan), cancellation);
         }
 
-        var borrowed = await _instances!.Borrow();
-        var runner = _runner ??= new CellRunner(_plan, borrowed, lease.Cells, kept);
-        if (!runner.Runs(borrowed))
+        var instances = await _instances!.Borrow();
+        var runner = _runner ??= new CellRunner(_plan, instances, lease.Cells, pathValues);
+        if (!runner.Runs(instances))
         {
-            throw new GridException("LOST_INSTANCE", "an instance was activated anew between windows; begin again");
+            throw new GridException(
+                "LOST_INSTANCE", "an instance was reactivated between time slices; the cell must be restarted");
         }
 
         var before = runner.PathTicks;
@@ -66,8 +72,8 @@ public sealed class ScenarioGrain(
         }
         catch (TimeoutException e)
         {
-            // The thread may go on with the runner and its instances for ever: nobody else may meet them, neither in a
-            // new attempt nor in other cells of this worker.
+            // The abandoned thread may keep using the runner and its instances indefinitely. They must not be reused,
+            // either for a new attempt or for other cells of this worker.
             _abandoned++;
             (_lease, _runner, _instances) = (null, null, null);
             throw new GridException("STUCK", e.Message, runner.Cell);

@@ -4,12 +4,12 @@ using Orleans.GrainDirectory;
 namespace ScenarioGrid.Grains;
 
 /// <summary>
-/// The directory of grains that belong to a worker of one silo: their keys name it, so no other silo looks for them,
-/// and no other silo can hold them up.
+/// A silo-local grain directory for grains that belong to one worker. Their keys contain the silo's name, so no other
+/// silo looks them up or can block them.
 /// </summary>
 /// <remarks>
-/// The cluster's own directory keeps a grain's address on the silo its hash falls on; with that silo silent, a worker
-/// on a sound one could not activate its grains.
+/// The default Orleans directory stores a grain's address on the silo that its hash maps to. If that silo were
+/// unresponsive, a worker on a healthy silo could not activate its grains.
 /// </remarks>
 public sealed class SiloDirectory : IGrainDirectory
 {

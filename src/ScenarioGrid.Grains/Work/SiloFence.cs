@@ -1,8 +1,12 @@
 namespace ScenarioGrid.Grains;
 
-/// <summary>Keeps a silo from taking work when it may not: it lost its place in the cluster, or the store its
-/// data.</summary>
-/// <remarks>Several parts can fence a silo at once; it is free again when each has taken its reason back.</remarks>
+/// <summary>
+/// The fence that stops a silo from taking work, for example after it has lost its cluster membership or the store has
+/// lost its data.
+/// </summary>
+/// <remarks>
+/// A silo can be fenced for several reasons at once. It resumes work when all of them have been released.
+/// </remarks>
 public sealed class SiloFence
 {
     private readonly Lock _lock = new();
@@ -23,7 +27,7 @@ public sealed class SiloFence
         }
     }
 
-    /// <summary>True while this reason stands.</summary>
+    /// <summary>Returns true if the silo is fenced for this reason.</summary>
     public bool Has(string reason)
     {
         lock (_lock)
@@ -32,8 +36,7 @@ public sealed class SiloFence
         }
     }
 
-    /// <summary>Stops the silo from taking work, and its results from being stored. The same reason again changes
-    /// nothing.</summary>
+    /// <summary>Stops the silo from taking work and from storing results. Repeating a reason has no effect.</summary>
     public void Fence(string reason)
     {
         lock (_lock)
@@ -45,7 +48,7 @@ public sealed class SiloFence
         }
     }
 
-    /// <summary>Takes one reason back.</summary>
+    /// <summary>Removes one reason for the fence.</summary>
     public void Release(string reason)
     {
         lock (_lock)

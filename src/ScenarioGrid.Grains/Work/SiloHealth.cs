@@ -1,14 +1,14 @@
 namespace ScenarioGrid.Grains;
 
 /// <inheritdoc cref="ISiloHealth"/>
-public sealed class SiloHealth(SiloPulse pulse, ComputePool compute, WarmUp? warmUp = null) : ISiloHealth
+public sealed class SiloHealth(SiloPulse heartbeat, ComputePool compute, WarmUp? warmUp = null) : ISiloHealth
 {
-    public TimeSpan SinceRound => pulse.SinceRound;
+    public TimeSpan SinceRound => heartbeat.SinceRound;
 
     public TimeSpan SinceProgress =>
-        pulse.SinceProgress > compute.StuckFor ? pulse.SinceProgress : compute.StuckFor;
+        heartbeat.SinceProgress > compute.StuckFor ? heartbeat.SinceProgress : compute.StuckFor;
 
-    public bool IsDraining => pulse.IsDraining;
+    public bool IsDraining => heartbeat.IsDraining;
 
     public bool IsWarm => warmUp?.IsDone ?? true;
 }

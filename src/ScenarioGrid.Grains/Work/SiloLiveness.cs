@@ -2,20 +2,24 @@ using ScenarioGrid.Checks;
 
 namespace ScenarioGrid.Grains;
 
-/// <summary>Decides leads-to properties on the silo that coordinates a check, within its memory budget.</summary>
+/// <summary>
+/// The evaluation of leads-to (liveness) properties on the silo that coordinates a check, within its memory budget.
+/// </summary>
 public static class SiloLiveness
 {
     /// <summary>Memory for the graph of a model with symmetry, whose full size the search has not measured.</summary>
     private const long SymmetricGraphBytes = 64 << 20;
 
-    /// <summary>Returns the outcome with its leads-to properties decided, or unchanged if there is no room.</summary>
+    /// <summary>
+    /// Returns the outcome with its leads-to properties decided, or unchanged if there is not enough memory.
+    /// </summary>
     /// <param name="model">The model.</param>
     /// <param name="outcome">The result of its search.</param>
-    /// <param name="room">The memory budget of the silo's checks.</param>
+    /// <param name="budget">The memory budget of the silo's checks.</param>
     /// <param name="owner">The user to whom the memory is charged.</param>
     /// <param name="stop">Cancels the work.</param>
     public static async Task<CheckOutcome> DecideAsync(
-        CheckModel model, CheckOutcome outcome, CheckRoom room, string owner, CancellationToken stop)
+        CheckModel model, CheckOutcome outcome, CheckRoom budget, string owner, CancellationToken stop)
     {
         var bytes = model.HasSymmetry
             ? SymmetricGraphBytes
@@ -27,7 +31,7 @@ public static class SiloLiveness
 
         try
         {
-            room.Take(owner, bytes);
+            budget.Take(owner, bytes);
 
             // This work is not divided into time slices, so it must not occupy a thread of the compute pool.
             return await Task.Factory.StartNew(
@@ -42,7 +46,7 @@ public static class SiloLiveness
         }
         finally
         {
-            room.Take(owner, -bytes);
+            budget.Take(owner, -bytes);
         }
     }
 }

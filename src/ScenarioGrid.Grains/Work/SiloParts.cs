@@ -3,16 +3,16 @@ using ScenarioGrid.Checks;
 
 namespace ScenarioGrid.Grains;
 
-/// <summary>Parts of a check that are on silos.</summary>
-/// <param name="grains">The way to them.</param>
-/// <param name="silos">Where each part is to be.</param>
+/// <summary>The partitions of a model check that is distributed across silos.</summary>
+/// <param name="grains">The grain factory.</param>
+/// <param name="silos">The silo on which each partition is placed.</param>
 /// <param name="stop">Makes every later step of the exploration throw.</param>
 internal sealed class SiloParts(IGrainFactory grains, IReadOnlyList<SiloAddress> silos, CancellationToken stop)
     : IStateParts
 {
     private readonly string _check = Guid.NewGuid().ToString("N");
 
-    private IEnumerable<ICheckPartGrain> Parts
+    private IEnumerable<ICheckPartGrain> Partitions
     {
         get
         {
@@ -21,36 +21,37 @@ internal sealed class SiloParts(IGrainFactory grains, IReadOnlyList<SiloAddress>
         }
     }
 
-    /// <summary>The parts of a check.</summary>
-    public static IEnumerable<ICheckPartGrain> Of(IGrainFactory grains, string check, int parts) =>
-        Enumerable.Range(0, parts).Select(p => grains.GetGrain<ICheckPartGrain>(
+    /// <summary>Returns the partition grains of a check.</summary>
+    public static IEnumerable<ICheckPartGrain> Of(IGrainFactory grains, string check, int partitionCount) =>
+        Enumerable.Range(0, partitionCount).Select(p => grains.GetGrain<ICheckPartGrain>(
             FormattableString.Invariant($"{check}/{p}")));
 
-    /// <summary>Makes the parts.</summary>
-    public async Task Start(CheckQuestion question, string owner)
+    /// <summary>Creates the partitions on their silos.</summary>
+    public async Task Start(CheckQuestion request, string owner)
     {
-        foreach (var (p, part) in Parts.Index())
+        foreach (var (p, partition) in Partitions.Index())
         {
             RequestContext.Set(IPlacementDirector.PlacementHintKey, silos[p]);
-            await part.Start(question, owner, _check, p, silos.Count);
+            await partition.Start(request, owner, _check, p, silos.Count);
         }
 
         RequestContext.Remove(IPlacementDirector.PlacementHintKey);
     }
 
-    public async Task<LevelEnd> NextLevel() => LevelEnd.Of(await Task.WhenAll(Parts.Select(p => p.NextLevel())));
+    public async Task<LevelEnd> NextLevel() =>
+        LevelEnd.Of(await Task.WhenAll(Partitions.Select(p => p.NextLevel())));
 
-    public async Task<bool> Expand() => (await Task.WhenAll(Parts.Select(p => p.Expand()))).Contains(true);
+    public async Task<bool> Expand() => (await Task.WhenAll(Partitions.Select(p => p.Expand()))).Contains(true);
 
     public async Task<Found> Before(int level, ulong low, ulong high) =>
-        (await Task.WhenAll(Parts.Select(p => p.Before(level, low, high)))).Aggregate(Found.First)!.Value;
+        (await Task.WhenAll(Partitions.Select(p => p.Before(level, low, high)))).Aggregate(Found.First)!.Value;
 
-    /// <summary>Frees the parts.</summary>
+    /// <summary>Releases the partitions.</summary>
     public void End()
     {
-        foreach (var part in Of(grains, _check, silos.Count))
+        foreach (var partition in Of(grains, _check, silos.Count))
         {
-            part.End().Ignore();
+            partition.End().Ignore();
         }
     }
 }

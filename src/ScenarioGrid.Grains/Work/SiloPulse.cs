@@ -4,73 +4,76 @@ using Microsoft.Extensions.Logging;
 namespace ScenarioGrid.Grains;
 
 /// <summary>
-/// The pulse of a silo: once a second it tells the store that it lives and what its workers do, reads the store's
-/// clock, and looks whether the store is still the one it knew.
+/// The heartbeat service of a silo. Once a second it writes the state of the silo and its workers to the job store,
+/// reads the store's clock, and checks that the store has not lost data.
 /// </summary>
-/// <param name="store">The store.</param>
-/// <param name="silo">Name of the silo.</param>
-/// <param name="workers">Worker slots.</param>
+/// <param name="store">The job store.</param>
+/// <param name="silo">The silo's name.</param>
+/// <param name="workers">Number of worker slots.</param>
 /// <param name="engine">Version of the engine.</param>
-/// <param name="time">Measures spans; its wall clock is not used.</param>
-/// <param name="fence">Closed when the store lost its data.</param>
-/// <param name="log">Log.</param>
+/// <param name="time">The local clock, used to measure intervals. Leases do not depend on its wall-clock time.</param>
+/// <param name="fence">The silo's fence, which is set if the store loses its data.</param>
+/// <param name="log">The silo's log.</param>
 public sealed class SiloPulse(
     ILedgerStore store, string silo, int workers, string engine, TimeProvider time, SiloFence fence,
     ILogger<SiloPulse> log)
 {
-    /// <summary>Reason of a fence when the store is not the one it was.</summary>
+    /// <summary>The fencing reason and error code used when the store has lost its data.</summary>
     public const string StoreLost = "STORE_LOST";
 
     /// <summary>State of a silo that takes work.</summary>
     public const string Working = "working";
 
-    /// <summary>Time between two beats.</summary>
+    /// <summary>Time between heartbeats.</summary>
     public static readonly TimeSpan Every = TimeSpan.FromSeconds(1);
 
-    /// <summary>A silo that says nothing for so long is gone: its leases are void.</summary>
+    /// <summary>Time without a heartbeat after which a silo is considered dead and its leases are revoked.</summary>
     public static readonly TimeSpan GoneAfter = TimeSpan.FromSeconds(10);
 
-    /// <summary>A silo that says nothing for so long is late: its cells may go to a second worker.</summary>
+    /// <summary>
+    /// Time without a heartbeat after which a silo is suspected, so that its cells may also be leased to a second
+    /// worker.
+    /// </summary>
     public static readonly TimeSpan LateAfter = TimeSpan.FromSeconds(3);
 
-    /// <summary>Difference of the wall clocks of silo and store from which on the operator is told.</summary>
+    /// <summary>Difference between the wall clocks of the silo and the store above which a warning is logged.</summary>
     public static readonly TimeSpan ClockMost = TimeSpan.FromSeconds(60);
 
-    private const int RoundsToForget = 300;
+    private const int HeartbeatsPerCleanup = 300;
 
-    private static readonly TimeSpan ForgottenAfter = TimeSpan.FromHours(1);
+    private static readonly TimeSpan Retention = TimeSpan.FromHours(1);
 
     private readonly SlotView[] _slots = [.. Enumerable.Range(0, workers).Select(_ => SlotView.Idle)];
-    private readonly SiloTrust _trust = new(store, silo, fence, log);
+    private readonly SiloTrust _faultFence = new(store, silo, fence, log);
     private readonly Lock _lock = new();
-    private readonly StoreLife _store = new(store, fence, log);
-    private long _beat = time.GetTimestamp();
-    private int _rounds;
-    private long _round = time.GetTimestamp();
-    private long _progress = time.GetTimestamp();
+    private readonly StoreLife _epochMonitor = new(store, fence, log);
+    private long _lastSuccess = time.GetTimestamp();
+    private int _attempts;
+    private long _lastAttempt = time.GetTimestamp();
+    private long _lastProgress = time.GetTimestamp();
     private long _storeMs;
     private long _storeAt;
     private long _startedMs;
     private long _cells;
     private double _pathTicks;
-    private double _speed;
-    private double _spokenTicks;
-    private long _steadySince = time.GetTimestamp();
-    private TimeSpan _steadyAfter = LateAfter;
-    private bool _isDown;
-    private bool _isClockWrong;
+    private double _throughput;
+    private double _reportedPathTicks;
+    private long _stableSince = time.GetTimestamp();
+    private TimeSpan _stableAfter = LateAfter;
+    private bool _isStoreDown;
+    private bool _isClockSkewed;
 
-    /// <summary>What one worker does.</summary>
-    /// <param name="Campaign">Campaign, or "" when idle.</param>
-    /// <param name="Shard">Shard of its lease.</param>
-    /// <param name="Token">Token of its lease.</param>
-    /// <param name="Cell">The cell it computes, or -1.</param>
+    /// <summary>The current activity of one worker.</summary>
+    /// <param name="Campaign">The campaign's id, or "" if the worker is idle.</param>
+    /// <param name="Shard">The shard of the worker's lease.</param>
+    /// <param name="Token">The fencing token of the worker's lease.</param>
+    /// <param name="Cell">The cell in progress, or -1 if there is none.</param>
     public sealed record SlotView(string Campaign, int Shard, long Token, long Cell)
     {
         public static SlotView Idle { get; } = new("", 0, 0, -1);
     }
 
-    /// <summary>What a silo says of itself.</summary>
+    /// <summary>The content of a heartbeat, which is stored as JSON.</summary>
     public sealed record Words(
         string Engine, long StartedMs, string State, long Cells, double PathTicksPerSecond, SlotView[] Slots,
         string Host, long WorkerBytes = 0);
@@ -78,54 +81,54 @@ public sealed class SiloPulse(
     /// <summary>Name of the silo.</summary>
     public string Silo => silo;
 
-    /// <summary>Worker slots.</summary>
+    /// <summary>Number of worker slots.</summary>
     public int Workers => workers;
 
-    /// <summary>Memory that each of them may use.</summary>
+    /// <summary>Memory that each worker may use, in bytes.</summary>
     public long WorkerBytes { get; init; } = long.MaxValue;
 
     /// <inheritdoc cref="ISiloHealth.IsDraining"/>
     public bool IsDraining { get; private set; }
 
     /// <inheritdoc cref="ISiloHealth.SinceRound"/>
-    public TimeSpan SinceRound => time.GetElapsedTime(Volatile.Read(ref _round));
+    public TimeSpan SinceRound => time.GetElapsedTime(Volatile.Read(ref _lastAttempt));
 
-    /// <summary>Time since the store last took what the silo says of itself.</summary>
-    private TimeSpan SinceBeat => time.GetElapsedTime(_beat);
+    /// <summary>Time since the last successful heartbeat.</summary>
+    private TimeSpan SinceHeartbeat => time.GetElapsedTime(_lastSuccess);
 
-    /// <summary>Time since a busy worker last finished a window; zero when no worker is busy.</summary>
-    public TimeSpan SinceProgress => BusySlots == 0 ? TimeSpan.Zero : time.GetElapsedTime(_progress);
+    /// <summary>Time since a busy worker last finished a time slice, or zero if no worker is busy.</summary>
+    public TimeSpan SinceProgress => BusySlots == 0 ? TimeSpan.Zero : time.GetElapsedTime(_lastProgress);
 
-    /// <summary>Workers that have a lease.</summary>
+    /// <summary>Number of workers that hold a lease.</summary>
     public int BusySlots => _slots.Count(s => s.Token != 0);
 
-    /// <summary>The store's clock, carried on by this machine's.</summary>
+    /// <summary>The store's clock, extrapolated from the last reading with the local clock.</summary>
     public long StoreNowMs => _storeMs + (long)time.GetElapsedTime(_storeAt).TotalMilliseconds;
 
     /// <summary>
-    /// True when this silo has spoken with the store long enough without a break to call others lost: after an outage
-    /// of the store everyone seems silent, until each has spoken again.
+    /// True if this silo has been connected to the store for long enough to declare other silos dead. After a store
+    /// outage, every silo appears unresponsive until it sends its next heartbeat.
     /// </summary>
-    public bool IsSteady => time.GetElapsedTime(_steadySince) > _steadyAfter && SinceBeat < LateAfter;
+    public bool IsSteady => time.GetElapsedTime(_stableSince) > _stableAfter && SinceHeartbeat < LateAfter;
 
     /// <inheritdoc cref="StoreLife.LossMs"/>
-    public long LossMs => _store.LossMs;
+    public long LossMs => _epochMonitor.LossMs;
 
-    /// <summary>Says that the silo is asked to end.</summary>
+    /// <summary>Marks the silo as draining.</summary>
     public void Drain() => IsDraining = true;
 
-    /// <summary>A worker has begun or ended something.</summary>
+    /// <summary>Records the current activity of a worker.</summary>
     public void Show(int slot, SlotView view)
     {
         if (view.Token != 0 && _slots[slot].Token == 0)
         {
-            Volatile.Write(ref _progress, time.GetTimestamp());
+            Volatile.Write(ref _lastProgress, time.GetTimestamp());
         }
 
         _slots[slot] = view;
     }
 
-    /// <summary>A worker has finished a window.</summary>
+    /// <summary>Records that a worker has finished a time slice.</summary>
     public void Progress(int cells, long pathTicks)
     {
         lock (_lock)
@@ -134,20 +137,22 @@ public sealed class SiloPulse(
             _pathTicks += pathTicks;
         }
 
-        Volatile.Write(ref _progress, time.GetTimestamp());
+        Volatile.Write(ref _lastProgress, time.GetTimestamp());
     }
 
-    /// <summary>Learns the store's clock and life; needed before work is taken.</summary>
-    /// <exception cref="StoreException">The store does not answer.</exception>
+    /// <summary>
+    /// Reads the store's epoch and clock, and sends the first heartbeat. Call this before taking work.
+    /// </summary>
+    /// <exception cref="StoreException">The store is unavailable.</exception>
     public async Task Start()
     {
-        await _store.Begin();
+        await _epochMonitor.Begin();
         await ReadClock();
         _startedMs = _storeMs;
         await Beat();
     }
 
-    /// <summary>Beats until stopped; a store that does not answer is tried again and again.</summary>
+    /// <summary>Sends heartbeats until stopped, and keeps trying while the store is unavailable.</summary>
     public async Task Run(CancellationToken stop)
     {
         while (!stop.IsCancellationRequested)
@@ -155,11 +160,11 @@ public sealed class SiloPulse(
             try
             {
                 await Task.Delay(Every, time, stop);
-                Volatile.Write(ref _round, time.GetTimestamp());
+                Volatile.Write(ref _lastAttempt, time.GetTimestamp());
                 await Beat();
-                if (++_rounds % RoundsToForget == 0)
+                if (++_attempts % HeartbeatsPerCleanup == 0)
                 {
-                    await ForgetOld();
+                    await RemoveOldHeartbeats();
                 }
             }
             catch (OperationCanceledException) when (stop.IsCancellationRequested)
@@ -168,30 +173,32 @@ public sealed class SiloPulse(
             }
             catch (Exception e)
             {
-                // Whatever broke, the pulse must go on: a silent silo loses its leases.
-                if (!_isDown)
+                // Heartbeats must continue after any error, because an unresponsive silo loses its leases.
+                if (!_isStoreDown)
                 {
-                    log.LogWarning("{Problem}; results are kept until it is back", e.Message);
+                    log.LogWarning("{Problem}; results are buffered until the store is available again", e.Message);
                 }
 
-                _isDown = true;
+                _isStoreDown = true;
             }
         }
     }
 
-    /// <summary>Forgets silos that are silent for so long that nothing is left to say of them.</summary>
-    private async Task ForgetOld()
+    /// <summary>Removes the heartbeats of silos that have been unresponsive for more than an hour.</summary>
+    private async Task RemoveOldHeartbeats()
     {
-        foreach (var old in (await store.Beats()).Where(b => b.SilentMs > ForgottenAfter.TotalMilliseconds))
+        foreach (var old in (await store.Beats()).Where(b => b.SilentMs > Retention.TotalMilliseconds))
         {
             await store.Forget(old.Silo);
         }
     }
 
-    /// <summary>Leaves: nobody waits for a silo that said goodbye.</summary>
+    /// <summary>
+    /// Removes this silo's heartbeat on a clean shutdown, so that it is not treated as having crashed.
+    /// </summary>
     public Task Leave() => store.Forget(silo);
 
-    /// <summary>One beat.</summary>
+    /// <summary>Sends one heartbeat.</summary>
     public async Task Beat()
     {
         await ReadClock();
@@ -200,50 +207,59 @@ public sealed class SiloPulse(
             return;
         }
 
-        await _trust.Look();
-        var state = fence.IsFenced ? "fenced" : IsDraining ? "draining" : Working;
-        var spokenMs = _store.SpokenMs;
-        var (heldMs, nowMs) = await store.Beat(silo, JsonSerializer.SerializeToUtf8Bytes(new Words(
-            engine, _startedMs, state, _cells, Speed(), _slots,
-            $"{Environment.MachineName}/{Environment.ProcessId}", WorkerBytes)));
-        if (SinceBeat > LateAfter)
+        await _faultFence.Look();
+        var state = (fence.IsFenced, IsDraining) switch
         {
-            (_steadySince, _steadyAfter) = (time.GetTimestamp(), LateAfter);
+            (true, _) => "fenced",
+            (false, true) => "draining",
+            _ => Working,
+        };
+        var confirmedMs = _epochMonitor.SpokenMs;
+        var host = $"{Environment.MachineName}/{Environment.ProcessId}";
+        var payload = new Words(engine, _startedMs, state, _cells, UpdateThroughput(), _slots, host, WorkerBytes);
+        var (storedMs, nowMs) = await store.Beat(silo, JsonSerializer.SerializeToUtf8Bytes(payload));
+        if (SinceHeartbeat > LateAfter)
+        {
+            (_stableSince, _stableAfter) = (time.GetTimestamp(), LateAfter);
         }
 
-        await Compare(spokenMs, heldMs);
-        _store.SpokenMs = nowMs;
-        if (_isDown)
+        await DetectRollback(confirmedMs, storedMs);
+        _epochMonitor.SpokenMs = nowMs;
+        if (_isStoreDown)
         {
-            _isDown = false;
-            log.LogInformation("the store answers again");
+            _isStoreDown = false;
+            log.LogInformation("the store is available again");
         }
 
-        _beat = time.GetTimestamp();
+        _lastSuccess = time.GetTimestamp();
     }
 
-    /// <summary>Looks whether the store is the one this silo began with; if not, fences the silo.</summary>
-    /// <exception cref="StoreException">The store does not answer.</exception>
-    public Task<bool> HasLostStore() => _store.IsLost();
+    /// <summary>
+    /// Checks whether the store has lost its data since this silo started, and fences the silo if it has.
+    /// </summary>
+    /// <exception cref="StoreException">The store is unavailable.</exception>
+    public Task<bool> HasLostStore() => _epochMonitor.IsLost();
 
-    /// <summary>What every silo last said, unless the store has gone back: then all count as alive until they had the
-    /// time to speak again.</summary>
-    /// <exception cref="StoreException">The store does not answer.</exception>
+    /// <summary>
+    /// Returns the latest heartbeat of each silo. If the store was rolled back, all silos are treated as alive until
+    /// they have had time to send a new heartbeat.
+    /// </summary>
+    /// <exception cref="StoreException">The store is unavailable.</exception>
     public async Task<StoreBeat[]> Others()
     {
-        var spokenMs = _store.SpokenMs;
-        var beats = await store.Beats();
-        await Compare(spokenMs, beats.FirstOrDefault(b => b.Silo == silo)?.SpokenMs);
-        return beats;
+        var confirmedMs = _epochMonitor.SpokenMs;
+        var heartbeats = await store.Beats();
+        await DetectRollback(confirmedMs, heartbeats.FirstOrDefault(b => b.Silo == silo)?.SpokenMs);
+        return heartbeats;
     }
 
-    private async Task Compare(long spokenMs, long? heldMs)
+    private async Task DetectRollback(long confirmedMs, long? storedMs)
     {
-        // Whoever was silent for an hour is forgotten by the others.
-        if (SinceBeat < ForgottenAfter && await _store.HasGoneBack(spokenMs, heldMs))
+        // Other silos remove a heartbeat that is an hour old, so its absence then does not indicate a rollback.
+        if (SinceHeartbeat < Retention && await _epochMonitor.HasGoneBack(confirmedMs, storedMs))
         {
-            (_steadySince, _steadyAfter) = (time.GetTimestamp(), GoneAfter);
-            await _store.KeepLoss();
+            (_stableSince, _stableAfter) = (time.GetTimestamp(), GoneAfter);
+            await _epochMonitor.KeepLoss();
         }
     }
 
@@ -258,29 +274,33 @@ public sealed class SiloPulse(
         }
     }
 
-    /// <summary>Leases go by the store's clock alone; log lines and the expiry of tokens by this one's.</summary>
+    /// <summary>
+    /// Warns about clock skew. Leases use only the store's clock, but log timestamps and the expiry of access tokens
+    /// use the local clock.
+    /// </summary>
     private void CompareClocks(TimeSpan ahead)
     {
-        var isWrong = ahead.Duration() > ClockMost;
-        if (isWrong && !_isClockWrong)
+        var isSkewed = ahead.Duration() > ClockMost;
+        if (isSkewed && !_isClockSkewed)
         {
-            log.LogWarning("this machine's clock is {Seconds:0} s {Side} the store's: leases do not use it, but the "
-                + "times of log lines and the expiry of tokens do; set it right", ahead.Duration().TotalSeconds,
-                ahead > TimeSpan.Zero ? "ahead of" : "behind");
+            log.LogWarning(
+                "this machine's clock is {Seconds:0} s {Side} the store's: leases are not affected, but log "
+                + "timestamps and token expiry are; synchronise the clock",
+                ahead.Duration().TotalSeconds, ahead > TimeSpan.Zero ? "ahead of" : "behind");
         }
 
-        _isClockWrong = isWrong;
+        _isClockSkewed = isSkewed;
     }
 
-    private double Speed()
+    private double UpdateThroughput()
     {
-        var seconds = Math.Max(1e-3, time.GetElapsedTime(_beat).TotalSeconds);
+        var seconds = Math.Max(1e-3, time.GetElapsedTime(_lastSuccess).TotalSeconds);
         lock (_lock)
         {
-            // Smoothed over some five beats.
-            _speed += 0.2 * ((_pathTicks - _spokenTicks) / seconds - _speed);
-            _spokenTicks = _pathTicks;
-            return _speed;
+            // This exponential moving average covers about five heartbeats.
+            _throughput += 0.2 * ((_pathTicks - _reportedPathTicks) / seconds - _throughput);
+            _reportedPathTicks = _pathTicks;
+            return _throughput;
         }
     }
 }

@@ -2,25 +2,28 @@ using Microsoft.Extensions.Logging;
 
 namespace ScenarioGrid.Grains;
 
-/// <summary>Fences a silo when others have found that it computes wrong (<see cref="ShardChecks"/>).</summary>
-/// <remarks>The silo stays up, so that nothing starts it again on the same machine.</remarks>
-/// <param name="store">The store.</param>
-/// <param name="silo">Name of the silo.</param>
-/// <param name="fence">Closed for good when its results are wrong.</param>
-/// <param name="log">Log.</param>
+/// <summary>
+/// The monitor that fences this silo once verification has shown that it returns wrong results
+/// (<see cref="ShardChecks"/>).
+/// </summary>
+/// <remarks>The silo keeps running, so that a supervisor does not restart it on the same faulty machine.</remarks>
+/// <param name="store">The job store.</param>
+/// <param name="silo">The silo's name.</param>
+/// <param name="fence">The silo's fence, which is set permanently if the silo is faulty.</param>
+/// <param name="log">The silo's log.</param>
 public sealed class SiloTrust(ILedgerStore store, string silo, SiloFence fence, ILogger log)
 {
-    /// <summary>Reason of the fence.</summary>
+    /// <summary>The fencing reason for a faulty silo.</summary>
     public const string Wrong = "WRONG_RESULTS";
 
-    /// <summary>Looks whether the silo was found wrong.</summary>
-    /// <exception cref="StoreException">The store does not answer.</exception>
+    /// <summary>Fences the silo if the store lists it as faulty.</summary>
+    /// <exception cref="StoreException">The store is unavailable.</exception>
     public async Task Look()
     {
         if (!fence.Has(Wrong) && (await store.Members(LedgerKeys.Wrong)).Contains(silo))
         {
-            log.LogCritical("WRONG_RESULTS: two silos agree on another result than this one's: it takes no more work. "
-                + "Test memory and processor of this machine before a silo is started on it again");
+            log.LogCritical("WRONG_RESULTS: two other silos agree on a result that differs from this silo's, so it "
+                + "takes no more work. Test this machine's memory and processor before starting a silo on it again");
             fence.Fence(Wrong);
         }
     }

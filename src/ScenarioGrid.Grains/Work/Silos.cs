@@ -2,101 +2,132 @@ using System.Text.Json;
 
 namespace ScenarioGrid.Grains;
 
-/// <summary>What the silos last said of themselves, and what follows for their leases.</summary>
+/// <summary>
+/// A snapshot of the latest heartbeats of all silos, from which the state of their leases is derived.
+/// </summary>
 public sealed class Silos
 {
-    private readonly Dictionary<string, (SiloPulse.Words Words, long SilentMs)> _silos;
+    private readonly Dictionary<string, Heartbeat> _silos;
 
-    private readonly long _askedMs, _lossMs;
+    private readonly long _requestedMs, _dataLossMs;
 
-    /// <param name="beats">What every silo last said.</param>
-    /// <param name="askedMs">The store's clock when they were asked for, not later.</param>
-    /// <param name="lossMs">When the store last lost anything, by its clock, or 0.</param>
-    public Silos(IEnumerable<StoreBeat> beats, long askedMs, long lossMs = 0) =>
-        (_askedMs, _lossMs, _silos) = (askedMs, lossMs, beats.ToDictionary(
-        b => b.Silo, b => (JsonSerializer.Deserialize<SiloPulse.Words>(b.Says)!, b.SilentMs), StringComparer.Ordinal));
-
-    /// <summary>Workers of all silos that speak.</summary>
-    public int Workers => _silos.Values.Where(s => s.SilentMs < SiloPulse.GoneAfter.TotalMilliseconds)
-        .Sum(s => s.Words.Slots.Length);
-
-    /// <summary>True when a silo is silent for so long that it counts as gone, or has left.</summary>
-    public bool IsGone(string silo) =>
-        !_silos.TryGetValue(silo, out var known) || known.SilentMs > SiloPulse.GoneAfter.TotalMilliseconds;
-
-    /// <summary>True when a silo has not spoken since it fell silent; one that said goodbye has.</summary>
-    public bool IsSilent(string silo) =>
-        _silos.TryGetValue(silo, out var known) && known.SilentMs > SiloPulse.GoneAfter.TotalMilliseconds;
-
-    /// <summary>True when a silo of this engine speaks.</summary>
-    public bool Have(string engine) => _silos.Values.Any(s =>
-        s.Words.Engine == engine && s.SilentMs < SiloPulse.GoneAfter.TotalMilliseconds);
-
-    /// <summary>Silos beside one that could compute cells for which a worker needs so much memory.</summary>
-    public IReadOnlyList<string> Able(string beside, string engine, long workerBytes) => [.. _silos.Where(s =>
-        s.Key != beside && s.Value.SilentMs < SiloPulse.GoneAfter.TotalMilliseconds
-        && s.Value.Words is { Slots.Length: > 0, State: SiloPulse.Working } words
-        && words.Engine == engine && words.WorkerBytes >= workerBytes).Select(s => s.Key)];
-
-    /// <summary>True when a silo speaks, has this engine and is not about to leave.</summary>
-    public bool MayHelp(string silo, string engine) =>
-        _silos.TryGetValue(silo, out var known) && known.SilentMs < SiloPulse.LateAfter.TotalMilliseconds
-        && known.Words.Engine == engine && known.Words.State == SiloPulse.Working;
-
-    /// <summary>What is known of the holder of a lease, as of when the silos were asked for.</summary>
-    /// <param name="lease">The lease.</param>
-    /// <param name="campaign">Its campaign.</param>
-    /// <param name="shard">Its shard.</param>
-    /// <param name="dueMs">Time that the cells begun take at most, as far as known; else a very large number.</param>
-    public Holder HolderOf(ShardLease lease, string campaign, int shard, double dueMs)
+    /// <param name="heartbeats">The latest heartbeat of each silo.</param>
+    /// <param name="requestedMs">The store's clock at or before the moment when the heartbeats were requested.</param>
+    /// <param name="dataLossMs">Time at which the store last lost data, by its clock, or 0 if it never has.</param>
+    public Silos(IEnumerable<StoreBeat> heartbeats, long requestedMs, long dataLossMs = 0)
     {
-        var ageMs = _askedMs - lease.TakenMs;
+        _requestedMs = requestedMs;
+        _dataLossMs = dataLossMs;
+        _silos = heartbeats.ToDictionary(
+            record => record.Silo,
+            record => new Heartbeat(JsonSerializer.Deserialize<SiloPulse.Words>(record.Says)!, record.SilentMs),
+            StringComparer.Ordinal);
+    }
+
+    /// <summary>Total number of workers on all live silos.</summary>
+    public int Workers => _silos.Values.Where(s => s.IsAlive).Sum(s => s.Payload.Slots.Length);
+
+    /// <summary>Returns true if a silo is dead or has left the cluster.</summary>
+    public bool IsGone(string silo) => !_silos.TryGetValue(silo, out var known) || known.IsDead;
+
+    /// <summary>Returns true if a silo is dead. A silo that shut down cleanly does not count as dead.</summary>
+    public bool IsSilent(string silo) => _silos.TryGetValue(silo, out var known) && known.IsDead;
+
+    /// <summary>Returns true if a live silo runs this engine version.</summary>
+    public bool Have(string engine) => _silos.Values.Any(s => s.Payload.Engine == engine && s.IsAlive);
+
+    /// <summary>
+    /// Returns the other working silos that run this engine version and have enough memory per worker.
+    /// </summary>
+    public IReadOnlyList<string> Able(string except, string engine, long workerBytes) => [.. _silos.Where(s =>
+        s.Key != except && s.Value.IsAlive
+        && s.Value.Payload is { Slots.Length: > 0, State: SiloPulse.Working } payload
+        && payload.Engine == engine && payload.WorkerBytes >= workerBytes).Select(s => s.Key)];
+
+    /// <summary>
+    /// Returns true if a silo is responsive, runs this engine version and is neither draining nor fenced.
+    /// </summary>
+    public bool MayHelp(string silo, string engine) =>
+        _silos.TryGetValue(silo, out var known) && known.AgeMs < SiloPulse.LateAfter.TotalMilliseconds
+        && known.Payload.Engine == engine && known.Payload.State == SiloPulse.Working;
+
+    /// <summary>Returns the state of a lease's holder at the time of the snapshot.</summary>
+    /// <param name="lease">The lease.</param>
+    /// <param name="campaign">The lease's campaign.</param>
+    /// <param name="shard">The lease's shard.</param>
+    /// <param name="deadlineMs">
+    /// The longest expected time for the cells started so far, or a very large number if it is not known.
+    /// </param>
+    public Holder HolderOf(ShardLease lease, string campaign, int shard, double deadlineMs)
+    {
+        var ageMs = _requestedMs - lease.TakenMs;
         if (!_silos.TryGetValue(lease.Silo, out var known))
         {
-            // It said goodbye; or it is so new that its first beat was not seen.
+            // The silo has shut down cleanly, or is so new that the snapshot does not contain its first heartbeat.
             return ageMs > SiloPulse.GoneAfter.TotalMilliseconds ? Holder.Idle : Holder.Alive;
         }
 
-        if (known.SilentMs > SiloPulse.GoneAfter.TotalMilliseconds)
+        if (known.IsDead)
         {
-            // An older copy of the store names leases that ended long ago, and silos that left in good order.
-            return lease.TakenMs > _lossMs ? Holder.Lost : Holder.Idle;
+            // A rolled-back store can contain leases that ended long ago and silos that have since shut down cleanly.
+            return lease.TakenMs > _dataLossMs ? Holder.Lost : Holder.Idle;
         }
 
-        // The answer to a lease may be lost on its way: then nobody works on it, and its holder does not know of it.
-        if (SlotOf(known.Words, lease, campaign, shard) is null
-            && ageMs > known.SilentMs + SiloPulse.GoneAfter.TotalMilliseconds)
+        // The response to a lease request can be lost. The holder is then unaware of the lease and never works on it.
+        if (FindWorker(known.Payload, lease, campaign, shard) is null
+            && ageMs > known.AgeMs + SiloPulse.GoneAfter.TotalMilliseconds)
         {
             return Holder.Idle;
         }
 
-        return known.SilentMs > SiloPulse.LateAfter.TotalMilliseconds || ageMs > dueMs ? Holder.Late : Holder.Alive;
+        return known.IsSuspected || ageMs > deadlineMs ? Holder.Late : Holder.Alive;
     }
 
-    /// <summary>The cell that the holder of a lease last said it computes, by its place in the shard, or -1.</summary>
+    /// <summary>
+    /// Returns the index in the shard of the cell that a lease's holder last reported computing, or -1.
+    /// </summary>
     public int Executing(ShardLease lease, string campaign, int shard) =>
         _silos.TryGetValue(lease.Silo, out var known)
-        && SlotOf(known.Words, lease, campaign, shard) is { Cell: >= 0 } slot
+        && FindWorker(known.Payload, lease, campaign, shard) is { Cell: >= 0 } slot
             ? (int)(slot.Cell - Shard.First(shard))
             : -1;
 
-    /// <summary>Cells of a lease that its holder has come to, at least one. It is judged by these: that it is slow
-    /// shows long before the whole lease is due.</summary>
+    /// <summary>
+    /// Counts the cells of a lease that its holder has started, with a minimum of one. The deadline is based on this
+    /// count, so a slow worker is detected long before the whole lease is due.
+    /// </summary>
     public int Begun(ShardLease lease, string campaign, int shard)
     {
-        var executing = Executing(lease, campaign, shard);
-        return Math.Max(1, lease.Cells.Places.Count(place => place <= executing));
+        var currentCell = Executing(lease, campaign, shard);
+        return Math.Max(1, lease.Cells.Places.Count(index => index <= currentCell));
     }
 
-    /// <summary>The worker that says it works on a lease. Tokens repeat from shard to shard.</summary>
-    private static SiloPulse.SlotView? SlotOf(SiloPulse.Words words, ShardLease lease, string campaign, int shard) =>
-        words.Slots.FirstOrDefault(s => s.Token == lease.Token && s.Shard == shard && s.Campaign == campaign);
+    /// <summary>Finds the worker that reports working on a lease. Tokens are unique only within a shard.</summary>
+    private static SiloPulse.SlotView? FindWorker(
+        SiloPulse.Words payload, ShardLease lease, string campaign, int shard) =>
+        payload.Slots.FirstOrDefault(s => s.Token == lease.Token && s.Shard == shard && s.Campaign == campaign);
 
-    /// <summary>The silos as clients see them, in order of name.</summary>
-    public SiloStatus[] Status() => [.. _silos.OrderBy(s => s.Key, StringComparer.Ordinal).Select(s => new SiloStatus(
-        s.Key, s.Value.Words.Engine, s.Value.Words.StartedMs, s.Value.SilentMs,
-        s.Value.SilentMs > SiloPulse.LateAfter.TotalMilliseconds ? "silent" : s.Value.Words.State,
-        s.Value.Words.Cells, s.Value.Words.PathTicksPerSecond,
-        [.. s.Value.Words.Slots.Select(v => v.Token == 0 ? "idle" : $"{v.Campaign} cell {v.Cell}")],
-        s.Value.Words.Host))];
+    /// <summary>Returns the status of each silo for clients, ordered by name.</summary>
+    public SiloStatus[] Status() =>
+        [.. _silos.OrderBy(s => s.Key, StringComparer.Ordinal).Select(s => ToStatus(s.Key, s.Value))];
+
+    private static SiloStatus ToStatus(string silo, Heartbeat heartbeat)
+    {
+        var payload = heartbeat.Payload;
+        var state = heartbeat.IsSuspected ? "silent" : payload.State;
+        string[] slots = [.. payload.Slots.Select(v => v.Token == 0 ? "idle" : $"{v.Campaign} cell {v.Cell}")];
+        return new SiloStatus(
+            silo, payload.Engine, payload.StartedMs, heartbeat.AgeMs, state, payload.Cells,
+            payload.PathTicksPerSecond, slots, payload.Host);
+    }
+
+    /// <summary>A parsed heartbeat and its age in milliseconds.</summary>
+    private readonly record struct Heartbeat(SiloPulse.Words Payload, long AgeMs)
+    {
+        public bool IsAlive => AgeMs < SiloPulse.GoneAfter.TotalMilliseconds;
+
+        public bool IsSuspected => AgeMs > SiloPulse.LateAfter.TotalMilliseconds;
+
+        public bool IsDead => AgeMs > SiloPulse.GoneAfter.TotalMilliseconds;
+    }
 }

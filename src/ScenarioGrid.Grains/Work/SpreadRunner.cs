@@ -6,40 +6,46 @@ using ScenarioGrid.Scenarios;
 namespace ScenarioGrid.Grains;
 
 /// <summary>
-/// Runs cells whose instances are spread over silos: each tick, stage by stage, the parts step and swap boundary lanes.
+/// The runner for cells whose instances are partitioned across silos. In every stage of every tick, the partitions step
+/// their instances and exchange the lanes that cross partition boundaries.
 /// </summary>
 /// <remarks>
-/// A silo that leaves takes its parts with it, and no cell is to blame: the block begins anew on the silos that are
-/// there then, without those that failed, so that in the end the own silo is left.
+/// When a silo leaves, its partitions are lost, which is not an error in the cell. The block restarts on the remaining
+/// silos, excluding those that have failed. The last resort is the local silo.
 /// </remarks>
 public sealed class SpreadRunner(
-    ScenarioPlan plan, Lease lease, string key, PartPlaces places, IGrainFactory grains, TimeProvider time)
+    ScenarioPlan plan, Lease lease, string key, PartPlaces placement, IGrainFactory grains, TimeProvider time)
 {
-    /// <summary>Code of a broken invariant inside a part.</summary>
+    /// <summary>
+    /// Error code: the scenario itself failed inside a partition, for example by violating an invariant.
+    /// </summary>
     public const string FaultCode = "SCENARIO_FAULT";
 
-    /// <summary>Code of a part that was activated anew, and so knows nothing.</summary>
+    /// <summary>Error code: a partition was reactivated and has lost its state.</summary>
     public const string LostPart = "LOST_PART";
 
-    /// <summary>How often parts of one block may be lost one after the other; then the cell is suspect.</summary>
-    private const int LossesMost = 5;
+    /// <summary>
+    /// Maximum number of consecutive restarts of one block after lost partitions. A further loss counts as a failure of
+    /// the cell.
+    /// </summary>
+    private const int MaxRestarts = 5;
 
-    private static readonly TimeSpan LossPause = TimeSpan.FromSeconds(0.5);
+    private static readonly TimeSpan RestartPause = TimeSpan.FromSeconds(0.5);
 
     private readonly Queue<long> _cells = new(lease.Cells);
     private readonly double[][] _values = [.. plan.Campaign.Measures.Select(_ => new double[plan.Campaign.Paths])];
     private readonly int[] _stages = [.. plan.Campaign.Instances.Select(i => (int)i.Kind.Stage).Distinct().Order()];
-    private readonly HashSet<SiloAddress> _failed = [];
-    private Part[] _parts = [];
+    private readonly HashSet<SiloAddress> _failedSilos = [];
+    private Partition[] _partitions = [];
     private IReadOnlyList<LaneAddress> _boundary = [];
     private int _placements;
-    private int _losses;
+    private int _restarts;
     private long _cell = -1;
-    private CellWorlds? _worlds;
+    private CellWorlds? _stressCases;
     private int _block;
     private int _tick;
 
-    /// <summary>Works for about so many path-ticks.</summary>
+    /// <summary>Computes approximately the given number of path-ticks.</summary>
     public async Task<WorkReport> Advance(long pathTicks, CancellationToken cancellation)
     {
         var finished = new List<byte[]>();
@@ -50,22 +56,22 @@ public sealed class SpreadRunner(
             if (_cell < 0)
             {
                 (_cell, _block, _tick) = (_cells.Dequeue(), 0, -1);
-                _worlds = new CellWorlds(plan, _cell, _values);
+                _stressCases = new CellWorlds(plan, _cell, _values);
             }
 
             try
             {
                 done += await Step();
-                if (_block == _worlds!.Blocks)
+                if (_block == _stressCases!.Blocks)
                 {
-                    EndWorld(_worlds.Take(), finished);
+                    EndStressCase(_stressCases.Take(), finished);
                 }
             }
             catch (GridException fault) when (fault.Code == FaultCode)
             {
-                if (_worlds!.Skip(out var isMore))
+                if (_stressCases!.Skip(out var hasMore))
                 {
-                    EndWorld(isMore, finished);
+                    EndStressCase(hasMore, finished);
                 }
                 else
                 {
@@ -73,36 +79,36 @@ public sealed class SpreadRunner(
                     _cell = -1;
                 }
             }
-            catch (Exception lost) when (lost is not OperationCanceledException && _losses < LossesMost)
+            catch (Exception lost) when (lost is not OperationCanceledException && _restarts < MaxRestarts)
             {
                 End();
                 _tick = -1;
-                await Task.Delay(LossPause * _losses++, time, cancellation);
+                await Task.Delay(RestartPause * _restarts++, time, cancellation);
             }
         }
 
         return new WorkReport(new ResultBatch([.. finished], done), _cell, _cell < 0 && _cells.Count == 0);
     }
 
-    private void EndWorld(bool isMore, List<byte[]> finished)
+    private void EndStressCase(bool hasMore, List<byte[]> finished)
     {
-        (_block, _tick) = (_worlds!.FirstBlock, -1);
-        if (!isMore)
+        (_block, _tick) = (_stressCases!.FirstBlock, -1);
+        if (!hasMore)
         {
-            finished.Add(_worlds!.End().ToBytes());
+            finished.Add(_stressCases!.End().ToBytes());
             _cell = -1;
         }
     }
 
-    /// <summary>Frees the parts.</summary>
+    /// <summary>Releases the partitions.</summary>
     public void End()
     {
-        foreach (var part in _parts)
+        foreach (var partition in _partitions)
         {
-            part.Grain.End().Ignore();
+            partition.Grain.End().Ignore();
         }
 
-        _parts = [];
+        _partitions = [];
     }
 
     private async Task<long> Step()
@@ -114,25 +120,25 @@ public sealed class SpreadRunner(
 
         foreach (var stage in _stages)
         {
-            var sent = await Task.WhenAll(_parts.Select(part =>
+            var sent = await Task.WhenAll(_partitions.Select(partition =>
             {
-                LaneBlock[] received = [.. part.Waiting];
-                part.Waiting.Clear();
-                return Ask(part, p => p.Step(_tick, stage, received));
+                LaneBlock[] received = [.. partition.Inbox];
+                partition.Inbox.Clear();
+                return Call(partition, p => p.Step(_tick, stage, received));
             }));
             foreach (var lane in sent.SelectMany(s => s))
             {
-                var owner = ScenarioPart.OwnerOf(_boundary[lane.Address].Instance, _parts.Length);
-                foreach (var part in _parts.Where((_, p) => p != owner))
+                var owner = ScenarioPart.OwnerOf(_boundary[lane.Address].Instance, _partitions.Length);
+                foreach (var partition in _partitions.Where((_, p) => p != owner))
                 {
-                    part.Waiting.Add(lane);
+                    partition.Inbox.Add(lane);
                 }
             }
         }
 
         if (++_tick == plan.Campaign.Ticks)
         {
-            await Read();
+            await CollectMeasures();
         }
 
         return plan.LanesOf(Math.Min(_block, plan.Blocks - 1));
@@ -140,74 +146,75 @@ public sealed class SpreadRunner(
 
     private async Task Start()
     {
-        if (_parts.Length == 0)
+        if (_partitions.Length == 0)
         {
             await Place();
         }
 
-        _boundary = ScenarioPart.Boundary(plan, _worlds!.Settings, _parts.Length);
-        for (var p = 0; p < _parts.Length; p++)
+        _boundary = ScenarioPart.Boundary(plan, _stressCases!.Settings, _partitions.Length);
+        for (var p = 0; p < _partitions.Length; p++)
         {
-            // Parts go to different silos on purpose: default placement puts a burst of new grains on one.
-            RequestContext.Set(IPlacementDirector.PlacementHintKey, _parts[p].Silo);
+            // Each partition is placed explicitly, because default placement puts a burst of new grains on one silo.
+            RequestContext.Set(IPlacementDirector.PlacementHintKey, _partitions[p].Silo);
             var number = p;
-            await Ask(_parts[p], async part =>
+            await Call(_partitions[p], async partition =>
             {
-                await part.Start(
-                    lease.Campaign, lease.Content, _worlds.Settings, _worlds.Paths, _block, number, _parts.Length);
+                await partition.Start(
+                    lease.Campaign, lease.Content, _stressCases.Settings, _stressCases.Paths, _block, number,
+                    _partitions.Length);
                 return true;
             });
-            _parts[p].Waiting.Clear();
+            _partitions[p].Inbox.Clear();
         }
 
         RequestContext.Remove(IPlacementDirector.PlacementHintKey);
         _tick = 0;
     }
 
-    /// <summary>Makes new parts, which never meet activations of earlier ones.</summary>
+    /// <summary>Places new partitions under fresh keys, so that no earlier activation is reused.</summary>
     private async Task Place()
     {
-        var all = await places.Now();
-        var silos = all.Where(s => !_failed.Contains(s)).DefaultIfEmpty(places.Own).ToList();
+        var all = await placement.Now();
+        var silos = all.Where(s => !_failedSilos.Contains(s)).DefaultIfEmpty(placement.Own).ToList();
         var count = Math.Clamp(silos.Count, 2, Math.Max(2, plan.Campaign.Instances.Count));
         var name = FormattableString.Invariant($"{key}/{lease.Token:x}.{_placements++}");
-        _parts = [.. Enumerable.Range(0, count).Select(
-            p => new Part(grains.GetGrain<IPartGrain>($"{name}/{p}"), silos[p % silos.Count]))];
+        _partitions = [.. Enumerable.Range(0, count).Select(
+            p => new Partition(grains.GetGrain<IPartGrain>($"{name}/{p}"), silos[p % silos.Count]))];
     }
 
-    private async Task<T> Ask<T>(Part part, Func<IPartGrain, Task<T>> ask)
+    private async Task<T> Call<T>(Partition partition, Func<IPartGrain, Task<T>> call)
     {
         try
         {
-            return await ask(part.Grain);
+            return await call(partition.Grain);
         }
         catch (Exception e) when (
             e is not (GridException { Code: FaultCode or LostPart } or OperationCanceledException))
         {
-            // Its silo is gone, cannot be reached from here, or is not able to compute.
-            _failed.Add(part.Silo);
+            // The partition's silo is dead, unreachable or unable to compute.
+            _failedSilos.Add(partition.Silo);
             throw;
         }
     }
 
-    private async Task Read()
+    private async Task CollectMeasures()
     {
-        foreach (var part in _parts)
+        foreach (var partition in _partitions)
         {
-            foreach (var measure in await Ask(part, p => p.Measures()))
+            foreach (var measure in await Call(partition, p => p.Measures()))
             {
                 measure.Values.CopyTo(_values[measure.Address], _block * plan.BlockPaths);
             }
         }
 
         var first = _block * plan.BlockPaths;
-        plan.AddUp(_worlds!.Settings, _values, first, Math.Min(plan.BlockPaths, plan.Campaign.Paths - first));
-        (_block, _tick, _losses) = (_block + 1, -1, 0);
+        plan.AddUp(_stressCases!.Settings, _values, first, Math.Min(plan.BlockPaths, plan.Campaign.Paths - first));
+        (_block, _tick, _restarts) = (_block + 1, -1, 0);
     }
 
-    /// <summary>One part, where it is, and what it has to hear of the others.</summary>
-    private sealed record Part(IPartGrain Grain, SiloAddress Silo)
+    /// <summary>A partition, its silo, and the lanes from other partitions that are queued for its next step.</summary>
+    private sealed record Partition(IPartGrain Grain, SiloAddress Silo)
     {
-        public List<LaneBlock> Waiting { get; } = [];
+        public List<LaneBlock> Inbox { get; } = [];
     }
 }

@@ -2,79 +2,94 @@ using Microsoft.Extensions.Logging;
 
 namespace ScenarioGrid.Grains;
 
-/// <summary>What a silo remembers of the store, so that it notices when the store has lost its data (another epoch), or
-/// is an older copy of itself, restored or taken over from a replica that lagged.</summary>
-/// <remarks>The mark is the silo's own last beat: the store stamps it, so a store that knows only an earlier one has
-/// gone back.</remarks>
-/// <param name="store">The store.</param>
-/// <param name="fence">Closed when the store lost its data.</param>
-/// <param name="log">Log.</param>
+/// <summary>
+/// The monitor that detects when the job store has lost all its data (a new epoch) or has been rolled back, such as by
+/// a restore or a failover to a lagging replica.
+/// </summary>
+/// <remarks>
+/// A rollback is detected from the silo's own heartbeat. The store timestamps each one, so a store that has only an
+/// earlier heartbeat must have been rolled back.
+/// </remarks>
+/// <param name="store">The job store.</param>
+/// <param name="fence">The silo's fence, which is set if the store loses its data.</param>
+/// <param name="log">The silo's log.</param>
 internal sealed class StoreLife(ILedgerStore store, SiloFence fence, ILogger log)
 {
     private string? _epoch;
-    private bool _isLossKept = true;
+    private bool _isLossRecorded = true;
 
-    /// <summary>When the store last lost anything, by its clock: what was leased before blames nobody.</summary>
+    /// <summary>
+    /// Time at which the store last lost data, by its clock. Leases granted before this time never count as silo
+    /// deaths.
+    /// </summary>
     public long LossMs { get; private set; }
 
-    /// <summary>The store's time of the silo's last beat; 0 before the first.</summary>
+    /// <summary>The store's timestamp of this silo's last heartbeat, or 0 before the first one.</summary>
     public long SpokenMs { get; set; }
 
-    /// <summary>Learns the store's life.</summary>
-    /// <exception cref="StoreException">The store does not answer.</exception>
+    /// <summary>Reads the store's epoch, or sets it if the store has none.</summary>
+    /// <exception cref="StoreException">The store is unavailable.</exception>
     public async Task Begin()
     {
         _epoch = await store.Epoch(Guid.NewGuid().ToString("N"));
         LossMs = (await store.Read(LedgerKeys.Loss))[0].Value is { } bytes ? BitConverter.ToInt64(bytes) : 0;
     }
 
-    /// <summary>Looks whether the store is the one this silo began with; if not, fences the silo.</summary>
-    /// <exception cref="StoreException">The store does not answer.</exception>
+    /// <summary>
+    /// Checks whether the store's epoch has changed since this silo started, and fences the silo if it has.
+    /// </summary>
+    /// <exception cref="StoreException">The store is unavailable.</exception>
     public async Task<bool> IsLost()
     {
         var isLost = await store.Epoch(null) != _epoch;
         if (isLost && !fence.Has(SiloPulse.StoreLost))
         {
-            log.LogCritical("STORE_LOST: the store is not the one this silo began with: its data is gone. "
-                + "Nothing is reported as success; restore a backup, restart the silos, or submit again");
+            log.LogCritical("STORE_LOST: the store has lost its data since this silo started. No campaign is reported "
+                + "as successful; restore a backup, restart the silos, or submit again");
             fence.Fence(SiloPulse.StoreLost);
-            _isLossKept = false;
+            _isLossRecorded = false;
         }
 
         await KeepLoss();
         return isLost;
     }
 
-    /// <summary>Compares what the store knows of this silo with what it once confirmed.</summary>
-    /// <param name="spokenMs">The last beat that was confirmed before the store was asked.</param>
-    /// <param name="heldMs">The last beat that the store knows; null for none.</param>
-    /// <returns>True when the store has gone back.</returns>
-    /// <exception cref="StoreException">The store does not answer.</exception>
-    public async Task<bool> HasGoneBack(long spokenMs, long? heldMs)
+    /// <summary>Compares this silo's stored heartbeat with the last one that the store confirmed.</summary>
+    /// <param name="confirmedMs">Timestamp of the last heartbeat confirmed before the store was queried.</param>
+    /// <param name="storedMs">Timestamp of the heartbeat that the store now has, or null if it has none.</param>
+    /// <returns>True if the store was rolled back.</returns>
+    /// <exception cref="StoreException">The store is unavailable.</exception>
+    public async Task<bool> HasGoneBack(long confirmedMs, long? storedMs)
     {
-        if (heldMs >= spokenMs || spokenMs == 0 || await IsLost())
+        if (storedMs >= confirmedMs || confirmedMs == 0 || await IsLost())
         {
             return false;
         }
 
-        log.LogCritical("STORE_LOST: the store has gone back {Time}: it is a restored copy, or a replica that lagged. "
+        var extent = storedMs is { } stored
+            ? $"by {(confirmedMs - stored) / 1000.0:0.0} s or more"
+            : "to before this silo started";
+        log.LogCritical(
+            "STORE_LOST: the store was rolled back {Time}: it is a restored copy or a lagging replica. "
             + "Cells are computed again; campaigns accepted since then are lost and must be submitted again",
-            heldMs is { } held ? $"by {(spokenMs - held) / 1000.0:0.0} s or more" : "to before this silo began");
-        (_isLossKept, SpokenMs) = (false, heldMs ?? 0);
+            extent);
+        (_isLossRecorded, SpokenMs) = (false, storedMs ?? 0);
         return true;
     }
 
-    /// <summary>Silos started later take the store as it is; whoever asks them for a campaign must still hear that it
-    /// was lost, and not that it never was.</summary>
-    /// <exception cref="StoreException">The store does not answer.</exception>
+    /// <summary>
+    /// Records a detected data loss in the store. Silos that start later cannot detect the loss themselves, but must
+    /// still report a campaign as lost rather than unknown.
+    /// </summary>
+    /// <exception cref="StoreException">The store is unavailable.</exception>
     public async Task KeepLoss()
     {
-        if (!_isLossKept)
+        if (!_isLossRecorded)
         {
             LossMs = await store.Now();
-            var kept = (await store.Read(LedgerKeys.Loss))[0];
-            await store.Apply(new StoreChange(LedgerKeys.Loss, kept.Version, BitConverter.GetBytes(LossMs)));
-            _isLossKept = true;
+            var existing = (await store.Read(LedgerKeys.Loss))[0];
+            await store.Apply(new StoreChange(LedgerKeys.Loss, existing.Version, BitConverter.GetBytes(LossMs)));
+            _isLossRecorded = true;
         }
     }
 }

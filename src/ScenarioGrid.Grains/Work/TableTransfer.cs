@@ -8,13 +8,13 @@ public static class TableTransfer
     private const int MaxAttempts = 3;
 
     /// <summary>Uploads the tables that the grid does not have yet, then submits their campaign.</summary>
-    /// <param name="front">The grid.</param>
+    /// <param name="service">The grid.</param>
     /// <param name="submission">The campaign.</param>
     /// <param name="tables">The tables that the campaign refers to.</param>
     /// <param name="caller">The owner.</param>
     /// <exception cref="GridException">INVALID, CONFLICT, BUSY, FORBIDDEN, TABLE_MISSING, TABLE_DAMAGED.</exception>
     public static async Task<SubmitAnswer> SubmitAsync(
-        ICampaignFront front, CampaignSubmission submission, TableSet tables, Caller caller)
+        ICampaignFront service, CampaignSubmission submission, TableSet tables, Caller caller)
     {
         for (var attempt = 1; ; attempt++)
         {
@@ -22,10 +22,10 @@ public static class TableTransfer
             {
                 foreach (var table in tables.All)
                 {
-                    await UploadAsync(front, table, caller);
+                    await UploadAsync(service, table, caller);
                 }
 
-                return await front.Submit(submission, caller);
+                return await service.Submit(submission, caller);
             }
             catch (GridException e)
                 when (e.Code == TableLedger.Missing && tables.All.Count > 0 && attempt < MaxAttempts)
@@ -36,14 +36,14 @@ public static class TableTransfer
     }
 
     /// <summary>Downloads and verifies tables.</summary>
-    /// <param name="front">The grid.</param>
+    /// <param name="service">The grid.</param>
     /// <param name="hashes">The tables' hashes.</param>
     /// <param name="campaign">The ID of a campaign that refers to them, or null for the caller's own tables.</param>
     /// <param name="caller">The user who reads.</param>
     /// <exception cref="GridException">UNKNOWN_CAMPAIGN, TABLE_MISSING, TABLE_DAMAGED, INVALID.</exception>
     public static Task<TableSet> DownloadAsync(
-        ICampaignFront front, IReadOnlyList<string> hashes, string? campaign, Caller caller) =>
-        AssembleAsync(hashes, (hash, offset) => front.ReadTable(hash, offset, campaign, caller));
+        ICampaignFront service, IReadOnlyList<string> hashes, string? campaign, Caller caller) =>
+        AssembleAsync(hashes, (hash, offset) => service.ReadTable(hash, offset, campaign, caller));
 
     /// <summary>Joins chunks into tables. Sizes are checked before memory is allocated, and hashes afterwards.
     /// </summary>
@@ -75,14 +75,14 @@ public static class TableTransfer
         $"the cluster's copy of table {hash} does not match its hash; remove the campaigns that use it and submit "
         + "them again");
 
-    private static async Task UploadAsync(ICampaignFront front, Table table, Caller caller)
+    private static async Task UploadAsync(ICampaignFront service, Table table, Caller caller)
     {
         var length = table.Bytes.Length;
-        var stored = await front.WriteTable(new TableChunk(table.Hash, length, 0, []), caller);
+        var stored = await service.WriteTable(new TableChunk(table.Hash, length, 0, []), caller);
         while (stored < length)
         {
             var bytes = table.Bytes.Slice(stored, Math.Min(TableChunk.MaxBytes, length - stored)).ToArray();
-            var next = await front.WriteTable(new TableChunk(table.Hash, length, stored, bytes), caller);
+            var next = await service.WriteTable(new TableChunk(table.Hash, length, stored, bytes), caller);
             stored = next > stored
                 ? next
                 : throw new GridException(TableLedger.Missing, $"table {table.Hash} was deleted during its upload");

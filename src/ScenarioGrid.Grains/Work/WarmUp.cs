@@ -4,33 +4,36 @@ using ScenarioGrid.Scenarios;
 
 namespace ScenarioGrid.Grains;
 
-/// <summary>Computes a small built-in campaign while a new silo has nothing to do.</summary>
+/// <summary>The JIT warm-up, which computes a small built-in campaign while a new silo is idle.</summary>
 /// <remarks>
-/// .NET first runs code that is compiled quickly and badly, and then measured, before it compiles it well: the first
-/// cell of a process took nearly twice the time of the next ones (bench/README.md). A silo that is given work
-/// meanwhile goes on with that, which warms it as well.
+/// With tiered compilation, .NET runs unoptimised and instrumented code before it optimises a method. The first cell of
+/// a process took nearly twice as long as later cells (bench/README.md). The warm-up stops if real work arrives,
+/// because that work warms up the code too.
 /// </remarks>
-/// <param name="catalog">The kinds that instances may have.</param>
-/// <param name="time">Time.</param>
+/// <param name="catalog">The available component kinds.</param>
+/// <param name="time">The clock.</param>
 public sealed class WarmUp(ComponentCatalog catalog, TimeProvider time)
 {
     private const int Cells = 3;
 
-    /// <summary>Small, so that real work does not wait long for its thread.</summary>
+    /// <summary>Size of one warm-up step. It is small so that real work does not wait long for a thread.</summary>
     private const long PathTicks = 64 * 16;
 
-    /// <summary>A silo is not ready meanwhile, and one on a slow machine must not be taken for broken.</summary>
-    private static readonly TimeSpan Longest = TimeSpan.FromSeconds(5);
+    /// <summary>
+    /// Maximum duration of the warm-up. The silo is not ready until it ends, and a slow machine must not be mistaken
+    /// for a broken one.
+    /// </summary>
+    private static readonly TimeSpan MaxDuration = TimeSpan.FromSeconds(5);
 
-    /// <summary>True when the silo is warm, or has begun with real work.</summary>
+    /// <summary>True once the warm-up has ended or real work has arrived.</summary>
     public bool IsDone { get; private set; }
 
-    /// <summary>Computes until all is warm, or real work has come; 5 s at most.</summary>
+    /// <summary>Runs the warm-up until it is complete, real work arrives or 5 seconds have passed.</summary>
     /// <param name="run">Runs an action on a compute thread.</param>
-    /// <param name="hasWork">True when real work has come.</param>
+    /// <param name="hasWork">Returns true if real work has arrived.</param>
     public async Task Run(Func<Action, Task> run, Func<bool> hasWork)
     {
-        var begun = time.GetTimestamp();
+        var started = time.GetTimestamp();
         using var text = new StreamReader(typeof(WarmUp).Assembly.GetManifestResourceStream("warmup.yaml")!);
         if (CampaignFile.Read(await text.ReadToEndAsync(), catalog, new Problems()) is { } campaign)
         {
@@ -38,14 +41,14 @@ public sealed class WarmUp(ComponentCatalog catalog, TimeProvider time)
             var runner = new CellRunner(plan, ScenarioFactory.Instances(plan), new long[Cells]);
             try
             {
-                while (!runner.IsDone && !hasWork() && time.GetElapsedTime(begun) < Longest)
+                while (!runner.IsDone && !hasWork() && time.GetElapsedTime(started) < MaxDuration)
                 {
                     await run(() => runner.Advance(PathTicks));
                 }
             }
             catch (TimeoutException)
             {
-                // The machine stood still meanwhile: a silo works cold as well.
+                // The machine was suspended or stalled. The silo still works without the warm-up.
             }
         }
 

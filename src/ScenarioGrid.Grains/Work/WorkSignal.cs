@@ -1,12 +1,12 @@
 namespace ScenarioGrid.Grains;
 
-/// <summary>Wakes idle workers of this silo when a campaign arrives here.</summary>
+/// <summary>The signal that wakes this silo's idle workers when a campaign is submitted to it.</summary>
 public sealed class WorkSignal
 {
     private readonly Lock _lock = new();
     private List<TaskCompletionSource> _waiting = [];
 
-    /// <summary>Wakes everyone who waits.</summary>
+    /// <summary>Wakes all waiting workers.</summary>
     public void Set()
     {
         List<TaskCompletionSource> woken;
@@ -18,8 +18,8 @@ public sealed class WorkSignal
         woken.ForEach(w => w.TrySetResult());
     }
 
-    /// <summary>Waits for a signal, but not longer than this, and not after a stop.</summary>
-    public async Task Wait(TimeSpan most, TimeProvider time, CancellationToken stop)
+    /// <summary>Waits until the signal is set, the timeout expires or cancellation is requested.</summary>
+    public async Task Wait(TimeSpan timeout, TimeProvider time, CancellationToken stop)
     {
         var waiter = new TaskCompletionSource(TaskCreationOptions.RunContinuationsAsynchronously);
         lock (_lock)
@@ -27,8 +27,10 @@ public sealed class WorkSignal
             _waiting.Add(waiter);
         }
 
-        // One task that whatever comes first completes: continuations then run where the worker runs, in a fixed order.
-        await using var timer = time.CreateTimer(_ => waiter.TrySetResult(), null, most, Timeout.InfiniteTimeSpan);
+        // All three events complete the same task, so the continuation runs in the worker's context in a deterministic
+        // order.
+        await using var timer = time.CreateTimer(
+            _ => waiter.TrySetResult(), null, timeout, Timeout.InfiniteTimeSpan);
         await using var stopped = stop.Register(() => waiter.TrySetResult());
         await waiter.Task;
         lock (_lock)

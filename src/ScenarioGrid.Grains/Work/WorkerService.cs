@@ -3,17 +3,18 @@ using Microsoft.Extensions.Logging;
 namespace ScenarioGrid.Grains;
 
 /// <summary>
-/// The workers of a silo and its pulse: they begin when the silo is active, and are the first to end.
+/// The lifecycle participant that runs a silo's workers and heartbeat. They start once the silo is active, and are the
+/// first to stop when it shuts down.
 /// </summary>
 public sealed class WorkerService(
-    IGrainFactory grains, ComputePool compute, Dispatcher dispatcher, SiloPulse pulse, SiloFence fence,
+    IGrainFactory grains, ComputePool compute, Dispatcher dispatcher, SiloPulse heartbeat, SiloFence fence,
     WorkSignal signal, GridGauges gauges, TimeProvider time, ILoggerFactory logs)
     : ILifecycleParticipant<ISiloLifecycle>, IDisposable
 {
     private readonly CancellationTokenSource _drain = new();
-    private readonly CancellationTokenSource _end = new();
+    private readonly CancellationTokenSource _stop = new();
     private readonly ILogger _log = logs.CreateLogger<WorkerService>();
-    private Task _pulse = Task.CompletedTask;
+    private Task _heartbeatLoop = Task.CompletedTask;
     private Task _work = Task.CompletedTask;
 
     public void Participate(ISiloLifecycle lifecycle) =>
@@ -23,26 +24,26 @@ public sealed class WorkerService(
     {
         gauges.Dispose();
         _drain.Dispose();
-        _end.Dispose();
+        _stop.Dispose();
     }
 
     private async Task Start(CancellationToken stop)
     {
-        await pulse.Start();
-        _pulse = Task.Run(() => pulse.Run(_end.Token), CancellationToken.None);
-        if (pulse.Workers > 0)
+        await heartbeat.Start();
+        _heartbeatLoop = Task.Run(() => heartbeat.Run(_stop.Token), CancellationToken.None);
+        if (heartbeat.Workers > 0)
         {
             _work = Task.WhenAll(Enumerable.Range(0, compute.Threads).Select(
-                slot => Task.Run(() => Slot(slot).Run(_drain.Token), CancellationToken.None)));
+                slot => Task.Run(() => CreateWorker(slot).Run(_drain.Token), CancellationToken.None)));
         }
     }
 
-    private WorkerSlot Slot(int slot) => new(
-        slot, dispatcher, pulse, fence, key => grains.GetGrain<IScenarioGrain>(key), signal, time, _log);
+    private WorkerSlot CreateWorker(int slot) => new(
+        slot, dispatcher, heartbeat, fence, key => grains.GetGrain<IScenarioGrain>(key), signal, time, _log);
 
     private async Task Stop(CancellationToken stop)
     {
-        pulse.Drain();
+        heartbeat.Drain();
         await _drain.CancelAsync();
         try
         {
@@ -50,18 +51,18 @@ public sealed class WorkerService(
         }
         catch (Exception e) when (e is TimeoutException or OperationCanceledException)
         {
-            _log.LogWarning("workers did not end in time; their leases run out");
+            _log.LogWarning("workers did not stop in time; their leases will expire");
         }
 
-        await _end.CancelAsync();
-        await _pulse;
+        await _stop.CancelAsync();
+        await _heartbeatLoop;
         try
         {
-            await pulse.Leave();
+            await heartbeat.Leave();
         }
         catch (StoreException e)
         {
-            _log.LogWarning("left without a goodbye: {Problem}", e.Message);
+            _log.LogWarning("shut down without removing the heartbeat: {Problem}", e.Message);
         }
     }
 }

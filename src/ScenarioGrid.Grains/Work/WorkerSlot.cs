@@ -2,37 +2,42 @@ using Microsoft.Extensions.Logging;
 
 namespace ScenarioGrid.Grains;
 
-/// <summary>One worker: leases cells, runs them through its scenario grain window by window, and stores
-/// results.</summary>
-/// <param name="slot">Number of the slot.</param>
-/// <param name="dispatcher">Finds work.</param>
-/// <param name="pulse">Learns what the worker does.</param>
-/// <param name="fence">Keeps results of a fenced silo out of the store.</param>
-/// <param name="scenarios">The scenario grain of a key.</param>
-/// <param name="signal">Wakes the worker when a campaign comes.</param>
-/// <param name="time">Time.</param>
-/// <param name="log">Log.</param>
+/// <summary>
+/// One worker. It leases cells, runs them on its scenario grain one time slice at a time, and stores the results.
+/// </summary>
+/// <param name="slot">The worker's slot number.</param>
+/// <param name="dispatcher">The source of leases.</param>
+/// <param name="heartbeat">The heartbeat service, to which the worker reports its activity.</param>
+/// <param name="fence">The silo's fence. A fenced silo stores no results.</param>
+/// <param name="scenarios">Returns the scenario grain for a key.</param>
+/// <param name="signal">The signal that wakes the worker when a campaign is submitted.</param>
+/// <param name="time">The clock.</param>
+/// <param name="log">The silo's log.</param>
 public sealed class WorkerSlot(
-    int slot, Dispatcher dispatcher, SiloPulse pulse, SiloFence fence, Func<string, IScenarioGrain> scenarios,
-    WorkSignal signal, TimeProvider time, ILogger log)
+    int slot, Dispatcher dispatcher, SiloPulse heartbeat, SiloFence fence,
+    Func<string, IScenarioGrain> scenarios, WorkSignal signal, TimeProvider time, ILogger log)
 {
-    /// <summary>What a worker finishes at most when its silo is asked to end.</summary>
+    /// <summary>
+    /// Maximum time that a worker may spend finishing its current cell after the silo is asked to drain.
+    /// </summary>
     public static readonly TimeSpan DrainMost = TimeSpan.FromSeconds(10);
 
     private static readonly TimeSpan IdleWait = TimeSpan.FromMilliseconds(250);
-    private static readonly TimeSpan TryAgain = TimeSpan.FromMilliseconds(500);
+    private static readonly TimeSpan RetryDelay = TimeSpan.FromMilliseconds(500);
 
-    private readonly string _worker = $"{pulse.Silo}#{slot}";
+    private readonly string _worker = $"{heartbeat.Silo}#{slot}";
     private readonly Dictionary<string, (string Campaign, IScenarioGrain Grain)> _scenarios = [];
 
-    /// <summary>Works until stopped. What is begun is finished for at most <see cref="DrainMost"/>.</summary>
-    /// <param name="drain">Asks the worker to end.</param>
+    /// <summary>
+    /// Works until the silo drains. The current cell then has at most <see cref="DrainMost"/> to finish.
+    /// </summary>
+    /// <param name="drain">Asks the worker to stop.</param>
     public async Task Run(CancellationToken drain)
     {
         using var abort = new CancellationTokenSource();
         await using var timer = time.CreateTimer(
             _ => abort.Cancel(), null, Timeout.InfiniteTimeSpan, Timeout.InfiniteTimeSpan);
-        await using var late = drain.Register(() => timer.Change(DrainMost, Timeout.InfiniteTimeSpan));
+        await using var drainRegistration = drain.Register(() => timer.Change(DrainMost, Timeout.InfiniteTimeSpan));
         while (!drain.IsCancellationRequested)
         {
             try
@@ -51,19 +56,19 @@ public sealed class WorkerSlot(
             }
             catch (OperationCanceledException) when (abort.IsCancellationRequested)
             {
-                log.LogWarning("worker {Worker} ends with results that the store did not take", _worker);
+                log.LogWarning("worker {Worker} stopped with results that could not be stored", _worker);
             }
             catch (Exception e)
             {
-                // Whatever broke, the worker must not: its silo would fall silent.
-                log.LogError(e, "worker {Worker} found no work", _worker);
+                // The worker must survive any error, or the silo would stop making progress.
+                log.LogError(e, "worker {Worker} failed to get work", _worker);
             }
 
             await signal.Wait(IdleWait, time, drain);
         }
     }
 
-    /// <summary>Frees what is kept for campaigns that have ended.</summary>
+    /// <summary>Releases the scenario grains of campaigns that have ended.</summary>
     private async Task EndScenarios()
     {
         foreach (var (key, (campaign, grain)) in _scenarios.ToList())
@@ -78,17 +83,17 @@ public sealed class WorkerSlot(
 
     private async Task Execute(Work work, CancellationToken drain, CancellationToken abort)
     {
-        var order = new Order(work, new KeptResults(work, time));
-        Show(work.Lease, order.Cell);
+        var active = new ActiveLease(work, new KeptResults(work, time));
+        Show(work.Lease, active.Cell);
         try
         {
-            await Execute(order, drain, abort);
+            await Execute(active, drain, abort);
         }
         catch (Exception e) when (e is not StoreException)
         {
-            // What is finished is not lost with the cell that broke or was not finished in time.
+            // The finished cells are stored even though the current cell failed or was aborted.
             var isAborted = abort.IsCancellationRequested;
-            if (!await Store(work, order.Kept, mustStore: !isAborted, abort))
+            if (!await Store(work, active.Pending, mustStore: !isAborted, abort))
             {
                 return;
             }
@@ -96,24 +101,24 @@ public sealed class WorkerSlot(
             if (e is GridException { Code: GridFilter.StoreDown })
             {
                 GridMeter.StoreFailures.Add(1);
-                log.LogWarning("STORE_DOWN: worker {Worker} leaves {Campaign} to others for a while: {Problem}",
+                log.LogWarning("STORE_DOWN: worker {Worker} pauses its work on {Campaign}: {Problem}",
                     _worker, work.Lease.Campaign, e.Message);
                 work.Campaign.Rest(isStoreDown: true, time);
                 await End(work, isDone: false);
                 return;
             }
 
-            await (isAborted ? End(work, isDone: false) : Fail(work, e, order.Cell));
+            await (isAborted ? End(work, isDone: false) : Fail(work, e, active.Cell));
         }
         finally
         {
-            pulse.Show(slot, SiloPulse.SlotView.Idle);
+            heartbeat.Show(slot, SiloPulse.SlotView.Idle);
         }
     }
 
-    private async Task Execute(Order order, CancellationToken drain, CancellationToken abort)
+    private async Task Execute(ActiveLease active, CancellationToken drain, CancellationToken abort)
     {
-        var (work, kept) = (order.Work, order.Kept);
+        var (work, pending) = (active.Work, active.Pending);
         var lease = work.Lease;
         var key = FormattableString.Invariant(
             $"{lease.Campaign}/{_worker}/{work.Campaign.Record.SubmittedMs:x}.{lease.Attempt}");
@@ -123,13 +128,13 @@ public sealed class WorkerSlot(
         while (true)
         {
             var report = await scenario.Advance(abort);
-            kept.Add(report);
-            order.Finished(report);
-            pulse.Progress(kept.LastCells.Count, report.Finished.PathTicks);
-            Show(lease, order.Cell);
+            pending.Add(report);
+            active.Finished(report);
+            heartbeat.Progress(pending.LastCells.Count, report.Finished.PathTicks);
+            Show(lease, active.Cell);
             var mustEnd = report.IsDone || fence.IsFenced || dispatcher.HasEnded(lease.Campaign)
-                || (drain.IsCancellationRequested && kept.LastCells.Count > 0);
-            if ((mustEnd || kept.IsDue) && !await Store(work, kept, mustEnd, abort) && !report.IsDone)
+                || (drain.IsCancellationRequested && pending.LastCells.Count > 0);
+            if ((mustEnd || pending.IsDue) && !await Store(work, pending, mustEnd, abort) && !report.IsDone)
             {
                 return;
             }
@@ -154,17 +159,20 @@ public sealed class WorkerSlot(
         }
     }
 
-    /// <summary>Stores what is kept; with a store that does not answer, again and again before a lease ends.</summary>
-    /// <returns>False when the lease is not the worker's any more.</returns>
-    private async Task<bool> Store(Work work, KeptResults kept, bool mustStore, CancellationToken abort)
+    /// <summary>
+    /// Stores the buffered results. If the lease is ending, this retries until the store is available.
+    /// </summary>
+    /// <returns>False if the worker no longer holds the lease.</returns>
+    private async Task<bool> Store(Work work, KeptResults pending, bool mustStore, CancellationToken abort)
     {
-        while (kept.Count > 0 && !fence.IsFenced)
+        while (pending.Count > 0 && !fence.IsFenced)
         {
             try
             {
-                var summary = await work.Shard.Commit(work.Lease.Token, kept.Batch, pulse.StoreNowMs, pulse.Silo);
-                Count(work, kept, summary);
-                kept.Clear();
+                var summary = await work.Shard.Commit(
+                    work.Lease.Token, pending.Batch, heartbeat.StoreNowMs, heartbeat.Silo);
+                Count(work, pending, summary);
+                pending.Clear();
                 return summary.IsLive;
             }
             catch (StoreException e)
@@ -173,32 +181,32 @@ public sealed class WorkerSlot(
                 log.LogDebug("worker {Worker}: {Problem}", _worker, e.Message);
                 if (!mustStore)
                 {
-                    kept.Postpone();
+                    pending.Postpone();
                     return true;
                 }
 
-                // Waiting for the store is no hanging.
-                pulse.Progress(0, 0);
-                await Task.Delay(TryAgain, time, abort);
+                // Waiting for the store counts as progress, so that health checks do not report the worker as stuck.
+                heartbeat.Progress(0, 0);
+                await Task.Delay(RetryDelay, time, abort);
             }
         }
 
         return !fence.IsFenced;
     }
 
-    private void Count(Work work, KeptResults kept, CommitSummary summary)
+    private void Count(Work work, KeptResults pending, CommitSummary summary)
     {
         GridMeter.Cells.Add(summary.Stored);
-        GridMeter.PathTicks.Add(kept.Batch.PathTicks);
+        GridMeter.PathTicks.Add(pending.Batch.PathTicks);
         GridMeter.Reexecutions.Add(summary.Repeated);
         GridMeter.StaleCommits.Add(summary.Stale);
         GridMeter.Conflicts.Add(summary.Conflicts);
-        GridMeter.Quarantined.Add(kept.Failed);
+        GridMeter.Quarantined.Add(pending.Failed);
         if (summary.Stale > 0)
         {
             log.LogWarning(
-                "worker {Worker}: {Cells} results of {Campaign} shard {Shard} refused: token {Token} is stale", _worker,
-                summary.Stale, work.Lease.Campaign, work.Lease.Shard, work.Lease.Token);
+                "worker {Worker}: {Cells} results of {Campaign} shard {Shard} were rejected: token {Token} is stale",
+                _worker, summary.Stale, work.Lease.Campaign, work.Lease.Shard, work.Lease.Token);
         }
 
         if (summary.Conflicts > 0)
@@ -215,7 +223,8 @@ public sealed class WorkerSlot(
             "worker {Worker}: {Campaign} cell {Cell}: {Problem}", _worker, work.Lease.Campaign, blamed, e.Message);
         work.Campaign.Rest(isStoreDown: false, time);
         var error = e is GridException ? e.Message : $"{e.GetType().Name}: {e.Message}";
-        if (await work.Shard.Fail(work.Lease.Token, blamed, $"ENGINE: {error} ({pulse.Silo})", pulse.StoreNowMs))
+        var message = $"ENGINE: {error} ({heartbeat.Silo})";
+        if (await work.Shard.Fail(work.Lease.Token, blamed, message, heartbeat.StoreNowMs))
         {
             GridMeter.Quarantined.Add(1);
             log.LogError("cell {Cell} of {Campaign} is quarantined: {Problem}", blamed, work.Lease.Campaign, e.Message);
@@ -223,33 +232,36 @@ public sealed class WorkerSlot(
         }
     }
 
-    /// <summary>Has a campaign audited if that was its last cell. That may take long, and is no hanging in a
-    /// cell.</summary>
+    /// <summary>
+    /// Audits the campaign if this was its last cell. The worker reports itself as idle first, so that a long audit is
+    /// not mistaken for a stuck cell.
+    /// </summary>
     private Task Finish(Work work)
     {
-        pulse.Show(slot, SiloPulse.SlotView.Idle);
+        heartbeat.Show(slot, SiloPulse.SlotView.Idle);
         return dispatcher.Finish(work.Campaign);
     }
 
     private void Show(Lease lease, long cell) =>
-        pulse.Show(slot, new SiloPulse.SlotView(lease.Campaign, lease.Shard, lease.Token, cell));
+        heartbeat.Show(slot, new SiloPulse.SlotView(lease.Campaign, lease.Shard, lease.Token, cell));
 
-    /// <summary>A lease that is being worked on.</summary>
-    private sealed class Order(Work work, KeptResults kept)
+    /// <summary>The progress of the lease that the worker is processing.</summary>
+    private sealed class ActiveLease(Work work, KeptResults pending)
     {
         private readonly SortedSet<long> _open = new(work.Lease.Cells);
 
         public Work Work => work;
 
-        public KeptResults Kept => kept;
+        public KeptResults Pending => pending;
 
-        /// <summary>The cell that is computed now, as far as known, or -1.</summary>
+        /// <summary>The cell that is believed to be in progress, or -1 if there is none.</summary>
         public long Cell { get; private set; } = work.Lease.Cells[0];
 
         public void Finished(WorkReport report)
         {
-            _open.ExceptWith(kept.LastCells);
-            Cell = report.Cell >= 0 ? report.Cell : _open.Count > 0 ? _open.Min : -1;
+            _open.ExceptWith(pending.LastCells);
+            var nextOpen = _open.Count > 0 ? _open.Min : -1;
+            Cell = report.Cell >= 0 ? report.Cell : nextOpen;
         }
     }
 }

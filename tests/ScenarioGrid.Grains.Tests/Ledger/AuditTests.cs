@@ -7,7 +7,7 @@ public sealed class AuditTests
     private readonly LedgerFixture _grid = new();
 
     [Fact]
-    public async Task A_whole_campaign_completes_under_the_hash_of_its_results()
+    public async Task An_intact_campaign_completes_with_the_hash_of_its_results()
     {
         var campaign = await _grid.Accept(300);
         await _grid.Compute(campaign, fails: c => c == 7);
@@ -20,11 +20,16 @@ public sealed class AuditTests
     }
 
     [Fact]
-    public async Task Cells_that_pass_every_threshold_are_counted_where_there_are_thresholds()
+    public async Task Passing_cells_are_counted_only_if_the_campaign_has_limits()
     {
         await _grid.Compute(await _grid.Accept(300, "none"));
         Assert.Null((await _grid.Audit((await _grid.Campaigns.Find("none"))!))!.Passing);
-        _grid.Judge = r => r.Cell % 3 == 0 ? Verdict.Pass : r.Cell % 3 == 1 ? Verdict.Undecided : Verdict.Fail;
+        _grid.Judge = result => (result.Cell % 3) switch
+        {
+            0 => Verdict.Pass,
+            1 => Verdict.Undecided,
+            _ => Verdict.Fail,
+        };
         await _grid.Compute(await _grid.Accept(300, "some", "other text"));
         var ended = (await _grid.Audit((await _grid.Campaigns.Find("some"))!))!;
         Assert.Equal((100, 100), (ended.Passing, ended.Undecided));
@@ -52,7 +57,7 @@ public sealed class AuditTests
     }
 
     [Fact]
-    public async Task A_shard_that_the_store_forgot_is_found_by_whoever_looks_for_work()
+    public async Task A_shard_that_the_store_lost_is_reopened()
     {
         var campaign = await _grid.Accept(300);
         await _grid.Compute(campaign);
@@ -66,7 +71,7 @@ public sealed class AuditTests
     }
 
     [Fact]
-    public async Task Counters_that_are_wrong_are_put_right()
+    public async Task The_audit_corrects_wrong_counters()
     {
         var campaign = await _grid.Accept(10);
         await _grid.Compute(campaign, fails: c => c < 2);
@@ -78,18 +83,18 @@ public sealed class AuditTests
     }
 
     [Fact]
-    public async Task Another_silo_takes_over_only_when_the_auditor_is_gone()
+    public async Task Another_silo_takes_over_only_when_the_auditor_is_dead()
     {
         var campaign = await _grid.Accept(10);
         await _grid.Compute(campaign);
         await _grid.Campaigns.Change("job",
             (r, _) => (r with { State = CampaignState.Auditing, Auditor = "dead" }, []));
-        Assert.Null(await _grid.Audit(campaign, "s2", isGone: false));
-        Assert.Equal(CampaignState.Completed, (await _grid.Audit(campaign, "s2", isGone: true))!.State);
+        Assert.Null(await _grid.Audit(campaign, "s2", isDead: false));
+        Assert.Equal(CampaignState.Completed, (await _grid.Audit(campaign, "s2", isDead: true))!.State);
     }
 
     [Fact]
-    public async Task Another_campaign_of_the_same_id_is_left_alone()
+    public async Task The_audit_ignores_a_different_campaign_with_the_same_id()
     {
         var first = await _grid.Accept(10);
         await _grid.Campaigns.Cancel("job", "why");
@@ -101,20 +106,20 @@ public sealed class AuditTests
     }
 
     [Fact]
-    public async Task An_auditor_that_was_taken_for_gone_opens_nothing_any_more()
+    public async Task An_auditor_that_was_presumed_dead_cannot_reopen_cells()
     {
         var campaign = await _grid.Accept(10);
         await _grid.Compute(campaign, fails: c => c == 3);
         var claim = (await _grid.Campaigns.Change("job",
             (r, _) => (r with { State = CampaignState.Auditing, Auditor = "zombie" }, [])))!;
-        await _grid.Audit(campaign, "s2", isGone: true);
+        await _grid.Audit(campaign, "s2", isDead: true);
         var shard = new ShardLedger(_grid.Store, campaign, 0);
         Assert.Equal(0, await shard.Reopen(r => [.. r.Failed.Places], null, claim));
         Assert.True((await shard.Look()).IsComplete);
     }
 
     [Fact]
-    public async Task A_retry_opens_the_failed_cells_and_no_other()
+    public async Task A_retry_reopens_only_the_failed_cells()
     {
         var campaign = await _grid.Accept(300);
         await _grid.Compute(campaign, fails: c => c is 3 or 299);

@@ -5,19 +5,19 @@ public sealed class CampaignLedgerTests
     private readonly LedgerFixture _grid = new();
 
     [Fact]
-    public async Task The_same_is_accepted_once_however_many_hand_it_in()
+    public async Task Concurrent_identical_submissions_create_one_campaign()
     {
-        var answers = await Task.WhenAll(Enumerable.Range(0, 20).Select(_ => Task.Run(() =>
+        var responses = await Task.WhenAll(Enumerable.Range(0, 20).Select(_ => Task.Run(() =>
             _grid.Campaigns.Accept(LedgerFixture.Submission("text"), "name", 10, "ann", "1"))));
-        Assert.Single(answers.Select(a => a.Campaign).Distinct());
-        Assert.Single(answers, a => a.IsNew);
+        Assert.Single(responses.Select(a => a.Campaign).Distinct());
+        Assert.Single(responses, a => a.IsNew);
         Assert.Single(await _grid.Campaigns.List(isActive: true));
     }
 
     [Fact]
-    public async Task Of_different_texts_under_one_id_one_is_accepted_and_the_others_are_refused()
+    public async Task Only_one_of_several_different_submissions_with_the_same_id_is_accepted()
     {
-        var answers = await Task.WhenAll(Enumerable.Range(0, 8).Select(n => Task.Run(async () =>
+        var responses = await Task.WhenAll(Enumerable.Range(0, 8).Select(n => Task.Run(async () =>
         {
             try
             {
@@ -29,20 +29,20 @@ public sealed class CampaignLedgerTests
                 return e.Code;
             }
         })));
-        Assert.Equal(7, answers.Count(a => a == "CONFLICT"));
-        Assert.Single(answers, a => a.Length == 0);
+        Assert.Equal(7, responses.Count(a => a == "CONFLICT"));
+        Assert.Single(responses, a => a.Length == 0);
     }
 
     [Fact]
-    public async Task A_given_number_avoids_an_id_that_somebody_chose()
+    public async Task A_generated_id_skips_an_id_that_a_user_chose()
     {
         await _grid.Accept(10, "name-01");
-        var answer = await _grid.Campaigns.Accept(LedgerFixture.Submission("other"), "name", 20, "ann", "1");
-        Assert.Equal(("name-02", 10L), (answer.Campaign, (await _grid.Campaigns.Find("name-01"))!.Cells));
+        var response = await _grid.Campaigns.Accept(LedgerFixture.Submission("other"), "name", 20, "ann", "1");
+        Assert.Equal(("name-02", 10L), (response.Campaign, (await _grid.Campaigns.Find("name-01"))!.Cells));
     }
 
     [Fact]
-    public async Task A_cancelled_campaign_handed_in_again_is_a_new_one_and_removing_the_old_one_leaves_it_known()
+    public async Task Resubmitting_a_cancelled_campaign_creates_a_new_one_that_survives_removal_of_the_old_one()
     {
         var old = await _grid.Campaigns.Accept(LedgerFixture.Submission("text"), "name", 10, "ann", "1");
         await _grid.Campaigns.Cancel(old.Campaign, "why");
@@ -55,7 +55,7 @@ public sealed class CampaignLedgerTests
     }
 
     [Fact]
-    public async Task More_work_than_the_limits_is_refused()
+    public async Task Work_above_the_admission_limits_is_rejected()
     {
         var limited = new CampaignLedger(_grid.Store, new AdmissionLimits(CampaignsPerOwner: 2, CellsWaiting: 100));
         await limited.Accept(LedgerFixture.Submission("a"), "a", 40, "ann", "1");
@@ -70,7 +70,7 @@ public sealed class CampaignLedgerTests
     }
 
     [Fact]
-    public async Task Campaigns_of_a_replaced_engine_keep_nobody_from_handing_in_others()
+    public async Task Campaigns_of_a_replaced_engine_do_not_count_against_the_limits()
     {
         var limited = new CampaignLedger(_grid.Store, new AdmissionLimits(CampaignsPerOwner: 1, CellsWaiting: 100));
         await limited.Accept(LedgerFixture.Submission("a"), "a", 90, "ann", "1");
@@ -78,7 +78,7 @@ public sealed class CampaignLedgerTests
     }
 
     [Fact]
-    public async Task A_comment_makes_no_new_campaign()
+    public async Task Adding_a_comment_does_not_create_a_new_campaign()
     {
         var first = await _grid.Campaigns.Accept(LedgerFixture.Submission("a: 1"), "a", 9, "ann", "1");
         var again = await _grid.Campaigns.Accept(LedgerFixture.Submission("# why\na: 1\n"), "a", 9, "ann", "1");
@@ -86,7 +86,7 @@ public sealed class CampaignLedgerTests
     }
 
     [Fact]
-    public async Task A_race_of_cancel_and_end_gives_one_state_that_stays()
+    public async Task A_race_between_cancellation_and_completion_ends_in_one_final_state()
     {
         for (var round = 0; round < 20; round++)
         {
@@ -103,11 +103,11 @@ public sealed class CampaignLedgerTests
     }
 
     [Fact]
-    public async Task What_is_removed_leaves_nothing_behind_whatever_late_workers_do()
+    public async Task Slow_workers_cannot_write_to_a_removed_campaign()
     {
         var campaign = await _grid.Accept(600);
         var late = new ShardLedger(_grid.Store, campaign, 1);
-        var lease = (await LedgerFixture.Take(late, "late", most: 2))!;
+        var lease = (await LedgerFixture.Take(late, "late", maxCells: 2))!;
         await _grid.Compute(campaign);
         await _grid.Campaigns.Cancel("job", "why");
         await _grid.Campaigns.Remove("job");
@@ -122,7 +122,7 @@ public sealed class CampaignLedgerTests
     }
 
     [Fact]
-    public async Task Late_workers_of_a_removed_campaign_change_nothing_in_another_of_its_id()
+    public async Task Slow_workers_of_a_removed_campaign_cannot_change_a_new_campaign_with_the_same_id()
     {
         var first = await _grid.Accept(10);
         var late = new ShardLedger(_grid.Store, first, 0);
@@ -151,7 +151,7 @@ public sealed class CampaignLedgerTests
     }
 
     [Fact]
-    public async Task Only_what_has_ended_is_removed_or_retried()
+    public async Task A_running_campaign_cannot_be_removed_or_retried()
     {
         await _grid.Accept(10);
         Assert.Equal("NOT_ENDED",
@@ -162,7 +162,7 @@ public sealed class CampaignLedgerTests
     }
 
     [Fact]
-    public async Task A_retry_that_was_cancelled_before_it_began_is_over()
+    public async Task A_retry_that_is_cancelled_before_it_starts_cannot_be_repeated()
     {
         await Complete("job", "text");
         await _grid.Campaigns.Retry("job");
@@ -174,7 +174,7 @@ public sealed class CampaignLedgerTests
     [Theory]
     [InlineData(2, 100)]
     [InlineData(9, 4)]
-    public async Task Retries_at_the_same_time_do_not_exceed_the_limits_together(int campaigns, int cells)
+    public async Task Concurrent_retries_do_not_exceed_the_limits(int campaigns, int cells)
     {
         string[] ids = ["a", "b", "c", "d", "e"];
         foreach (var id in ids)
@@ -183,7 +183,7 @@ public sealed class CampaignLedgerTests
         }
 
         var limited = new CampaignLedger(_grid.Store, new AdmissionLimits(campaigns, cells));
-        var refused = await Task.WhenAll(ids.Select(id => Task.Run(async () =>
+        var errorCodes = await Task.WhenAll(ids.Select(id => Task.Run(async () =>
         {
             try
             {
@@ -195,7 +195,7 @@ public sealed class CampaignLedgerTests
                 return e.Code;
             }
         })));
-        Assert.Equal(3, refused.Count(code => code == "BUSY"));
+        Assert.Equal(3, errorCodes.Count(code => code == "BUSY"));
         var running = await limited.List(isActive: true);
         Assert.Equal(2, running.Count);
         Assert.Equal(running[0], await limited.Retry(running[0].Id));
@@ -204,7 +204,7 @@ public sealed class CampaignLedgerTests
         Assert.Equal(CampaignState.Running, (await limited.Retry(late))!.State);
     }
 
-    /// <summary>A completed campaign of ten cells, two of which failed.</summary>
+    /// <summary>Creates a completed campaign of ten cells, two of which failed.</summary>
     private async Task Complete(string id, string text)
     {
         var campaign = await _grid.Accept(10, id, text);

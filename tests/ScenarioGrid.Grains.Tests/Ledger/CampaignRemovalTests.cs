@@ -2,18 +2,18 @@ using System.Reflection;
 
 namespace ScenarioGrid.Grains.Tests.Ledger;
 
-/// <summary>Removals that break off, or stand still while others go on.</summary>
+/// <summary>Tests of removals that are interrupted, or delayed while other operations continue.</summary>
 public sealed class CampaignRemovalTests
 {
     private readonly LedgerFixture _grid = new();
 
     [Fact]
-    public async Task A_removal_that_stood_still_leaves_the_next_campaign_of_its_id_alone()
+    public async Task A_delayed_removal_does_not_affect_a_new_campaign_with_the_same_id()
     {
         await _grid.Compute(await _grid.Accept(600));
         await _grid.Campaigns.Cancel("job", "why");
         CampaignRecord? next = null;
-        await Removing(async change =>
+        await Intercept(async change =>
         {
             if (change.Key == LedgerKeys.Shard("job", 1) && next is null)
             {
@@ -30,7 +30,7 @@ public sealed class CampaignRemovalTests
     }
 
     [Fact]
-    public async Task What_is_handed_in_while_the_same_is_removed_is_a_new_campaign()
+    public async Task Resubmitting_a_campaign_during_its_removal_creates_a_new_campaign()
     {
         var submission = LedgerFixture.Submission("text");
         var old = await _grid.Campaigns.Accept(submission, "name", 600, "ann", "1");
@@ -38,7 +38,7 @@ public sealed class CampaignRemovalTests
         await _grid.Compute(record);
         Assert.Equal(CampaignState.Completed, (await _grid.Audit(record))!.State);
         var second = LedgerKeys.Shard(old.Campaign, 1);
-        await Assert.ThrowsAsync<StoreException>(() => Removing(change => change.Key == second
+        await Assert.ThrowsAsync<StoreException>(() => Intercept(change => change.Key == second
             ? throw new StoreException("away") : Task.CompletedTask).Remove(old.Campaign));
 
         var next = await _grid.Campaigns.Accept(submission, "name", 600, "ann", "1");
@@ -51,35 +51,39 @@ public sealed class CampaignRemovalTests
     }
 
     [Fact]
-    public async Task An_id_is_free_when_its_campaign_is_gone_and_not_before()
+    public async Task An_id_becomes_available_only_when_the_removal_has_finished()
     {
         await _grid.Accept(600);
         await _grid.Campaigns.Cancel("job", "why");
-        var refused = "";
-        await Removing(async change =>
+        var rejection = "";
+        await Intercept(async change =>
         {
-            refused = change.Key == LedgerKeys.Shard("job", 0)
-                ? (await Assert.ThrowsAsync<GridException>(() => _grid.Accept(600))).Message : refused;
+            rejection = change.Key == LedgerKeys.Shard("job", 0)
+                ? (await Assert.ThrowsAsync<GridException>(() => _grid.Accept(600))).Message : rejection;
         }).Remove("job");
-        Assert.StartsWith("the campaign of this id is being removed", refused, StringComparison.Ordinal);
+        Assert.StartsWith("the campaign with this id is being removed", rejection, StringComparison.Ordinal);
         Assert.Equal(CampaignState.Running, (await _grid.Accept(600)).State);
     }
 
-    /// <summary>A ledger for whose changes something else happens first.</summary>
-    private CampaignLedger Removing(Func<StoreChange, Task> before)
+    /// <summary>Creates a repository that runs a callback before each change to the store.</summary>
+    private CampaignLedger Intercept(Func<StoreChange, Task> before)
     {
-        var store = DispatchProxy.Create<ILedgerStore, Interrupted>();
-        ((Interrupted)(object)store).Begin(_grid.Store, before);
+        var store = DispatchProxy.Create<ILedgerStore, InterceptingStore>();
+        ((InterceptingStore)(object)store).Initialise(_grid.Store, before);
         return new CampaignLedger(store, new AdmissionLimits());
     }
 
-    /// <summary>A store whose changes wait for something else.</summary>
-    public class Interrupted : DispatchProxy
+    /// <summary>A store proxy that awaits a callback before each change.</summary>
+    public class InterceptingStore : DispatchProxy
     {
         private ILedgerStore _store = null!;
         private Func<StoreChange, Task> _before = null!;
 
-        public void Begin(ILedgerStore store, Func<StoreChange, Task> before) => (_store, _before) = (store, before);
+        public void Initialise(ILedgerStore store, Func<StoreChange, Task> before)
+        {
+            _store = store;
+            _before = before;
+        }
 
         protected override object? Invoke(MethodInfo? method, object?[]? arguments) =>
             method!.Name == nameof(ILedgerStore.Apply)

@@ -4,14 +4,16 @@ using ScenarioGrid.Measures;
 
 namespace ScenarioGrid.Grains.Tests.Ledger;
 
-/// <summary>A store in memory with a campaign in it, and hands to work on it.</summary>
+/// <summary>An in-memory job store with helpers to submit, compute and audit campaigns.</summary>
 internal sealed class LedgerFixture
 {
     public MemoryStore Store { get; } = new(TimeProvider.System);
 
     public CampaignLedger Campaigns => new(Store, new AdmissionLimits());
 
-    /// <summary>Which results pass the thresholds; null when there are none.</summary>
+    /// <summary>
+    /// The function that evaluates a result against the limits, or null if the campaign has no limits.
+    /// </summary>
     public Func<CellResult, Verdict>? Judge { get; set; }
 
     public static CampaignSubmission Submission(string text, string? id = null) => new(text, 64, Id: id);
@@ -41,11 +43,11 @@ internal sealed class LedgerFixture
         }
     }
 
-    public static Task<Lease?> Take(ShardLedger shard, string silo = "s1", int most = 256) =>
-        shard.Take(new LeaseWish(silo, 0, most), 1_000, null, _ => -1, _ => false);
+    public static Task<Lease?> Take(ShardLedger shard, string silo = "s1", int maxCells = 256) =>
+        shard.Take(new LeaseWish(silo, 0, maxCells), 1_000, null, _ => -1, _ => false);
 
-    public Task<CampaignRecord?> Audit(CampaignRecord campaign, string silo = "s1", bool isGone = false) =>
-        new Audit(Campaigns, Store, CreateAssessorAsync).Run(campaign, silo, _ => isGone);
+    public Task<CampaignRecord?> Audit(CampaignRecord campaign, string silo = "s1", bool isDead = false) =>
+        new Audit(Campaigns, Store, CreateAssessorAsync).Run(campaign, silo, _ => isDead);
 
     public async Task<long> Count(string counter, string id = "job") =>
         (await Campaigns.Counters(id)).GetValueOrDefault(counter);

@@ -2,38 +2,40 @@ using System.Text;
 
 namespace ScenarioGrid.Grains.Tests.Ledger;
 
-/// <summary>What every ledger store must do; the stores' own tests derive from it.</summary>
+/// <summary>
+/// The contract tests that every job store must pass. The tests of each implementation derive from this class.
+/// </summary>
 public abstract class LedgerStoreContract
 {
-    /// <summary>Bytes that would not survive being taken for text.</summary>
+    /// <summary>Bytes that would be corrupted if they were treated as text.</summary>
     private static readonly byte[] Binary = [0, 255, 13, 10, 0, 128, 36, 0];
 
     /// <summary>An empty store.</summary>
     protected abstract ILedgerStore Store { get; }
 
-    /// <summary>The same store as another silo has it.</summary>
+    /// <summary>Returns a second connection to the same store, as another silo would have.</summary>
     protected virtual Task<ILedgerStore> Another() => Task.FromResult(Store);
 
     [Fact]
-    public async Task A_record_that_is_not_there_has_version_0_and_no_bytes() =>
+    public async Task A_missing_record_has_version_0_and_no_content() =>
         Assert.Equal([default, default], await Store.Read("nobody", "nothing"));
 
     [Fact]
-    public async Task Reading_no_records_gives_none() => Assert.Empty(await Store.Read());
+    public async Task Reading_no_keys_returns_no_records() => Assert.Empty(await Store.Read());
 
     [Fact]
-    public async Task A_change_is_made_once_for_the_version_it_expects()
+    public async Task A_change_is_applied_only_at_the_expected_version()
     {
         Assert.True(await Store.Apply(new("r", 0, Bytes("first"))));
         Assert.False(await Store.Apply(new("r", 0, Bytes("late"))));
         Assert.False(await Store.Apply(new("r", 2, Bytes("early"))));
-        await Holds("r", "first", 1);
+        await AssertRecord("r", "first", 1);
         Assert.True(await Store.Apply(new("r", 1, Bytes("second"))));
-        await Holds("r", "second", 2);
+        await AssertRecord("r", "second", 2);
     }
 
     [Fact]
-    public async Task Nothing_of_a_change_is_made_unless_all_it_requires_holds()
+    public async Task A_change_has_no_effect_unless_all_its_preconditions_hold()
     {
         StoreChange Change(params StoreEffect[] effects) => new("r", 0, Bytes("made"), effects);
         Assert.False(await Store.Apply(Change(
@@ -45,12 +47,12 @@ public abstract class LedgerStoreContract
         Assert.Equal([default], await Store.Read("r"));
         Assert.True(await Store.Apply(Change(
             new StoreEffect.Include("s", "m"), new StoreEffect.Require("life", Binary))));
-        await Holds("r", "made", 1);
+        await AssertRecord("r", "made", 1);
         Assert.Equal(["m"], await Store.Members("s"));
     }
 
     [Fact]
-    public async Task No_number_is_taken_unless_what_it_requires_holds()
+    public async Task No_number_is_taken_unless_the_precondition_holds()
     {
         var require = new StoreEffect.Require("life", Binary);
         Assert.Equal(-1, await Store.Take("n", 5, "taken", require));
@@ -62,7 +64,7 @@ public abstract class LedgerStoreContract
     }
 
     [Fact]
-    public async Task A_change_without_bytes_deletes()
+    public async Task A_change_with_a_null_value_deletes_the_record()
     {
         Assert.False(await Store.Apply(new("r", 1, null)));
         Assert.True(await Store.Apply(new("r", 0, Bytes("here"))));
@@ -70,7 +72,7 @@ public abstract class LedgerStoreContract
         Assert.Equal([default], await Store.Read("r"));
         Assert.True(await Store.Apply(new("r", 0, null)));
         Assert.True(await Store.Apply(new("r", 0, Bytes("again"))));
-        await Holds("r", "again", 1);
+        await AssertRecord("r", "again", 1);
     }
 
     [Fact]
@@ -84,7 +86,7 @@ public abstract class LedgerStoreContract
     }
 
     [Fact]
-    public async Task Bytes_come_back_as_they_were_given()
+    public async Task Binary_values_are_returned_unchanged()
     {
         await Store.Apply(new("r", 0, Binary, new StoreEffect.Put("p", Binary), new StoreEffect.Append("l", Binary)));
         await Store.Apply(new("empty", 0, [], new StoreEffect.Append("l", [])));
@@ -98,7 +100,7 @@ public abstract class LedgerStoreContract
     }
 
     [Fact]
-    public async Task Names_may_hold_any_letters()
+    public async Task Keys_and_names_may_contain_any_characters()
     {
         const string name = "Zürich / 東京 %{}*:\0.";
         await Store.Apply(new(name, 0, [1], new StoreEffect.Include(name + "s", name),
@@ -109,11 +111,11 @@ public abstract class LedgerStoreContract
     }
 
     [Fact]
-    public async Task All_effects_happen_with_their_change()
+    public async Task All_effects_are_applied_with_their_change()
     {
         await Store.Apply(new("gone", 0, Bytes("x"), new StoreEffect.Include("set", "old")));
-        Assert.True(await Store.Apply(Busy(expected: 0)));
-        await Holds("put", "value", 1);
+        Assert.True(await Store.Apply(ChangeWithManyEffects(expected: 0)));
+        await AssertRecord("put", "value", 1);
         Assert.Equal([default], await Store.Read("gone"));
         Assert.Equal(new() { ["done"] = 5, ["left"] = -2 }, await Store.Counters("counters"));
         Assert.Equal(["new"], await Store.Members("set"));
@@ -121,10 +123,10 @@ public abstract class LedgerStoreContract
     }
 
     [Fact]
-    public async Task No_effect_happens_when_the_version_differs()
+    public async Task No_effect_is_applied_when_the_version_differs()
     {
         await Store.Apply(new("gone", 0, Bytes("x"), new StoreEffect.Include("set", "old")));
-        Assert.False(await Store.Apply(Busy(expected: 7)));
+        Assert.False(await Store.Apply(ChangeWithManyEffects(expected: 7)));
         Assert.Equal([0, 0, 1], (await Store.Read("main", "put", "gone")).Select(r => r.Version));
         Assert.Empty(await Store.Counters("counters"));
         Assert.Equal(["old"], await Store.Members("set"));
@@ -132,16 +134,16 @@ public abstract class LedgerStoreContract
     }
 
     [Fact]
-    public async Task A_put_raises_the_version_whatever_it_was()
+    public async Task A_put_increments_the_version_unconditionally()
     {
         await Store.Apply(new("other", 0, null, new StoreEffect.Put("r", Bytes("1"))));
         await Store.Apply(new("other", 0, null, new StoreEffect.Put("r", Bytes("2"))));
-        await Holds("r", "2", 2);
+        await AssertRecord("r", "2", 2);
         Assert.False(await Store.Apply(new("r", 1, Bytes("stale"))));
     }
 
     [Fact]
-    public async Task A_delete_takes_whatever_is_under_its_key()
+    public async Task A_delete_removes_a_key_of_any_type()
     {
         await Store.Apply(new("r", 0, [1], new StoreEffect.Put("p", [1]), new StoreEffect.Add("c", "x", 1),
             new StoreEffect.Include("s", "m"), new StoreEffect.Append("l", [1])));
@@ -158,7 +160,7 @@ public abstract class LedgerStoreContract
     }
 
     [Fact]
-    public async Task Taking_gives_every_number_below_the_limit_once()
+    public async Task Concurrent_callers_take_each_number_below_the_limit_exactly_once()
     {
         var silos = await Task.WhenAll(Enumerable.Range(0, 4).Select(_ => Another()));
         var taken = await Task.WhenAll(Enumerable.Range(0, 40).Select(i =>
@@ -170,7 +172,7 @@ public abstract class LedgerStoreContract
     }
 
     [Fact]
-    public async Task Positions_stay_when_a_list_is_shortened()
+    public async Task List_positions_do_not_change_when_the_list_is_trimmed()
     {
         for (byte i = 0; i < 10; i++)
         {
@@ -188,24 +190,25 @@ public abstract class LedgerStoreContract
     }
 
     [Fact]
-    public Task A_list_reads_like_the_obvious_one() => Gen.Int[0, 6].Array[0, 40].SampleAsync(async mosts =>
+    public Task A_list_matches_a_naive_implementation() => Gen.Int[0, 6].Array[0, 40].SampleAsync(async limits =>
     {
         var key = $"list {Guid.NewGuid()}";
-        var (all, base0) = (new List<byte[]>(), 0);
-        foreach (var most in mosts)
+        var (all, firstKept) = (new List<byte[]>(), 0);
+        foreach (var maxLength in limits)
         {
             var entry = BitConverter.GetBytes(all.Count);
-            await Store.Apply(new("other", 0, null, new StoreEffect.Append(key, entry, most)));
+            await Store.Apply(new("other", 0, null, new StoreEffect.Append(key, entry, maxLength)));
             all.Add(entry);
-            base0 = most > 0 ? Math.Max(base0, all.Count - most) : base0;
+            firstKept = maxLength > 0 ? Math.Max(firstKept, all.Count - maxLength) : firstKept;
             var from = all.Count * 2 / 3;
-            Assert.Equal(all.Skip(Math.Max(from, base0)).Take(3), (await Store.Entries(key, from, 3)).Values);
-            Assert.Equal(all.Skip(base0), (await Store.Entries(key, 0, 100)).Values);
+            var expected = all.Skip(Math.Max(from, firstKept)).Take(3);
+            Assert.Equal(expected, (await Store.Entries(key, from, 3)).Values);
+            Assert.Equal(all.Skip(firstKept), (await Store.Entries(key, 0, 100)).Values);
         }
     }, iter: 20);
 
     [Fact]
-    public async Task Writers_at_the_same_time_lose_no_update()
+    public async Task Concurrent_writers_lose_no_updates()
     {
         const int writers = 8, each = 50;
         await Task.WhenAll(Enumerable.Range(0, writers).Select(w => Task.Run(async () =>
@@ -215,9 +218,9 @@ public abstract class LedgerStoreContract
             {
                 var read = (await silo.Read("sum"))[0];
                 var sum = read.Value is null ? 0 : BitConverter.ToInt32(read.Value);
-                var made = await silo.Apply(new("sum", read.Version, BitConverter.GetBytes(sum + 1),
+                var isApplied = await silo.Apply(new("sum", read.Version, BitConverter.GetBytes(sum + 1),
                     new StoreEffect.Add("counts", $"writer {w}", 1), new StoreEffect.Append("log", [(byte)w])));
-                done += made ? 1 : 0;
+                done += isApplied ? 1 : 0;
             }
         })));
         var end = (await Store.Read("sum"))[0];
@@ -228,7 +231,7 @@ public abstract class LedgerStoreContract
     }
 
     [Fact]
-    public async Task The_first_name_of_an_epoch_stays()
+    public async Task The_first_proposed_epoch_is_kept()
     {
         Assert.Null(await Store.Epoch(null));
         Assert.Equal("one", await Store.Epoch("one"));
@@ -237,26 +240,26 @@ public abstract class LedgerStoreContract
     }
 
     [Fact]
-    public async Task A_beat_ages_by_the_clock_of_the_store_until_it_is_forgotten()
+    public async Task A_heartbeat_ages_by_the_store_clock_until_it_is_removed()
     {
         var before = await Store.Now();
         await Store.Beat("a", Bytes("hello"));
         var after = await Store.Now();
         await Store.Beat("b", Bytes("there"));
         await Store.Beat("a", Bytes("again"));
-        var beats = (await Store.Beats()).OrderBy(b => b.Silo).ToArray();
+        var heartbeats = (await Store.Beats()).OrderBy(b => b.Silo).ToArray();
         var elapsed = await Store.Now() - before;
         Assert.InRange(after, before, before + elapsed);
-        Assert.Equal(["a", "b"], beats.Select(b => b.Silo));
-        Assert.Equal(Bytes("again"), beats[0].Says);
-        Assert.All(beats, b => Assert.InRange(b.SilentMs, 0, elapsed));
+        Assert.Equal(["a", "b"], heartbeats.Select(b => b.Silo));
+        Assert.Equal(Bytes("again"), heartbeats[0].Says);
+        Assert.All(heartbeats, b => Assert.InRange(b.SilentMs, 0, elapsed));
         await Store.Forget("a");
         await Store.Forget("nobody");
         Assert.Equal("b", Assert.Single(await Store.Beats()).Silo);
     }
 
     [Fact]
-    public async Task A_key_of_another_kind_is_refused()
+    public async Task Accessing_a_key_as_the_wrong_type_fails()
     {
         await Store.Apply(new("r", 0, [1], new StoreEffect.Include("s", "m")));
         await Assert.ThrowsAsync<StoreException>(() => Store.Counters("s"));
@@ -264,16 +267,26 @@ public abstract class LedgerStoreContract
         await Assert.ThrowsAsync<StoreException>(() => Store.Apply(new("s", 0, [1])));
     }
 
-    private static StoreChange Busy(long expected) => new("main", expected, Bytes("main"),
-        new StoreEffect.Put("put", Bytes("value")), new StoreEffect.Delete("gone"),
-        new StoreEffect.Add("counters", "done", 2), new StoreEffect.Add("counters", "done", 3),
-        new StoreEffect.Add("counters", "left", -2), new StoreEffect.Include("set", "new"),
-        new StoreEffect.Exclude("set", "old"), new StoreEffect.Exclude("set", "never"),
-        new StoreEffect.Append("list", Bytes("entry")));
+    private static StoreChange ChangeWithManyEffects(long expected)
+    {
+        StoreEffect[] effects =
+        [
+            new StoreEffect.Put("put", Bytes("value")),
+            new StoreEffect.Delete("gone"),
+            new StoreEffect.Add("counters", "done", 2),
+            new StoreEffect.Add("counters", "done", 3),
+            new StoreEffect.Add("counters", "left", -2),
+            new StoreEffect.Include("set", "new"),
+            new StoreEffect.Exclude("set", "old"),
+            new StoreEffect.Exclude("set", "never"),
+            new StoreEffect.Append("list", Bytes("entry")),
+        ];
+        return new StoreChange("main", expected, Bytes("main"), effects);
+    }
 
     private static byte[] Bytes(string text) => Encoding.UTF8.GetBytes(text);
 
-    private async Task Holds(string key, string value, long version)
+    private async Task AssertRecord(string key, string value, long version)
     {
         var read = (await Store.Read(key))[0];
         Assert.Equal((value, version), (Encoding.UTF8.GetString(read.Value!), read.Version));

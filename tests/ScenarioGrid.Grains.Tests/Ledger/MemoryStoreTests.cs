@@ -2,27 +2,27 @@ namespace ScenarioGrid.Grains.Tests.Ledger;
 
 public sealed class MemoryStoreTests : LedgerStoreContract
 {
-    private readonly Hands clock = new();
-    private readonly MemoryStore store;
+    private readonly TestClock _clock = new();
+    private readonly MemoryStore _store;
 
-    public MemoryStoreTests() => store = new(clock);
+    public MemoryStoreTests() => _store = new(_clock);
 
-    protected override ILedgerStore Store => store;
+    protected override ILedgerStore Store => _store;
 
     [Fact]
-    public async Task A_beat_is_as_old_as_the_clock_says()
+    public async Task The_age_of_a_heartbeat_follows_the_clock()
     {
         await Store.Beat("silo", []);
-        clock.Advance(TimeSpan.FromSeconds(7));
+        _clock.Advance(TimeSpan.FromSeconds(7));
         Assert.Equal(7000, Assert.Single(await Store.Beats()).SilentMs);
     }
 
-    private sealed class Hands : TimeProvider
+    private sealed class TestClock : TimeProvider
     {
-        private DateTimeOffset now = DateTimeOffset.UnixEpoch.AddYears(50);
+        private DateTimeOffset _now = DateTimeOffset.UnixEpoch.AddYears(50);
 
-        public override DateTimeOffset GetUtcNow() => now;
+        public override DateTimeOffset GetUtcNow() => _now;
 
-        public void Advance(TimeSpan by) => now += by;
+        public void Advance(TimeSpan by) => _now += by;
     }
 }

@@ -5,12 +5,12 @@ namespace ScenarioGrid.Grains.Tests.Ledger;
 public sealed class PackedResultsTests
 {
     [Fact]
-    public void Results_come_back_as_they_were_packed() =>
+    public void Unpacking_returns_the_results_that_were_packed() =>
         Gen.Byte.Array[0, 50].Array[0, 20].Sample(results =>
             Assert.Equal(results, PackedResults.Unpack(PackedResults.Pack(results))));
 
     [Fact]
-    public void An_entry_with_one_bit_flipped_is_refused()
+    public void An_entry_with_one_flipped_bit_is_rejected()
     {
         var entry = PackedResults.Pack([.. Enumerable.Range(0, 9).Select(c => LedgerFixture.Result(c).ToBytes())]);
         for (var bit = 0; bit < 8 * entry.Length; bit++)
@@ -22,20 +22,20 @@ public sealed class PackedResultsTests
     }
 
     [Fact]
-    public void A_damaged_entry_is_refused_by_its_own_exception_or_read_but_breaks_nothing() =>
-        Gen.Select(Gen.Int[0, 400], Gen.Byte, Gen.Int[0, 400]).Sample((at, value, cut) =>
+    public void A_damaged_entry_is_either_read_or_rejected_as_invalid_data() =>
+        Gen.Select(Gen.Int[0, 400], Gen.Byte, Gen.Int[0, 400]).Sample((offset, value, cut) =>
         {
             var entry = PackedResults.Pack([.. Enumerable.Range(0, 9).Select(c => LedgerFixture.Result(c).ToBytes())]);
-            entry[at % entry.Length] = value;
+            entry[offset % entry.Length] = value;
             var damaged = entry[..Math.Min(entry.Length, cut)];
-            var sound = PackedResults.ReadSound(damaged);
+            var results = PackedResults.ReadSound(damaged);
             try
             {
-                Assert.Equal(PackedResults.Read(damaged).Count, sound.Count);
+                Assert.Equal(PackedResults.Read(damaged).Count, results.Count);
             }
             catch (InvalidDataException)
             {
-                Assert.Empty(sound);
+                Assert.Empty(results);
             }
         });
 }

@@ -1,18 +1,18 @@
 namespace ScenarioGrid.Grains.Tests.Ledger;
 
-/// <summary>Cells that several silos compute, and what follows where they differ.</summary>
+/// <summary>Tests of verification by a second silo, and of the handling of results that differ.</summary>
 public sealed class ShardChecksTests
 {
     private readonly ShardRecord _record = new(3, [1]);
 
     [Fact]
-    public void A_cell_that_is_checked_is_computed_by_two_silos_and_the_others_by_one()
+    public void A_sampled_cell_is_computed_by_two_silos_and_other_cells_by_one()
     {
         Compute("ann", 7);
         Assert.False(_record.IsComplete);
         Assert.Null(Take("ann", "bob"));
         Assert.Equal([1], Take("bob", "ann")!.Cells.Places);
-        Assert.Equal(CellAnswer.Confirmed, Say("bob", 7));
+        Assert.Equal(CellAnswer.Confirmed, Commit("bob", 7));
         Assert.True(_record.IsComplete);
         Assert.Empty(_record.Leases);
     }
@@ -20,25 +20,25 @@ public sealed class ShardChecksTests
     [Theory]
     [InlineData(7, 8, CellAnswer.Confirmed, "bob@1")]
     [InlineData(8, 7, CellAnswer.Corrected, "ann@1")]
-    public void Where_two_differ_a_third_decides_and_the_wrong_one_is_named(
-        ulong ann, ulong bob, CellAnswer answer, string wrong)
+    public void A_third_silo_breaks_a_tie_and_identifies_the_faulty_silo(
+        ulong ann, ulong bob, CellAnswer outcome, string faultySilo)
     {
         Compute("ann@1", ann);
-        Assert.Equal(CellAnswer.Conflict, Say("bob@1", bob));
+        Assert.Equal(CellAnswer.Conflict, Commit("bob@1", bob));
         Assert.Equal((1, false), (_record.Checks.Disputed, _record.IsComplete));
         var read = ShardRecord.Read(_record.ToBytes());
         Assert.Equal(_record.ToBytes(), read.ToBytes());
         Assert.Null(read.Take(new LeaseWish("bob@1", 0, 4, ["ann@1", "cid@1"]), 9));
-        Assert.Equal(answer, read.Commit(5, 1, 7, false, "cid@1"));
+        Assert.Equal(outcome, read.Commit(5, 1, 7, false, "cid@1"));
         Assert.Equal((7UL, 0, true), (read.HashOf(1), read.Checks.Disputed, read.IsComplete));
-        Assert.Equal([wrong], read.Checks.Wrong);
+        Assert.Equal([faultySilo], read.Checks.Wrong);
     }
 
     [Fact]
-    public void Two_silos_that_differ_are_both_kept_and_the_cell_stays_in_doubt_until_a_third_is_asked()
+    public void A_cell_on_which_two_silos_differ_stays_disputed_until_a_third_silo_verifies_it()
     {
         Compute("ann", 7);
-        Say("bob", 8);
+        Commit("bob", 8);
         Assert.Null(Take("ann", "bob"));
         Assert.Equal((1, true), (_record.Checks.Disputed, _record.IsComplete));
         Assert.Empty(_record.Checks.Wrong);
@@ -49,17 +49,17 @@ public sealed class ShardChecksTests
     [Theory]
     [InlineData(false)]
     [InlineData(true)]
-    public void A_check_that_is_late_is_not_waited_for_once_all_else_is_done(bool isLate)
+    public void Overdue_verification_is_waived_when_no_other_work_remains(bool isOverdue)
     {
         Compute("ann", 7);
         Assert.NotNull(Take("bob", "ann"));
-        _record.WaiveLate(isLate);
-        Assert.Equal(isLate, _record.IsComplete);
-        Assert.Equal(isLate ? 0 : 1, _record.Leases.Count);
+        _record.WaiveLate(isOverdue);
+        Assert.Equal(isOverdue, _record.IsComplete);
+        Assert.Equal(isOverdue ? 0 : 1, _record.Leases.Count);
     }
 
     [Fact]
-    public void A_silo_alone_waits_for_nobody()
+    public void A_single_silo_does_not_wait_for_verification()
     {
         Compute("ann", 7);
         Assert.Null(Take("ann"));
@@ -67,26 +67,26 @@ public sealed class ShardChecksTests
     }
 
     [Fact]
-    public void A_silo_that_was_started_anew_confirms_nothing_that_it_said_before()
+    public void A_restarted_silo_cannot_confirm_its_own_earlier_result()
     {
         Compute("host:1@1", 7);
         Assert.Null(Take("host:1@2", "other:1@1"));
-        Assert.Equal(CellAnswer.Repeated, Say("host:1@2", 7));
+        Assert.Equal(CellAnswer.Repeated, Commit("host:1@2", 7));
         Assert.False(_record.IsComplete);
     }
 
     [Fact]
-    public void A_silo_that_cannot_compute_a_cell_that_is_done_leaves_its_check_to_others()
+    public void A_silo_that_fails_to_verify_a_cell_leaves_it_to_other_silos()
     {
         Compute("ann", 7);
         Assert.False(_record.Fail(Take("bob", "ann", "cid")!.Token, 1));
         Assert.Null(Take("bob", "ann", "cid"));
         Assert.NotNull(Take("cid", "ann", "bob"));
-        Assert.Equal(CellAnswer.Confirmed, Say("cid", 7));
+        Assert.Equal(CellAnswer.Confirmed, Commit("cid", 7));
     }
 
     [Fact]
-    public void A_lease_ends_when_its_silo_started_anew_cannot_compute_the_check()
+    public void A_verification_lease_ends_when_the_restarted_silo_fails_to_verify_the_cell()
     {
         Compute("ann", 7);
         Take("bob@1", "ann", "cid");
@@ -96,7 +96,7 @@ public sealed class ShardChecksTests
     }
 
     [Fact]
-    public void A_silo_that_dies_of_a_check_dies_once()
+    public void A_silo_that_died_while_verifying_a_cell_does_not_get_it_again()
     {
         Compute("ann", 7);
         Take("bob@1", "ann");
@@ -106,7 +106,7 @@ public sealed class ShardChecksTests
     }
 
     [Fact]
-    public async Task A_conflict_names_both_silos_though_their_leases_are_gone()
+    public async Task A_conflict_names_both_silos_even_after_their_leases_have_ended()
     {
         var grid = new LedgerFixture();
         var shard = new ShardLedger(grid.Store, await grid.Accept(1), 0);
@@ -115,19 +115,19 @@ public sealed class ShardChecksTests
         var other = LedgerFixture.Result(0, isFailed: true).ToBytes();
         Assert.Equal(1, (await shard.Commit(lease.Token, new ResultBatch([other], 1), 5, "bob")).Conflicts);
         var line = (await grid.Campaigns.Log("job", 0)).Lines[^1].Text;
-        Assert.Matches("^NONDETERMINISM: cell 0 came out as .* on bob and as .* on ann$", line);
+        Assert.Matches("^NONDETERMINISM: the result of cell 0 has hash .* on bob and .* on ann$", line);
         Assert.Equal(1, await grid.Count(Counter.Doubtful));
     }
 
     [Fact]
-    public async Task What_a_wrong_silo_computed_is_computed_again_before_its_campaign_completes()
+    public async Task The_cells_of_a_faulty_silo_are_recomputed_before_the_campaign_completes()
     {
         var grid = new LedgerFixture();
         var campaign = await grid.Accept(10);
         var shard = new ShardLedger(grid.Store, campaign, 0);
-        foreach (var (silo, most) in new[] { ("ann", 4), ("bob", 6) })
+        foreach (var (silo, maxCells) in new[] { ("ann", 4), ("bob", 6) })
         {
-            var lease = (await LedgerFixture.Take(shard, silo, most))!;
+            var lease = (await LedgerFixture.Take(shard, silo, maxCells))!;
             await shard.Commit(lease.Token, new ResultBatch(
                 [.. lease.Cells.Select(c => LedgerFixture.Result(c).ToBytes())], 1), 5, silo);
         }
@@ -140,7 +140,7 @@ public sealed class ShardChecksTests
     }
 
     [Fact]
-    public void The_cells_that_are_checked_follow_from_campaign_and_cell_alone()
+    public void The_verification_sample_depends_only_on_the_content_hash_and_the_cell()
     {
         var campaign = new CampaignRecord("a", "ann", "1", 100_000, Priority.Normal, "content", 0)
         {
@@ -163,5 +163,5 @@ public sealed class ShardChecksTests
     private ShardLease? Take(string silo, params string[] others) =>
         _record.Take(new LeaseWish(silo, 0, 4, others), 2);
 
-    private CellAnswer Say(string silo, ulong hash) => _record.Commit(5, 1, hash, false, silo);
+    private CellAnswer Commit(string silo, ulong hash) => _record.Commit(5, 1, hash, false, silo);
 }

@@ -1,23 +1,23 @@
 namespace ScenarioGrid.Grains.Tests.Ledger;
 
-/// <summary>The bookkeeping of one shard, held against its laws under random orders of events.</summary>
+/// <summary>Tests of a shard's bookkeeping, including its invariants under random sequences of events.</summary>
 public sealed class ShardRecordTests
 {
     private static readonly LeaseWish s_ann = new("ann", 0, 4);
     private static readonly LeaseWish s_alone = s_ann with { Others = [] };
 
     [Fact]
-    public void Whatever_happens_every_law_of_the_ledger_holds_and_bytes_tell_all() =>
+    public void Random_events_preserve_the_invariants_and_the_record_survives_serialisation() =>
         Gen.Select(Gen.Int[1, 20], Gen.Int[0, int.MaxValue].Array[1, 200]).Sample((count, draws) =>
         {
             var (record, nowMs, last) = (new ShardRecord(count, Enumerable.Range(0, count / 3)), 1_000L, 0L);
             foreach (var draw in draws)
             {
                 nowMs += draw % 3;
-                var given = Step(record, draw, nowMs);
-                Assert.True(given is null || given.Token > last);
-                last = given?.Token ?? last;
-                Check(record);
+                var granted = Step(record, draw, nowMs);
+                Assert.True(granted is null || granted.Token > last);
+                last = granted?.Token ?? last;
+                AssertInvariants(record);
                 var bytes = record.ToBytes();
                 record = ShardRecord.Read(bytes);
                 Assert.Equal(bytes, record.ToBytes());
@@ -26,30 +26,30 @@ public sealed class ShardRecordTests
 
     private static ShardLease? Step(ShardRecord record, int draw, long nowMs)
     {
-        var (silo, place) = ("silo" + draw % 3, draw / 7 % record.Count);
-        var wish = new LeaseWish(silo, draw / 3 % 2, 1 + draw / 11 % 5);
+        var (silo, index) = ("silo" + draw % 3, draw / 7 % record.Count);
+        var request = new LeaseWish(silo, draw / 3 % 2, 1 + draw / 11 % 5);
         var token = record.Leases.Count > 0 ? record.Leases[draw / 13 % record.Leases.Count].Token : 1;
         switch (draw / 17 % 8)
         {
             case 0 or 1:
-                return record.Take(wish, nowMs);
+                return record.Take(request, nowMs);
             case 2:
-                return record.Leases.Any(l => l.Silo == silo) ? null : record.Hedge(wish, nowMs, _ => Holder.Late);
+                return record.Leases.Any(l => l.Silo == silo) ? null : record.Hedge(request, nowMs, _ => Holder.Late);
             case 3 or 4:
-                record.Commit(token, place, (ulong)place + 1, isFailed: false, silo);
+                record.Commit(token, index, (ulong)index + 1, isFailed: false, silo);
                 return null;
             case 5:
                 foreach (var poisoned in record.Reclaim(
-                    l => l.Silo == silo ? Holder.Lost : Holder.Alive, _ => place, _ => false))
+                    l => l.Silo == silo ? Holder.Lost : Holder.Alive, _ => index, _ => false))
                 {
                     record.Quarantine(poisoned, 99);
                 }
 
                 return null;
             case 6:
-                if (record.Fail(token, place))
+                if (record.Fail(token, index))
                 {
-                    record.Quarantine(place, 99);
+                    record.Quarantine(index, 99);
                 }
 
                 return null;
@@ -59,22 +59,22 @@ public sealed class ShardRecordTests
         }
     }
 
-    private static void Check(ShardRecord record)
+    private static void AssertInvariants(ShardRecord record)
     {
         Assert.Equal(0, record.Failed.Without(record.Done).Count);
-        for (var place = 0; place < record.Count; place++)
+        for (var index = 0; index < record.Count; index++)
         {
-            var holders = record.Leases.Where(l => l.Cells.Contains(place)).ToList();
+            var holders = record.Leases.Where(l => l.Cells.Contains(index)).ToList();
             Assert.True(holders.Count <= 1 || (holders.Count == 2 && holders.Any(l => l.IsHedge)));
-            Assert.Equal(record.Failed.Contains(place) ? 99UL : record.Done.Contains(place) ? (ulong)place + 1 : 0,
-                record.HashOf(place));
+            var resultHash = record.Done.Contains(index) ? (ulong)index + 1 : 0;
+            Assert.Equal(record.Failed.Contains(index) ? 99UL : resultHash, record.HashOf(index));
         }
 
         Assert.All(record.Leases, l => Assert.NotEqual(0, record.Rest(l).Count));
     }
 
     [Fact]
-    public void Tokens_rise_even_over_writes_that_the_store_lost()
+    public void Tokens_increase_even_if_the_store_loses_writes()
     {
         var record = new ShardRecord(8);
         var kept = record.ToBytes();
@@ -84,7 +84,7 @@ public sealed class ShardRecordTests
     }
 
     [Fact]
-    public void A_stale_token_changes_nothing_unless_its_result_is_there_already()
+    public void A_stale_token_cannot_store_or_replace_a_result()
     {
         var record = new ShardRecord(2);
         var old = record.Take(s_ann, 1)!;
@@ -98,7 +98,7 @@ public sealed class ShardRecordTests
     }
 
     [Fact]
-    public void A_result_that_comes_after_its_cell_was_given_up_is_late_and_no_contradiction()
+    public void A_result_for_a_quarantined_cell_is_stale_and_not_a_conflict()
     {
         var record = new ShardRecord(1);
         var lease = record.Take(s_ann, 1)!;
@@ -107,34 +107,34 @@ public sealed class ShardRecordTests
     }
 
     [Fact]
-    public void Two_deaths_quarantine_the_cell_that_was_computed_and_its_neighbours_are_tried_alone()
+    public void Two_silo_deaths_quarantine_the_cell_in_progress_and_the_other_cells_are_leased_singly()
     {
         var record = new ShardRecord(4);
         record.Take(s_ann, 1);
-        Assert.Empty(Lose(record, executing: 2));
+        Assert.Empty(KillHolders(record, currentCell: 2));
         var leases = Enumerable.Range(0, 4).Select(slot => record.Take(new LeaseWish("bob", slot, 4), 2)!).ToList();
         Assert.All(leases, l => Assert.Equal(1, l.Cells.Count));
         leases.Where(l => !l.Cells.Contains(2)).ToList().ForEach(
             l => record.Commit(l.Token, l.Cells.Places.Single(), 1, false));
-        Assert.Equal([2], Lose(record, executing: -1));
+        Assert.Equal([2], KillHolders(record, currentCell: -1));
     }
 
     [Fact]
-    public void Silos_that_fall_silent_together_die_once_and_one_that_speaks_again_has_not_died()
+    public void Simultaneous_silo_deaths_count_once_and_a_recovered_silo_does_not_count()
     {
         var record = new ShardRecord(1);
         record.Take(s_ann, 1);
         record.Hedge(new LeaseWish("bob", 0, 1), 2, _ => Holder.Late);
-        Assert.Empty(Lose(record, executing: 0));
+        Assert.Empty(KillHolders(record, currentCell: 0));
         record.Take(new LeaseWish("cid", 0, 1), 3);
-        Assert.Empty(record.Reclaim(_ => Holder.Lost, _ => 0, lives: _ => true));
+        Assert.Empty(record.Reclaim(_ => Holder.Lost, _ => 0, hasRecovered: _ => true));
         Assert.Equal(1, record.TroubleOf(0).Deaths);
         record.Take(new LeaseWish("dan", 0, 1), 4);
-        Assert.Equal([0], Lose(record, executing: 0));
+        Assert.Equal([0], KillHolders(record, currentCell: 0));
     }
 
     [Fact]
-    public void The_third_error_of_the_engine_quarantines_that_cell()
+    public void The_third_engine_error_quarantines_a_cell()
     {
         var record = new ShardRecord(3);
         for (var error = 1; error <= ShardRecord.ErrorsMost; error++)
@@ -154,7 +154,7 @@ public sealed class ShardRecordTests
     }
 
     [Fact]
-    public void A_cell_that_failed_on_a_silo_is_left_to_those_on_which_it_did_not()
+    public void A_cell_that_failed_on_one_silo_is_leased_to_other_silos_first()
     {
         var record = new ShardRecord(1);
         var (ann, bob) = (s_ann with { Others = ["bob"] }, new LeaseWish("bob", 0, 4, ["ann"]));
@@ -166,21 +166,21 @@ public sealed class ShardRecordTests
         Assert.Null(record.Hedge(ann, 4, _ => Holder.Late));
         Assert.False(record.Fail(second.Token, 0));
 
-        // Now it has failed everywhere, and it is the cell.
+        // The cell has now failed on every silo, so the cell itself is at fault.
         Assert.True(record.Fail(record.Take(ann, 5)!.Token, 0));
     }
 
     [Fact]
-    public void A_record_that_does_not_say_where_cells_failed_is_read()
+    public void An_older_record_without_the_list_of_failed_silos_can_be_read()
     {
         var record = new ShardRecord(1);
         record.Take(s_ann, 1);
-        Lose(record, executing: 0);
+        KillHolders(record, currentCell: 0);
         Assert.Equal(record.TroubleOf(0), ShardRecord.Read(record.ToBytes()[..^1]).TroubleOf(0));
     }
 
     [Fact]
-    public void A_release_and_a_lease_nobody_works_on_blame_nobody()
+    public void Released_and_idle_leases_do_not_count_as_failures()
     {
         var record = new ShardRecord(1);
         record.Release(record.Take(s_ann, 1)!.Token);
@@ -191,17 +191,17 @@ public sealed class ShardRecordTests
     }
 
     [Fact]
-    public void A_worker_that_asks_again_gives_back_the_lease_it_never_heard_of()
+    public void A_repeated_request_replaces_the_lease_whose_response_was_lost()
     {
         var record = new ShardRecord(2);
-        var unheard = record.Take(new LeaseWish("ann", 0, 2), 1)!;
-        var heard = record.Take(new LeaseWish("ann", 0, 2), 2)!;
-        Assert.Equal([heard.Token], record.Leases.Select(l => l.Token));
-        Assert.Equal(unheard.Cells.Places, heard.Cells.Places);
+        var lost = record.Take(new LeaseWish("ann", 0, 2), 1)!;
+        var received = record.Take(new LeaseWish("ann", 0, 2), 2)!;
+        Assert.Equal([received.Token], record.Leases.Select(l => l.Token));
+        Assert.Equal(lost.Cells.Places, received.Cells.Places);
     }
 
     [Fact]
-    public void A_late_lease_is_hedged_once_by_another_silo_and_a_hedge_left_alone_may_be_hedged()
+    public void A_slow_lease_is_hedged_once_by_another_silo_and_the_hedge_can_be_hedged_after_the_original_ends()
     {
         var record = new ShardRecord(4);
         record.Take(s_ann, 1);
@@ -215,6 +215,6 @@ public sealed class ShardRecordTests
         Assert.Equal([2, 3], record.Hedge(new LeaseWish("cid", 0, 4), 4, _ => Holder.Late)!.Cells.Places);
     }
 
-    private static IReadOnlyList<int> Lose(ShardRecord record, int executing) =>
-        record.Reclaim(_ => Holder.Lost, _ => executing, _ => false);
+    private static IReadOnlyList<int> KillHolders(ShardRecord record, int currentCell) =>
+        record.Reclaim(_ => Holder.Lost, _ => currentCell, _ => false);
 }

@@ -2,17 +2,19 @@ using System.Runtime.CompilerServices;
 
 namespace ScenarioGrid.Grains.Tests.Simulation;
 
-/// <summary>What is said of a broken law: put together only when it is broken, as laws are checked all the
-/// time.</summary>
+/// <summary>
+/// The message for a violated invariant. Invariants are checked constantly, so the text is formatted only on a
+/// violation.
+/// </summary>
 [InterpolatedStringHandler]
 public ref struct BreachText
 {
     private DefaultInterpolatedStringHandler _text;
 
-    public BreachText(int literalLength, int formattedCount, bool holds, out bool isBroken)
+    public BreachText(int literalLength, int formattedCount, bool holds, out bool isViolated)
     {
-        isBroken = !holds;
-        _text = isBroken ? new DefaultInterpolatedStringHandler(literalLength, formattedCount) : default;
+        isViolated = !holds;
+        _text = isViolated ? new DefaultInterpolatedStringHandler(literalLength, formattedCount) : default;
     }
 
     public void AppendLiteral(string value) => _text.AppendLiteral(value);

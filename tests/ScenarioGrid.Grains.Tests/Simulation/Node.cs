@@ -1,13 +1,13 @@
 namespace ScenarioGrid.Grains.Tests.Simulation;
 
-/// <summary>A process: it can die, which drops all it would still do, or be paused, which defers it.</summary>
+/// <summary>A simulated process. A crash drops its pending events, and a pause defers them.</summary>
 public sealed class Node
 {
-    private readonly List<Action> _held = [];
+    private readonly List<Action> _deferred = [];
 
-    public Node(World world, string name)
+    public Node(World loop, string name)
     {
-        (World, Name) = (world, name);
+        (World, Name) = (loop, name);
         Context = new NodeContext(this);
         Time = new NodeTime(this);
     }
@@ -24,28 +24,28 @@ public sealed class Node
 
     public bool IsPaused { get; private set; }
 
-    /// <summary>Requests to the store do not arrive.</summary>
+    /// <summary>True if the node's requests do not reach the store.</summary>
     public bool IsCutTo { get; set; }
 
-    /// <summary>Answers of the store do not arrive.</summary>
+    /// <summary>True if the store's responses do not reach the node.</summary>
     public bool IsCutFrom { get; set; }
 
-    /// <summary>How much longer its work takes.</summary>
+    /// <summary>The factor by which the node's work is slowed down.</summary>
     public double Slowness { get; set; } = 1;
 
-    /// <summary>Its engine breaks on every cell.</summary>
+    /// <summary>True if the node's engine fails on every cell.</summary>
     public bool IsSick { get; set; }
 
-    /// <summary>Share of the cells that it computes wrong.</summary>
+    /// <summary>Fraction of the cells for which the node returns a wrong result.</summary>
     public double WrongShare { get; set; }
 
-    /// <summary>Error of its wall clock.</summary>
+    /// <summary>Offset of the node's wall clock from the true time.</summary>
     public TimeSpan Skew { get; set; }
 
-    /// <summary>Begins an activity of its own.</summary>
+    /// <summary>Starts an independent task on the node.</summary>
     public void Start(Func<Task> activity) => World.Post(this, () => _ = Observe(activity()));
 
-    /// <summary>Ends when so much time of the simulation has passed; nothing sleeps.</summary>
+    /// <summary>Waits in virtual time, without blocking a thread.</summary>
     public Task Spend(TimeSpan time, CancellationToken cancellation = default) =>
         Task.Delay(time, Time, cancellation);
 
@@ -54,7 +54,7 @@ public sealed class Node
         World.Say(this, "crashes");
         IsDead = true;
         IsPaused = false;
-        _held.Clear();
+        _deferred.Clear();
     }
 
     public void Pause(TimeSpan time)
@@ -69,7 +69,7 @@ public sealed class Node
         World.Schedule(null, time, Resume);
     }
 
-    public void Hold(Action action) => _held.Add(action);
+    public void Hold(Action action) => _deferred.Add(action);
 
     private void Resume()
     {
@@ -78,12 +78,12 @@ public sealed class Node
             return;
         }
 
-        World.Say(this, "goes on");
+        World.Say(this, "resumes");
         IsPaused = false;
-        var held = _held.ToArray();
-        _held.Clear();
-        World.Random.Shuffle(held);
-        foreach (var action in held)
+        var deferred = _deferred.ToArray();
+        _deferred.Clear();
+        World.Random.Shuffle(deferred);
+        foreach (var action in deferred)
         {
             World.Post(this, action);
         }
@@ -97,7 +97,7 @@ public sealed class Node
         }
         catch (Exception e)
         {
-            World.Break($"an activity of {Name} broke: {e}");
+            World.Break($"a task on {Name} failed: {e}");
         }
     }
 
@@ -111,7 +111,7 @@ public sealed class Node
         public override SynchronizationContext CreateCopy() => this;
     }
 
-    /// <summary>Virtual time; the wall clock is wrong by the node's skew.</summary>
+    /// <summary>The node's virtual time. Its wall clock is offset by the node's skew.</summary>
     private sealed class NodeTime(Node node) : TimeProvider
     {
         public override long TimestampFrequency => TimeSpan.TicksPerSecond;
@@ -131,16 +131,16 @@ public sealed class Node
 
     private sealed class NodeTimer(Node node, Action callback) : ITimer
     {
-        private int _setting;
+        private int _generation;
 
         public bool Change(TimeSpan dueTime, TimeSpan period)
         {
-            var setting = ++_setting;
+            var generation = ++_generation;
             if (dueTime != Timeout.InfiniteTimeSpan)
             {
                 node.World.Schedule(node, dueTime + TimeSpan.FromTicks(node.World.Random.Next(1, 2000)), () =>
                 {
-                    if (setting == _setting)
+                    if (generation == _generation)
                     {
                         if (period != Timeout.InfiniteTimeSpan)
                         {
@@ -155,7 +155,7 @@ public sealed class Node
             return true;
         }
 
-        public void Dispose() => _setting++;
+        public void Dispose() => _generation++;
 
         public ValueTask DisposeAsync()
         {

@@ -4,75 +4,77 @@ using ScenarioGrid.Measures;
 
 namespace ScenarioGrid.Grains.Tests.Simulation;
 
-/// <summary>A console: submits, looks, reads, cancels, retries, removes, and asks again when it gets no
-/// answer.</summary>
+/// <summary>
+/// A simulated CLI user who submits, polls, reads, cancels, retries and removes campaigns, and repeats requests that
+/// get no response.
+/// </summary>
 public sealed class SimulatedClient
 {
     private readonly Simulation _simulation;
-    private readonly World _world;
-    private readonly SimulatedFront _front;
+    private readonly World _loop;
+    private readonly SimulatedFront _service;
     private readonly Caller _caller;
     private readonly int _number;
-    private int _texts;
+    private int _submissions;
 
     public SimulatedClient(Simulation simulation, int number)
     {
-        (_simulation, _world, _number) = (simulation, simulation.World, number);
-        Node = new Node(_world, $"client{number}");
-        _front = new SimulatedFront(simulation, Node);
+        (_simulation, _loop, _number) = (simulation, simulation.World, number);
+        Node = new Node(_loop, $"client{number}");
+        _service = new SimulatedFront(simulation, Node);
         _caller = new Caller($"user{number}", Role.Submitter);
     }
 
     public Node Node { get; }
 
-    private (int Lives, int Tails) Losses => (_simulation.Store.Lives, _simulation.Store.TailsLost);
+    private (int Lives, int Rollbacks) Losses => (_simulation.Store.Lives, _simulation.Store.TailsLost);
 
     public async Task Run()
     {
         await Wait(0, 15);
-        var id = _world.Chance(0.5) ? $"job{_number}" : null;
-        var status = await UntilEnded(NewSubmission(id), mayCancel: _simulation.Options.IsBusy && _world.Chance(0.4));
+        var id = _loop.Chance(0.5) ? $"job{_number}" : null;
+        var status = await RunToEnd(NewSubmission(id), mayCancel: _simulation.Options.IsBusy && _loop.Chance(0.4));
         if (status is { State: CampaignState.Completed, Failed: > 0 } && _simulation.Options.IsBusy)
         {
-            await Tolerate("NOT_ENDED", () => _front.Retry(status.Campaign, _caller));
-            status = await UntilEnded(null, mayCancel: _world.Chance(0.3), status.Campaign);
+            await Tolerate("NOT_ENDED", () => _service.Retry(status.Campaign, _caller));
+            status = await RunToEnd(null, mayCancel: _loop.Chance(0.3), status.Campaign);
         }
 
-        if (_simulation.Options.IsBusy && status is not null && _world.Chance(0.7))
+        if (_simulation.Options.IsBusy && status is not null && _loop.Chance(0.7))
         {
-            // The same id with another text: nothing of the first may be found in the second.
+            // The id is reused with a different text. No data of the first campaign may appear in the second.
             await Tolerate("NOT_ENDED", async () =>
             {
-                await _front.Remove(status.Campaign, _caller);
-                _world.Say(Node, $"removed {status.Campaign}");
+                await _service.Remove(status.Campaign, _caller);
+                _loop.Say(Node, $"removed {status.Campaign}");
                 return 0;
             });
-            await UntilEnded(NewSubmission(id), mayCancel: false);
+            await RunToEnd(NewSubmission(id), mayCancel: false);
         }
     }
 
-    /// <summary>Submits, unless it is done, and looks until the campaign has ended; checks what came of it.</summary>
-    private async Task<CampaignStatus?> UntilEnded(CampaignSubmission? submission, bool mayCancel, string? known = null)
+    /// <summary>Submits a campaign unless its id is given, polls it until it ends, and verifies its results.</summary>
+    private async Task<CampaignStatus?> RunToEnd(CampaignSubmission? submission, bool mayCancel, string? known = null)
     {
         for (var campaign = known; ;)
         {
             var before = Losses;
             try
             {
-                campaign ??= (await _front.Submit(submission!, _caller)).Campaign;
+                campaign ??= (await _service.Submit(submission!, _caller)).Campaign;
                 if (mayCancel)
                 {
                     mayCancel = false;
                     await Wait(0, 30);
-                    await _front.Cancel(campaign, "enough", _caller);
+                    await _service.Cancel(campaign, "enough", _caller);
                 }
 
-                while (await _front.Status(campaign, _caller) is var status)
+                while (await _service.Status(campaign, _caller) is var status)
                 {
-                    _world.Say(Node, $"{campaign}: {status.State} {status.Done}/{status.Cells}");
+                    _loop.Say(Node, $"{campaign}: {status.State} {status.Done}/{status.Cells}");
                     if (status.HasEnded)
                     {
-                        await Check(status, before);
+                        await VerifyResults(status, before);
                         return status;
                     }
 
@@ -81,16 +83,16 @@ public sealed class SimulatedClient
             }
             catch (GridException e) when (e.Code is "STORE_LOST" or "UNKNOWN_CAMPAIGN" or "CONFLICT" or "BUSY")
             {
-                _world.Say(Node, $"{e.Code}: {e.Message}");
+                _loop.Say(Node, $"{e.Code}: {e.Message}");
                 if (campaign is not null && (e.Code == "STORE_LOST" ? Losses.Lives == 0
                     : e.Code == "UNKNOWN_CAMPAIGN" && before == Losses))
                 {
-                    _world.Break($"{campaign} was accepted and is lost: {e.Message}");
+                    _loop.Break($"{campaign} was accepted and is lost: {e.Message}");
                 }
 
                 if (submission is null || e.Code == "CONFLICT")
                 {
-                    // A removal, or the store's last writes, were lost: the old campaign stands under the id.
+                    // A removal or the store's latest writes were lost, so the id still belongs to the old campaign.
                     return null;
                 }
 
@@ -100,7 +102,7 @@ public sealed class SimulatedClient
         }
     }
 
-    private async Task Check(CampaignStatus status, (int, int) before)
+    private async Task VerifyResults(CampaignStatus status, (int, int) before)
     {
         if (status.State != CampaignState.Completed)
         {
@@ -109,12 +111,12 @@ public sealed class SimulatedClient
 
         if (status.Done != status.Cells)
         {
-            _world.Break($"{status.Campaign} is completed with {status.Done} of {status.Cells} cells");
+            _loop.Break($"{status.Campaign} is completed with {status.Done} of {status.Cells} cells");
         }
 
         var results = new SortedDictionary<long, CellResult>();
-        var reader = new ResultReader(_front, status.Campaign, _caller);
-        await foreach (var page in reader.Read(status.Cells, isEnd: true, CancellationToken.None))
+        var reader = new ResultReader(_service, status.Campaign, _caller);
+        await foreach (var page in reader.Read(status.Cells, hasEnded: true, CancellationToken.None))
         {
             foreach (var result in page)
             {
@@ -124,35 +126,35 @@ public sealed class SimulatedClient
 
         if (before == Losses && CellResult.Hash(results.Values) != status.ResultHash)
         {
-            _world.Break($"{status.Campaign}: {results.Count} results read do not have the hash of the campaign");
+            _loop.Break($"{status.Campaign}: the {results.Count} results read do not match the campaign's hash");
         }
     }
 
-    private async Task Tolerate<T>(string code, Func<Task<T>> ask)
+    private async Task Tolerate<T>(string code, Func<Task<T>> call)
     {
         var before = Losses;
         try
         {
-            await ask();
+            await call();
         }
         catch (GridException e) when (e.Code == code || (e.Code is "UNKNOWN_CAMPAIGN" or "STORE_LOST"))
         {
-            _world.Say(Node, $"{e.Code}: {e.Message}");
+            _loop.Say(Node, $"{e.Code}: {e.Message}");
         }
     }
 
     private CampaignSubmission NewSubmission(string? id)
     {
-        var cells = _world.Random.Next(_simulation.Options.CellsLeast, _simulation.Options.CellsMost + 1);
-        var seed = _simulation.World.Seed * 100L + _number * 10 + ++_texts;
-        var paths = new[] { 16, 2000, 100_000 }[_world.Random.Next(3)];
+        var cells = _loop.Random.Next(_simulation.Options.CellsLeast, _simulation.Options.CellsMost + 1);
+        var seed = _simulation.World.Seed * 100L + _number * 10 + ++_submissions;
+        var paths = new[] { 16, 2000, 100_000 }[_loop.Random.Next(3)];
         return new CampaignSubmission(
             ReferenceCampaign.Text(paths, skipIdle: false)
                 .Replace("20240607", seed.ToString(CultureInfo.InvariantCulture), StringComparison.Ordinal)
             + string.Create(CultureInfo.InvariantCulture,
                 $"\nsweep:\n  vaults.copy: {{from: 1, to: {cells + 1}, steps: {cells + 1}}}\n"),
-            64, Priority: (Priority)_world.Random.Next(3), Id: id);
+            64, Priority: (Priority)_loop.Random.Next(3), Id: id);
     }
 
-    private Task Wait(double least, double most) => Node.Spend(_world.Between(least, most));
+    private Task Wait(double minSeconds, double maxSeconds) => Node.Spend(_loop.Between(minSeconds, maxSeconds));
 }

@@ -3,39 +3,43 @@ using ScenarioGrid.Scenarios;
 
 namespace ScenarioGrid.Grains.Tests.Simulation;
 
-/// <summary>What becomes of a cell: a pure function of its campaign's seed and its number.</summary>
+/// <summary>
+/// The behaviour of a simulated cell, which is a pure function of the campaign's seed and the cell's number.
+/// </summary>
 public enum Fate
 {
+    /// <summary>The cell returns a valid result.</summary>
     Sound,
 
-    /// <summary>Its result is an error.</summary>
+    /// <summary>The cell's result is an error.</summary>
     Fails,
 
-    /// <summary>The engine breaks on it.</summary>
+    /// <summary>The engine throws an exception on the cell.</summary>
     Breaks,
 
-    /// <summary>It never ends; its worker is told after a while.</summary>
+    /// <summary>The cell never finishes, so its worker gets a timeout.</summary>
     Hangs,
 
-    /// <summary>Its process dies.</summary>
+    /// <summary>The cell crashes its process.</summary>
     Kills,
 }
 
 /// <summary>The results of simulated cells.</summary>
 public static class Cells
 {
-    /// <summary>Share of cells that come to a bad end, in ten thousand: fail, break, hang, kill.</summary>
-    private static readonly int[] s_bad = [100, 60, 25, 25];
+    /// <summary>Number of cells in 10,000 that fail, throw, hang and crash the process, in that order.</summary>
+    private static readonly int[] s_failureRates = [100, 60, 25, 25];
 
     public static Fate FateOf(ulong seed, long cell, bool mayKill)
     {
         var draw = (int)(Mix(seed, cell) % 10_000);
-        for (var fate = 0; fate < s_bad.Length; fate++)
+        for (var behaviour = 0; behaviour < s_failureRates.Length; behaviour++)
         {
-            draw -= s_bad[fate];
+            draw -= s_failureRates[behaviour];
             if (draw < 0)
             {
-                return (Fate)(fate + 1) is Fate.Kills or Fate.Hangs && !mayKill ? Fate.Sound : (Fate)(fate + 1);
+                var drawn = (Fate)(behaviour + 1);
+                return drawn is Fate.Kills or Fate.Hangs && !mayKill ? Fate.Sound : drawn;
             }
         }
 
@@ -47,7 +51,7 @@ public static class Cells
             ? new CellResult(cell, [new Estimate(Mix(seed, cell) >> 12, 0, 1, 0.5, 16)], null)
             : new CellResult(cell, [], "failed");
 
-    /// <summary>True when a silo that computes wrong does so in this cell: the same whenever it is asked.</summary>
+    /// <summary>Returns true if a faulty silo gets this cell wrong. The outcome is deterministic.</summary>
     public static bool IsWrong(Node node, ulong seed, long cell) =>
         Mix(seed + node.Name[1], cell) < node.WrongShare * ulong.MaxValue;
 
@@ -67,7 +71,7 @@ public sealed class SimulatedScenario(
     private readonly Queue<long> _cells = [];
     private ScenarioPlan _plan = null!;
     private Lease _lease = null!;
-    private double _left;
+    private double _remaining;
 
     public async Task Begin(Lease lease)
     {
@@ -80,7 +84,7 @@ public sealed class SimulatedScenario(
             throw GridFilter.Named(e, nameof(Begin));
         }
 
-        (_lease, _left) = (lease, 0);
+        (_lease, _remaining) = (lease, 0);
         _cells.Clear();
         foreach (var cell in lease.Cells)
         {
@@ -91,18 +95,18 @@ public sealed class SimulatedScenario(
     public async Task<WorkReport> Advance(CancellationToken cancellation)
     {
         cancellation.ThrowIfCancellationRequested();
-        var world = silo.Node.World;
+        var loop = silo.Node.World;
         var (results, ended, spent) = (new List<byte[]>(), new List<long>(), 0.0);
         while (_cells.Count > 0 && spent < options.WindowSeconds)
         {
             var cell = _cells.Peek();
-            _left = _left > 0 ? _left : options.CellSeconds * (0.2 + 1.6 * world.Random.NextDouble());
-            var now = Math.Min(_left, options.WindowSeconds - spent);
-            _left -= now;
-            spent += now;
-            if (_left <= 0)
+            _remaining = _remaining > 0 ? _remaining : options.CellSeconds * (0.2 + 1.6 * loop.Random.NextDouble());
+            var step = Math.Min(_remaining, options.WindowSeconds - spent);
+            _remaining -= step;
+            spent += step;
+            if (_remaining <= 0)
             {
-                await Meet(cell, cancellation);
+                await InjectFailure(cell, cancellation);
                 results.Add(Result(cell));
                 ended.Add(cell);
                 _cells.Dequeue();
@@ -133,22 +137,22 @@ public sealed class SimulatedScenario(
         return (result.Error is null ? result : result with { Error = $"numeric-fault on {silo.Node.Name}" }).ToBytes();
     }
 
-    private async Task Meet(long cell, CancellationToken cancellation)
+    private async Task InjectFailure(long cell, CancellationToken cancellation)
     {
         if (silo.Node.IsSick)
         {
-            throw new GridException(GridFilter.Internal, "the engine breaks on every cell here", cell);
+            throw new GridException(GridFilter.Internal, "the engine fails on every cell on this silo", cell);
         }
 
         switch (Cells.FateOf(_plan.Campaign.Seed, cell, options.MayKill))
         {
             case Fate.Breaks:
-                throw new GridException("INTERNAL", "the engine broke", cell);
+                throw new GridException("INTERNAL", "the engine failed", cell);
             case Fate.Hangs:
                 await silo.Node.Spend(options.StuckAfter, cancellation);
-                throw new GridException("STUCK", "the window did not end", cell);
+                throw new GridException("STUCK", "the time slice did not finish", cell);
             case Fate.Kills:
-                silo.Node.World.Say(silo.Node, $"dies of cell {cell}");
+                silo.Node.World.Say(silo.Node, $"crashes on cell {cell}");
                 silo.Node.Crash();
                 await new TaskCompletionSource().Task;
                 break;

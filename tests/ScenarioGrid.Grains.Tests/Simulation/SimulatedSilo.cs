@@ -3,16 +3,18 @@ using ScenarioGrid.Reports.Runs;
 
 namespace ScenarioGrid.Grains.Tests.Simulation;
 
-/// <summary>One life of a silo process: everything of a real one but Orleans and the arithmetic.</summary>
+/// <summary>
+/// One run of a silo process. It uses all the production code except Orleans and the numerical engine.
+/// </summary>
 public sealed class SimulatedSilo
 {
     private readonly CancellationTokenSource _drain = new();
-    private readonly CancellationTokenSource _end = new();
+    private readonly CancellationTokenSource _stop = new();
     private readonly List<Task> _workers = [];
     private readonly Dictionary<string, IScenarioGrain> _scenarios = [];
     private readonly Simulation _simulation;
-    private readonly Func<int, WorkerSlot> _slot;
-    private Task _beating = Task.CompletedTask;
+    private readonly Func<int, WorkerSlot> _createWorker;
+    private Task _heartbeatLoop = Task.CompletedTask;
 
     public SimulatedSilo(Simulation simulation, string name)
     {
@@ -26,15 +28,15 @@ public sealed class SimulatedSilo
         var signal = new WorkSignal();
         var log = new TraceLog(Node);
         Pulse = new SiloPulse(store, name, simulation.Options.Slots, RunFolder.EngineVersion,
-            time, Fence, log.Of<SiloPulse>());
-        var neighbours = new Neighbours(Pulse, time);
+            time, Fence, log.Create<SiloPulse>());
+        var cluster = new Neighbours(Pulse, time);
         var dispatcher = new Dispatcher(
-            store, campaigns, plans, neighbours, Pulse, Fence, signal, time, log.Of<Dispatcher>());
+            store, campaigns, plans, cluster, Pulse, Fence, signal, time, log.Create<Dispatcher>());
         Front = new CampaignFront(
-            store, campaigns, plans, neighbours, dispatcher, Pulse, Fence, null!, log.Of<CampaignFront>());
-        _slot = slot => new WorkerSlot(
-            slot, dispatcher, Pulse, Fence, key => Scenario(key, plans), signal, time, log.Of<WorkerSlot>());
-        Node.Start(Begin);
+            store, campaigns, plans, cluster, dispatcher, Pulse, Fence, null!, log.Create<CampaignFront>());
+        _createWorker = slot => new WorkerSlot(
+            slot, dispatcher, Pulse, Fence, key => GetScenario(key, plans), signal, time, log.Create<WorkerSlot>());
+        Node.Start(Run);
     }
 
     public Node Node { get; }
@@ -45,38 +47,38 @@ public sealed class SimulatedSilo
 
     public ICampaignFront Front { get; }
 
-    /// <summary>True once it takes work.</summary>
+    /// <summary>True once the silo has started its workers.</summary>
     public bool IsUp { get; private set; }
 
-    /// <summary>True once it has ended by itself.</summary>
+    /// <summary>True once the silo has shut down cleanly.</summary>
     public bool HasLeft { get; private set; }
 
-    /// <summary>Says that a cell's computation ended.</summary>
+    /// <summary>Records that the computation of a cell has finished.</summary>
     public void Executed(string campaign, long cell) => _simulation.Executed(campaign, cell);
 
-    /// <summary>Ends in good order.</summary>
+    /// <summary>Shuts the silo down cleanly.</summary>
     public void Drain() => Node.Start(async () =>
     {
         Node.World.Say(Node, "drains");
         Pulse.Drain();
         _drain.Cancel();
         await Task.WhenAll(_workers);
-        _end.Cancel();
-        await _beating;
+        _stop.Cancel();
+        await _heartbeatLoop;
         try
         {
             await Pulse.Leave();
         }
         catch (StoreException)
         {
-            Node.World.Say(Node, "leaves without a goodbye");
+            Node.World.Say(Node, "shuts down without removing its heartbeat");
         }
 
         HasLeft = true;
         Node.Crash();
     });
 
-    private async Task Begin()
+    private async Task Run()
     {
         while (true)
         {
@@ -91,26 +93,26 @@ public sealed class SimulatedSilo
             }
         }
 
-        _beating = Pulse.Run(_end.Token);
+        _heartbeatLoop = Pulse.Run(_stop.Token);
         for (var slot = 0; slot < Pulse.Workers; slot++)
         {
-            _workers.Add(_slot(slot).Run(_drain.Token));
+            _workers.Add(_createWorker(slot).Run(_drain.Token));
         }
 
         IsUp = true;
-        await Task.WhenAll([_beating, .. _workers]);
+        await Task.WhenAll([_heartbeatLoop, .. _workers]);
     }
 
-    private IScenarioGrain Scenario(string key, PlanCache plans) => _scenarios.TryGetValue(key, out var known)
+    private IScenarioGrain GetScenario(string key, PlanCache plans) => _scenarios.TryGetValue(key, out var known)
         ? known
         : _scenarios[key] = new SimulatedScenario(this, plans, _simulation.Options, () => _scenarios.Remove(key));
 
-    /// <summary>Log lines become part of the trace.</summary>
+    /// <summary>A logger factory whose loggers write to the simulation's trace.</summary>
     private sealed class TraceLog(Node node)
     {
-        public ILogger<T> Of<T>() => new Lines<T>(node);
+        public ILogger<T> Create<T>() => new TraceLogger<T>(node);
 
-        private sealed class Lines<T>(Node node) : ILogger<T>
+        private sealed class TraceLogger<T>(Node node) : ILogger<T>
         {
             public IDisposable? BeginScope<TState>(TState state)
                 where TState : notnull => null;
@@ -124,7 +126,7 @@ public sealed class SimulatedSilo
                     + (exception is null ? "" : $" {exception.GetType().Name}: {exception.Message}"));
                 if (exception is not (null or StoreException or GridException))
                 {
-                    node.World.Break($"{node.Name} met {exception}");
+                    node.World.Break($"{node.Name} logged an unexpected exception: {exception}");
                 }
             }
         }

@@ -1,91 +1,93 @@
 namespace ScenarioGrid.Grains.Tests.Simulation;
 
 /// <summary>
-/// The store of a simulated cluster: a <see cref="MemoryStore"/> that can be down, come back without its last writes,
-/// or
-/// lose everything.
+/// The job store of a simulated cluster: a <see cref="MemoryStore"/> that can be unavailable, lose its latest writes or
+/// lose all its data.
 /// </summary>
 public sealed class SimulatedStore
 {
-    private readonly World _world;
+    private readonly World _loop;
     private readonly StoreClock _clock;
     private readonly List<(long At, Func<ILedgerStore, Task> Write)> _writes = [];
 
-    public SimulatedStore(World world)
+    public SimulatedStore(World loop)
     {
-        (_world, _clock) = (world, new StoreClock(world));
+        (_loop, _clock) = (loop, new StoreClock(loop));
         Truth = new MemoryStore(_clock);
-        Watch = new StoreWatch(world, this);
+        Watch = new StoreWatch(loop, this);
     }
 
-    /// <summary>What the store holds now.</summary>
+    /// <summary>The store's current content.</summary>
     public MemoryStore Truth { get; private set; }
 
-    /// <summary>Silos that were found to compute wrong.</summary>
+    /// <summary>The silos that were found to be faulty.</summary>
     public IReadOnlyList<string> Wrong => Truth.Members(LedgerKeys.Wrong).Result;
 
-    /// <summary>Looks at every change.</summary>
+    /// <summary>The checker that inspects every change.</summary>
     public StoreWatch Watch { get; }
 
     public bool IsDown { get; private set; }
 
-    /// <summary>Times that the store lost everything.</summary>
+    /// <summary>Number of times that the store lost all its data.</summary>
     public int Lives { get; private set; }
 
-    /// <summary>Times that the store lost its last writes.</summary>
+    /// <summary>Number of times that the store lost its latest writes.</summary>
     public int TailsLost { get; private set; }
 
     public long NowMs => _clock.GetUtcNow().ToUnixTimeMilliseconds();
 
-    /// <summary>A request arrives.</summary>
-    public T Happen<T>(Node from, string what, Func<ILedgerStore, Task<T>> ask, StoreChange? change, bool isWrite)
+    /// <summary>Executes a request that has reached the store.</summary>
+    public T Happen<T>(
+        Node from, string description, Func<ILedgerStore, Task<T>> request, StoreChange? change, bool isWrite)
     {
         var before = change is null ? null : Watch.Before(change);
-        var answer = ask(Truth).GetAwaiter().GetResult();
+        var response = request(Truth).GetAwaiter().GetResult();
         if (isWrite)
         {
-            _writes.Add((_world.Now, ask));
+            _writes.Add((_loop.Now, request));
         }
 
-        _world.Say(from, $"{what} -> {Shown(answer)}");
-        if (change is not null && answer is true)
+        _loop.Say(from, $"{description} -> {Format(response)}");
+        if (change is not null && response is true)
         {
             Watch.After(from, change, before!);
         }
 
-        return answer;
+        return response;
     }
 
-    /// <summary>Stops answering for a time; then it may have forgotten its last writes.</summary>
-    public void Restart(TimeSpan down, TimeSpan tail)
+    /// <summary>
+    /// Makes the store unavailable for a while. It comes back without the writes of the given final period.
+    /// </summary>
+    public void Restart(TimeSpan downtime, TimeSpan lostPeriod)
     {
         if (IsDown)
         {
             return;
         }
 
-        _world.Say(null, $"store restarts, {tail.TotalSeconds:0.00} s are lost");
+        _loop.Say(null, $"store restarts, {lostPeriod.TotalSeconds:0.00} s are lost");
         IsDown = true;
-        var until = _world.Now - tail.Ticks;
-        _world.Schedule(null, down, () =>
+        var until = _loop.Now - lostPeriod.Ticks;
+        _loop.Schedule(null, downtime, () =>
         {
             IsDown = false;
-            _world.Say(null, "store is back");
-            if (tail > TimeSpan.Zero)
+            _loop.Say(null, "store is back");
+            if (lostPeriod > TimeSpan.Zero)
             {
                 TailsLost++;
                 _writes.RemoveAll(w => w.At > until);
                 Truth = new MemoryStore(_clock);
                 foreach (var (at, write) in _writes)
                 {
-                    _clock.Past = at;
+                    _clock.ReplayTime = at;
                     write(Truth).GetAwaiter().GetResult();
                 }
 
-                _clock.Past = null;
+                _clock.ReplayTime = null;
                 if (Truth.Epoch(null).GetAwaiter().GetResult() is null)
                 {
-                    // Silos take a store that lost its first second for one that lost everything.
+                    // If the lost writes include the epoch, silos treat the store as having lost all its data.
                     Lives++;
                     Watch.Forget();
                 }
@@ -97,29 +99,29 @@ public sealed class SimulatedStore
         });
     }
 
-    /// <summary>Loses everything.</summary>
+    /// <summary>Deletes all data.</summary>
     public void Empty()
     {
-        _world.Say(null, "store is emptied");
+        _loop.Say(null, "store is emptied");
         _writes.Clear();
         Truth = new MemoryStore(_clock);
         Lives++;
         Watch.Forget();
     }
 
-    private static string Shown<T>(T answer) => answer switch
+    private static string Format<T>(T response) => response switch
     {
-        Array many => $"{many.Length} things",
+        Array many => $"{many.Length} items",
         Dictionary<string, long> counts => string.Join(' ', counts.Select(c => $"{c.Key}={c.Value}")),
         string => "text",
-        _ => $"{answer}",
+        _ => $"{response}",
     };
 
-    private sealed class StoreClock(World world) : TimeProvider
+    private sealed class StoreClock(World loop) : TimeProvider
     {
-        public long? Past { get; set; }
+        public long? ReplayTime { get; set; }
 
         public override DateTimeOffset GetUtcNow() =>
-            DateTimeOffset.UnixEpoch.AddYears(56).AddTicks(Past ?? world.Now);
+            DateTimeOffset.UnixEpoch.AddYears(56).AddTicks(ReplayTime ?? loop.Now);
     }
 }

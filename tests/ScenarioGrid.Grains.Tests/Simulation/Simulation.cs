@@ -8,7 +8,7 @@ public sealed class Simulation
     /// <summary>Time after the last fault in which every campaign must have ended.</summary>
     public static readonly TimeSpan EndsWithin = TimeSpan.FromSeconds(900);
 
-    private static readonly LinkFaults s_noise = new(0.03, 0.03, 0.03, 0.1, 1.5);
+    private static readonly LinkFaults s_unreliableNetwork = new(0.03, 0.03, 0.03, 0.1, 1.5);
 
     private readonly Host[] _hosts;
     private readonly Dictionary<(string Campaign, long Cell), int> _executed = [];
@@ -29,29 +29,29 @@ public sealed class Simulation
 
     public SimulatedStore Store { get; }
 
-    /// <summary>What goes wrong on the ways to the store now.</summary>
+    /// <summary>The network faults that currently affect connections to the store.</summary>
     public LinkFaults Links { get; private set; } = LinkFaults.None;
 
-    /// <summary>Cells whose computation ended more than once.</summary>
+    /// <summary>Number of times that a cell was computed again.</summary>
     public int Repeated => _executed.Values.Sum(n => n - 1);
 
     public int ExecutedCells => _executed.Count;
 
     public int FaultsDone { get; private set; }
 
-    /// <summary>Silos that answer clients.</summary>
+    /// <summary>The silos that are serving clients.</summary>
     public IReadOnlyList<SimulatedSilo> Up => [.. _hosts.Select(h => h.Silo).Where(s => s.IsUp && !s.Node.IsDead)];
 
     public void Executed(string campaign, long cell) =>
         _executed[(campaign, cell)] = _executed.GetValueOrDefault((campaign, cell)) + 1;
 
-    /// <summary>Runs to the end.</summary>
-    /// <returns>Null, or the law that was broken.</returns>
+    /// <summary>Runs the simulation until all clients have finished.</summary>
+    /// <returns>A description of the violated invariant, or null if there is none.</returns>
     public string? Run()
     {
         foreach (var host in _hosts)
         {
-            host.Keep();
+            host.Supervise();
         }
 
         _clientsLeft = Options.Clients;
@@ -73,7 +73,7 @@ public sealed class Simulation
         World.Schedule(null, TimeSpan.FromSeconds(Options.FaultSeconds), () => _areFaultsOver = true);
         var isOver = World.Run(
             () => _clientsLeft == 0, TimeSpan.FromSeconds(Options.FaultSeconds + 30) + EndsWithin);
-        return World.Broken ?? (isOver ? null : $"not over at {World.Seconds:0} s");
+        return World.Broken ?? (isOver ? null : $"not finished after {World.Seconds:0} s");
     }
 
     private void NextFault()
@@ -86,11 +86,11 @@ public sealed class Simulation
         var kind = Options.Faults[World.Random.Next(Options.Faults.Length)];
         World.Say(null, $"fault {kind}");
         FaultsDone++;
-        Happen(kind, _hosts[World.Random.Next(_hosts.Length)].Silo.Node);
+        InjectFault(kind, _hosts[World.Random.Next(_hosts.Length)].Silo.Node);
         World.Schedule(null, World.Between(0.1, 2 * Options.FaultEvery), NextFault);
     }
 
-    private void Happen(FaultKind kind, Node node)
+    private void InjectFault(FaultKind kind, Node node)
     {
         switch (kind)
         {
@@ -107,17 +107,17 @@ public sealed class Simulation
                 _hosts.First(h => h.Silo.Node == node).Drain();
                 break;
             case FaultKind.Slow:
-                For(5, 30, () => node.Slowness = World.Between(2, 20).TotalSeconds, () => node.Slowness = 1);
+                Temporarily(5, 30, () => node.Slowness = World.Between(2, 20).TotalSeconds, () => node.Slowness = 1);
                 break;
             case FaultKind.Cut:
-                For(1, 25, () => (node.IsCutTo, node.IsCutFrom) = (true, true),
+                Temporarily(1, 25, () => (node.IsCutTo, node.IsCutFrom) = (true, true),
                     () => (node.IsCutTo, node.IsCutFrom) = (false, false));
                 break;
             case FaultKind.CutOneWay when World.Chance(0.5):
-                For(1, 25, () => node.IsCutTo = true, () => node.IsCutTo = false);
+                Temporarily(1, 25, () => node.IsCutTo = true, () => node.IsCutTo = false);
                 break;
             case FaultKind.CutOneWay:
-                For(1, 25, () => node.IsCutFrom = true, () => node.IsCutFrom = false);
+                Temporarily(1, 25, () => node.IsCutFrom = true, () => node.IsCutFrom = false);
                 break;
             case FaultKind.StoreRestart:
                 Store.Restart(World.Between(1, 12), TimeSpan.Zero);
@@ -126,7 +126,7 @@ public sealed class Simulation
                 Store.Restart(World.Between(1, 6), World.Between(0.001, 1));
                 break;
             case FaultKind.Noise:
-                For(3, 20, () => Links = s_noise, () => Links = LinkFaults.None);
+                Temporarily(3, 20, () => Links = s_unreliableNetwork, () => Links = LinkFaults.None);
                 break;
             case FaultKind.Skew:
                 node.Skew = World.Between(-600, 600);
@@ -137,18 +137,18 @@ public sealed class Simulation
         }
     }
 
-    private void For(double least, double most, Action begin, Action end)
+    private void Temporarily(double minSeconds, double maxSeconds, Action begin, Action end)
     {
         begin();
-        World.Schedule(null, World.Between(least, most), end);
+        World.Schedule(null, World.Between(minSeconds, maxSeconds), end);
     }
 
-    /// <summary>A machine that starts its silo again when it has ended.</summary>
+    /// <summary>A machine that restarts its silo whenever the silo stops.</summary>
     private sealed class Host
     {
         private readonly Simulation _simulation;
         private readonly int _number;
-        private int _life;
+        private int _generation;
         private bool _isDraining;
 
         public Host(Simulation simulation, int number)
@@ -168,33 +168,37 @@ public sealed class Simulation
             }
         }
 
-        /// <summary>Looks after its silo from now on; one that is fenced for good is started anew, unless its machine
-        /// computes wrong.</summary>
-        public void Keep()
+        /// <summary>
+        /// Supervises the silo. A fenced silo is eventually restarted, unless it was fenced for returning wrong
+        /// results.
+        /// </summary>
+        public void Supervise()
         {
-            var world = _simulation.World;
+            var loop = _simulation.World;
             if (Silo.Node.IsDead)
             {
-                world.Schedule(null, world.Between(0.5, 6), () =>
+                loop.Schedule(null, loop.Between(0.5, 6), () =>
                 {
                     Silo = Start();
-                    Keep();
+                    Supervise();
                 });
                 return;
             }
 
-            if (Silo.Fence.IsFenced && !Silo.Fence.Has(SiloTrust.Wrong) && !Silo.Node.IsPaused && world.Chance(0.05))
+            var needsRestart = Silo.Fence.IsFenced && !Silo.Fence.Has(SiloTrust.Wrong);
+            if (needsRestart && !Silo.Node.IsPaused && loop.Chance(0.05))
             {
                 Silo.Node.Crash();
             }
 
-            world.Schedule(null, TimeSpan.FromSeconds(0.5), Keep);
+            loop.Schedule(null, TimeSpan.FromSeconds(0.5), Supervise);
         }
 
         private SimulatedSilo Start()
         {
             _isDraining = false;
-            return new SimulatedSilo(_simulation, string.Create(CultureInfo.InvariantCulture, $"s{_number}@{++_life}"))
+            var name = string.Create(CultureInfo.InvariantCulture, $"s{_number}@{++_generation}");
+            return new SimulatedSilo(_simulation, name)
             {
                 Node =
                 {

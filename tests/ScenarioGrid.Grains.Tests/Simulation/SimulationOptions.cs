@@ -1,20 +1,22 @@
 namespace ScenarioGrid.Grains.Tests.Simulation;
 
-/// <summary>Size and dangers of one simulated cluster.</summary>
+/// <summary>The size of a simulated cluster and the faults to inject into it.</summary>
 public sealed record SimulationOptions
 {
     public int Silos { get; init; } = 3;
 
-    /// <summary>Silos, from the first on, whose engine breaks on every cell.</summary>
+    /// <summary>Number of silos whose engine fails on every cell. The first silos are affected.</summary>
     public int Sick { get; init; }
 
-    /// <summary>Silos, from the first on, that compute wrong, each in its own way.</summary>
+    /// <summary>
+    /// Number of faulty silos, each of which returns different wrong results. The first silos are affected.
+    /// </summary>
     public int Wrong { get; init; }
 
-    /// <summary>Share of the cells that such a silo gets wrong.</summary>
+    /// <summary>Fraction of the cells that a faulty silo gets wrong.</summary>
     public double WrongShare { get; init; } = 0.1;
 
-    /// <summary>Share of the cells that two silos compute.</summary>
+    /// <summary>Fraction of the cells that a second silo verifies.</summary>
     public double CheckedShare { get; init; }
 
     public int Slots { get; init; } = 2;
@@ -25,30 +27,30 @@ public sealed record SimulationOptions
 
     public int CellsMost { get; init; } = 600;
 
-    /// <summary>Time of a cell, on average.</summary>
+    /// <summary>Mean time to compute a cell, in seconds.</summary>
     public double CellSeconds { get; init; } = 0.05;
 
     public double WindowSeconds { get; init; } = 0.2;
 
-    /// <summary>Time after which a worker is told that a cell hangs.</summary>
+    /// <summary>Time after which a hanging cell times out.</summary>
     public TimeSpan StuckAfter { get; init; } = TimeSpan.FromSeconds(15);
 
-    /// <summary>True when some cells kill or hang their process.</summary>
+    /// <summary>True if some cells crash or hang their process.</summary>
     public bool MayKill { get; init; }
 
-    /// <summary>Faults that may happen.</summary>
+    /// <summary>The kinds of fault that may be injected.</summary>
     public FaultKind[] Faults { get; init; } = [];
 
-    /// <summary>Time in which faults begin.</summary>
+    /// <summary>Length of the period in which faults are injected, in seconds.</summary>
     public double FaultSeconds { get; init; } = 60;
 
-    /// <summary>Seconds between two faults, on average.</summary>
+    /// <summary>Mean time between faults, in seconds.</summary>
     public double FaultEvery { get; init; } = 6;
 
-    /// <summary>True when clients also cancel, retry and remove.</summary>
+    /// <summary>True if clients also cancel, retry and remove campaigns.</summary>
     public bool IsBusy { get; init; }
 
-    /// <summary>A cluster drawn from a seed.</summary>
+    /// <summary>Draws random options from a seed.</summary>
     public static SimulationOptions Of(int seed)
     {
         var random = new Random(seed);
@@ -68,7 +70,7 @@ public sealed record SimulationOptions
     }
 }
 
-/// <summary>What can go wrong.</summary>
+/// <summary>The kinds of fault that the simulation can inject.</summary>
 public enum FaultKind
 {
     Crash,

@@ -3,12 +3,11 @@ using Xunit.Abstractions;
 
 namespace ScenarioGrid.Grains.Tests.Simulation;
 
-/// <summary>
-/// The whole ledger, its leases and workers under faults, in virtual time and one order of events per seed.
-/// </summary>
+/// <summary>Deterministic simulation tests of the job store, leases and workers under injected faults.</summary>
 /// <remarks>
-/// More seeds: <c>SCENARIOGRID_SIM_SEEDS=1000 dotnet test tests/ScenarioGrid.Grains.Tests --filter Simulation</c>. One
-/// seed again, with every event written to <c>simulation-SEED.txt</c> in the folder for temporary files:
+/// To run more seeds, use
+/// <c>SCENARIOGRID_SIM_SEEDS=1000 dotnet test tests/ScenarioGrid.Grains.Tests --filter Simulation</c>.
+/// To replay one seed and write every event to <c>simulation-SEED.txt</c> in the temporary folder, use
 /// <c>SCENARIOGRID_SIM_SEED=12345 dotnet test tests/ScenarioGrid.Grains.Tests --filter Simulation</c>.
 /// </remarks>
 public sealed class SimulationTests(ITestOutputHelper output)
@@ -16,7 +15,7 @@ public sealed class SimulationTests(ITestOutputHelper output)
     private const int SeedsByDefault = 50;
 
     [Fact]
-    public void Every_campaign_ends_whole_and_once_whatever_fails()
+    public void Every_campaign_ends_with_exactly_one_correct_result_per_cell_under_random_faults()
     {
         if (Environment.GetEnvironmentVariable("SCENARIOGRID_SIM_SEED") is { Length: > 0 } one)
         {
@@ -26,19 +25,19 @@ public sealed class SimulationTests(ITestOutputHelper output)
 
         var seeds = int.TryParse(Environment.GetEnvironmentVariable("SCENARIOGRID_SIM_SEEDS"),
             CultureInfo.InvariantCulture, out var wanted) ? wanted : SeedsByDefault;
-        var broken = new List<string>();
-        var (faults, completed, unlucky, repeated, silosLost, cells) = (0, 0, 0, 0, 0, 0L);
-        for (var seed = 1; seed <= seeds && broken.Count < 20; seed++)
+        var violations = new List<string>();
+        var (faults, completed, quarantined, repeated, silosLost, cells) = (0, 0, 0, 0, 0, 0L);
+        for (var seed = 1; seed <= seeds && violations.Count < 20; seed++)
         {
             var simulation = new Simulation(seed, SimulationOptions.Of(seed));
-            if (simulation.Run() is { } law)
+            if (simulation.Run() is { } violation)
             {
-                broken.Add($"SCENARIOGRID_SIM_SEED={seed}: {law}");
+                violations.Add($"SCENARIOGRID_SIM_SEED={seed}: {violation}");
             }
 
             faults += simulation.FaultsDone;
             completed += simulation.Store.Watch.Completed;
-            unlucky += simulation.Store.Watch.Unlucky;
+            quarantined += simulation.Store.Watch.Unlucky;
             repeated += simulation.Repeated;
             silosLost += simulation.Store.Watch.Blames;
             cells += simulation.ExecutedCells;
@@ -46,18 +45,18 @@ public sealed class SimulationTests(ITestOutputHelper output)
 
         output.WriteLine($"seeds={seeds} faults={faults} completed={completed} cells={cells} executed again={repeated} "
             + $"blamed={silosLost} "
-            + $"sound cells quarantined after two deaths={unlucky}");
-        Assert.True(broken.Count == 0, string.Join('\n', broken));
+            + $"healthy cells quarantined after two deaths={quarantined}");
+        Assert.True(violations.Count == 0, string.Join('\n', violations));
     }
 
     private string? Replay(int seed)
     {
         var simulation = new Simulation(seed, SimulationOptions.Of(seed), isTraced: true);
-        var broken = simulation.Run();
+        var violation = simulation.Run();
         var file = Path.Combine(Path.GetTempPath(), $"simulation-{seed}.txt");
         File.WriteAllLines(file, [$"{simulation.Options}", .. simulation.World.Lines]);
         output.WriteLine($"{file}: {simulation.World.Lines.Count} events");
-        return broken;
+        return violation;
     }
 
     [Fact]
@@ -65,13 +64,13 @@ public sealed class SimulationTests(ITestOutputHelper output)
     {
         for (var seed = 1; seed <= 5; seed++)
         {
-            var (first, second) = (Traced(seed), Traced(seed));
+            var (first, second) = (RunTraced(seed), RunTraced(seed));
             Assert.Equal(first.World.Lines, second.World.Lines);
             Assert.Equal(first.World.TraceHash, second.World.TraceHash);
-            Assert.NotEqual(first.World.TraceHash, Traced(seed + 100).World.TraceHash);
+            Assert.NotEqual(first.World.TraceHash, RunTraced(seed + 100).World.TraceHash);
         }
 
-        static Simulation Traced(int seed)
+        static Simulation RunTraced(int seed)
         {
             var simulation = new Simulation(seed, SimulationOptions.Of(seed), isTraced: true);
             simulation.Run();
@@ -80,7 +79,7 @@ public sealed class SimulationTests(ITestOutputHelper output)
     }
 
     [Fact]
-    public void A_silo_that_breaks_on_every_cell_costs_no_sound_one_while_another_lives()
+    public void A_silo_that_fails_on_every_cell_does_not_get_healthy_cells_quarantined()
     {
         for (var seed = 1; seed <= 10; seed++)
         {
@@ -94,7 +93,7 @@ public sealed class SimulationTests(ITestOutputHelper output)
     }
 
     [Fact]
-    public void A_silo_that_computes_wrong_is_found_by_a_third_and_leaves_no_wrong_result()
+    public void A_third_silo_identifies_a_faulty_silo_and_no_wrong_result_remains()
     {
         var found = 0;
         for (var seed = 1; seed <= 20; seed++)
@@ -105,18 +104,18 @@ public sealed class SimulationTests(ITestOutputHelper output)
                 Faults = seed % 3 == 0 ? [] : [FaultKind.Noise, FaultKind.Slow, FaultKind.Skew],
             });
             Assert.Null(simulation.Run());
-            var watch = simulation.Store.Watch;
-            Assert.True(watch is { Completed: > 0, WrongUnnoticed: 0 } && (watch.Doubtful == 0 || seed % 3 > 0));
+            var checker = simulation.Store.Watch;
+            Assert.True(checker is { Completed: > 0, WrongUnnoticed: 0 } && (checker.Doubtful == 0 || seed % 3 > 0));
             Assert.All(simulation.Store.Wrong, s => Assert.StartsWith("s1@", s));
             found += simulation.Store.Wrong.Count;
         }
 
-        // In some, the campaigns are so small that it gets nothing wrong.
+        // With some seeds, the campaigns are so small that the faulty silo gets no cell wrong.
         Assert.True(found >= 15, $"found in {found} of 20");
     }
 
     [Fact]
-    public void Of_two_silos_that_disagree_none_is_believed_and_the_campaign_is_in_doubt()
+    public void A_disagreement_between_the_only_two_silos_leaves_the_campaign_disputed()
     {
         for (var seed = 1; seed <= 10; seed++)
         {
@@ -128,13 +127,14 @@ public sealed class SimulationTests(ITestOutputHelper output)
     }
 
     [Fact]
-    public void Few_checks_find_a_silo_that_gets_everything_wrong()
+    public void A_small_verification_sample_detects_a_silo_that_gets_every_cell_wrong()
     {
         for (var seed = 1; seed <= 10; seed++)
         {
             var simulation = new Simulation(seed, new SimulationOptions
             {
-                // Which cells are checked changes with every engine; of so many, some are always that silo's.
+                // The sample changes with the engine version. With this many cells, it always includes some that the
+                // faulty silo computed.
                 Wrong = 1, WrongShare = 1, CheckedShare = 0.05, CellsLeast = 400, CellsMost = 600, Clients = 1,
             });
             Assert.Null(simulation.Run());
@@ -144,7 +144,7 @@ public sealed class SimulationTests(ITestOutputHelper output)
     }
 
     [Fact]
-    public void A_drained_silo_has_nothing_computed_again()
+    public void Draining_a_silo_causes_no_recomputation()
     {
         for (var seed = 1; seed <= 10; seed++)
         {

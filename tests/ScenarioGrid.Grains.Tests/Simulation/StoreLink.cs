@@ -1,18 +1,20 @@
 namespace ScenarioGrid.Grains.Tests.Simulation;
 
-/// <summary>How often what goes wrong between a silo and the store, while faults are on.</summary>
-/// <param name="Lost">Requests that do not arrive.</param>
-/// <param name="AnswerLost">Answers that do not.</param>
-/// <param name="Twice">Requests that arrive twice.</param>
-/// <param name="Slow">Requests or answers that take up to <paramref name="SlowSeconds"/>.</param>
-/// <param name="SlowSeconds">Longest way.</param>
+/// <summary>The probabilities of network faults between a silo and the store.</summary>
+/// <param name="Lost">Probability that a request is lost.</param>
+/// <param name="AnswerLost">Probability that a response is lost.</param>
+/// <param name="Twice">Probability that a request is duplicated.</param>
+/// <param name="Slow">
+/// Probability that a request or response is delayed by up to <paramref name="SlowSeconds"/>.
+/// </param>
+/// <param name="SlowSeconds">Maximum delay, in seconds.</param>
 public sealed record LinkFaults(double Lost, double AnswerLost, double Twice, double Slow, double SlowSeconds)
 {
     public static LinkFaults None { get; } = new(0, 0, 0, 0, 0);
 }
 
-/// <summary>The way of one process to the store.</summary>
-public sealed class StoreLink(World world, Node node, SimulatedStore store, Func<LinkFaults> faults) : ILedgerStore
+/// <summary>The simulated network connection from one process to the store.</summary>
+public sealed class StoreLink(World loop, Node node, SimulatedStore store, Func<LinkFaults> faults) : ILedgerStore
 {
     public Task<StoreRecord[]> Read(params string[] keys) =>
         Call($"read {string.Join(' ', keys)}", s => s.Read(keys));
@@ -28,11 +30,11 @@ public sealed class StoreLink(World world, Node node, SimulatedStore store, Func
 
     public Task<string[]> Members(string key) => Call($"members {key}", s => s.Members(key));
 
-    public Task<StoreEntries> Entries(string key, long from, int most) =>
-        Call($"entries {key} {from}", s => s.Entries(key, from, most));
+    public Task<StoreEntries> Entries(string key, long from, int maxCount) =>
+        Call($"entries {key} {from}", s => s.Entries(key, from, maxCount));
 
-    public Task<(long? LastMs, long NowMs)> Beat(string silo, byte[] says) =>
-        Call("beat", s => s.Beat(silo, says), beats: silo, isWrite: true);
+    public Task<(long? LastMs, long NowMs)> Beat(string silo, byte[] payload) =>
+        Call("beat", s => s.Beat(silo, payload), heartbeatOf: silo, isWrite: true);
 
     public Task<StoreBeat[]> Beats() => Call("beats", s => s.Beats());
 
@@ -48,55 +50,55 @@ public sealed class StoreLink(World world, Node node, SimulatedStore store, Func
     public Task<long> Now() => Call("now", s => s.Now());
 
     private Task<T> Call<T>(
-        string what, Func<ILedgerStore, Task<T>> ask, StoreChange? change = null, string? beats = null,
+        string description, Func<ILedgerStore, Task<T>> request, StoreChange? change = null, string? heartbeatOf = null,
         bool isWrite = false)
     {
-        var answer = new TaskCompletionSource<T>();
-        var now = faults();
-        var isLost = node.IsCutTo || world.Chance(now.Lost);
-        var isAnswerLost = world.Chance(now.AnswerLost);
+        var response = new TaskCompletionSource<T>();
+        var rates = faults();
+        var isLost = node.IsCutTo || loop.Chance(rates.Lost);
+        var isResponseLost = loop.Chance(rates.AnswerLost);
         if (!isLost)
         {
-            world.Schedule(null, Way(now), () => Arrive(isAnswerLost));
-            if (world.Chance(now.Twice))
+            loop.Schedule(null, DrawLatency(rates), () => Arrive(isResponseLost));
+            if (loop.Chance(rates.Twice))
             {
-                world.Schedule(null, Way(now) + Way(now), () => Arrive(isAnswerLost: true));
+                loop.Schedule(null, DrawLatency(rates) + DrawLatency(rates), () => Arrive(isResponseLost: true));
             }
         }
 
-        // A client gives up when nothing came for so long.
-        world.Schedule(node, TimeSpan.FromSeconds(2), () => Fail("no answer in time"));
-        return answer.Task;
+        // The client times out if no response arrives within two seconds.
+        loop.Schedule(node, TimeSpan.FromSeconds(2), () => Fail("timed out"));
+        return response.Task;
 
-        void Arrive(bool isAnswerLost)
+        void Arrive(bool isResponseLost)
         {
             if (store.IsDown)
             {
-                world.Schedule(node, Way(now), () => Fail("connection refused"));
+                loop.Schedule(node, DrawLatency(rates), () => Fail("connection refused"));
                 return;
             }
 
-            var result = store.Happen(node, what, ask, change, isWrite);
-            if (beats is not null)
+            var result = store.Happen(node, description, request, change, isWrite);
+            if (heartbeatOf is not null)
             {
-                store.Watch.Beaten(beats);
+                store.Watch.Beaten(heartbeatOf);
             }
 
-            if (!isAnswerLost && !node.IsCutFrom)
+            if (!isResponseLost && !node.IsCutFrom)
             {
-                world.Schedule(node, Way(now), () => answer.TrySetResult(result));
+                loop.Schedule(node, DrawLatency(rates), () => response.TrySetResult(result));
             }
         }
 
-        void Fail(string why)
+        void Fail(string reason)
         {
-            if (answer.TrySetException(new StoreException($"store: {why}")))
+            if (response.TrySetException(new StoreException($"store: {reason}")))
             {
-                world.Say(node, $"{what}: {why}");
+                loop.Say(node, $"{description}: {reason}");
             }
         }
     }
 
-    private TimeSpan Way(LinkFaults now) =>
-        world.Chance(now.Slow) ? world.Between(0.01, now.SlowSeconds) : world.Between(0.0001, 0.002);
+    private TimeSpan DrawLatency(LinkFaults rates) =>
+        loop.Chance(rates.Slow) ? loop.Between(0.01, rates.SlowSeconds) : loop.Between(0.0001, 0.002);
 }

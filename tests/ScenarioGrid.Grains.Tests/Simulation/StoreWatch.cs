@@ -7,63 +7,65 @@ using ScenarioGrid.Measures;
 
 namespace ScenarioGrid.Grains.Tests.Simulation;
 
-/// <summary>Holds every change of the store against the laws of the ledger, knowing what the cells should come
-/// to.</summary>
-public sealed partial class StoreWatch(World world, SimulatedStore store)
+/// <summary>
+/// The checker that tests every change to the store against its invariants and the expected results of the cells.
+/// </summary>
+public sealed partial class StoreWatch(World loop, SimulatedStore store)
 {
-    private static readonly long s_gone = (long)SiloPulse.GoneAfter.TotalMilliseconds;
+    private static readonly long s_deadAfterMs = (long)SiloPulse.GoneAfter.TotalMilliseconds;
 
     private readonly Dictionary<string, long> _tokens = [];
     private readonly Dictionary<string, int> _blames = [];
-    private readonly Dictionary<string, (long LastMs, long GapEndMs)> _beats = [];
+    private readonly Dictionary<string, (long LastMs, long GapEndMs)> _heartbeats = [];
     private readonly Dictionary<string, SortedDictionary<int, (int Done, int Failed)>> _sums = [];
 
-    /// <summary>True when cells may kill or hang their process.</summary>
+    /// <summary>True if cells may crash or hang their process.</summary>
     public bool MayKill { get; set; }
 
-    /// <summary>True when some silos compute wrong.</summary>
+    /// <summary>True if some silos return wrong results.</summary>
     public bool MayBeWrong { get; set; }
 
-    /// <summary>Campaigns that completed without doubt and with another hash than they should.</summary>
+    /// <summary>Number of campaigns that completed with a wrong hash and no disputed cells.</summary>
     public int WrongUnnoticed { get; private set; }
 
-    /// <summary>Campaigns that completed in doubt.</summary>
+    /// <summary>Number of campaigns that completed with disputed cells.</summary>
     public int Doubtful { get; private set; }
 
-    /// <summary>Sound cells that were quarantined because two silos were lost while they had them.</summary>
+    /// <summary>Number of healthy cells that were quarantined because two silos died while holding them.</summary>
     public int Unlucky { get; private set; }
 
-    /// <summary>Times that a cell was blamed for the death of a silo.</summary>
+    /// <summary>Number of silo deaths that were attributed to a cell.</summary>
     public int Blames { get; private set; }
 
-    /// <summary>Campaigns that completed.</summary>
+    /// <summary>Number of campaigns that completed.</summary>
     public int Completed { get; private set; }
 
-    /// <summary>A silo's beat arrived.</summary>
+    /// <summary>Records the arrival of a silo's heartbeat.</summary>
     public void Beaten(string silo)
     {
-        var known = _beats.GetValueOrDefault(silo, (store.NowMs, 0));
-        _beats[silo] = (store.NowMs, store.NowMs - known.LastMs > s_gone ? store.NowMs : known.GapEndMs);
+        var known = _heartbeats.GetValueOrDefault(silo, (store.NowMs, 0));
+        var gapEndMs = store.NowMs - known.LastMs > s_deadAfterMs ? store.NowMs : known.GapEndMs;
+        _heartbeats[silo] = (store.NowMs, gapEndMs);
     }
 
-    /// <summary>The record that a change is about to change.</summary>
+    /// <summary>Returns the content of a record before a change is applied to it.</summary>
     public byte[] Before(StoreChange change) => Read(change.Key) ?? [];
 
-    /// <summary>A change was made.</summary>
+    /// <summary>Checks the invariants after a change was applied.</summary>
     public void After(Node from, StoreChange change, byte[] before)
     {
         if (ShardKey().Match(change.Key) is { Success: true } shard)
         {
-            Shard(from, change, shard.Groups[1].Value, int.Parse(shard.Groups[2].Value, CultureInfo.InvariantCulture),
-                before);
+            var number = int.Parse(shard.Groups[2].Value, CultureInfo.InvariantCulture);
+            CheckShard(from, change, shard.Groups[1].Value, number, before);
         }
         else if (CampaignKey().Match(change.Key) is { Success: true } && change.Value is not null && before.Length > 0)
         {
-            Campaign(CampaignRecord.Read(before), CampaignRecord.Read(change.Value));
+            CheckCampaign(CampaignRecord.Read(before), CampaignRecord.Read(change.Value));
         }
     }
 
-    /// <summary>The store has other contents now than before.</summary>
+    /// <summary>Reloads the expected totals after the store was rolled back.</summary>
     public void Reload()
     {
         foreach (var (campaign, shards) in _sums)
@@ -76,25 +78,25 @@ public sealed partial class StoreWatch(World world, SimulatedStore store)
         }
     }
 
-    /// <summary>The store is empty.</summary>
+    /// <summary>Clears the expected totals after the store lost all its data.</summary>
     public void Forget() => _sums.Clear();
 
-    /// <summary>Cells of a campaign as they should be, given which sound ones were out of luck.</summary>
+    /// <summary>Returns the expected results of a campaign, allowing for healthy cells that were quarantined.</summary>
     public IEnumerable<CellResult> Expected(string campaign, long cells)
     {
-        var seed = SeedOf(campaign);
+        var seed = ReadSeed(campaign);
         ShardRecord? record = null;
         for (var cell = 0L; cell < cells; cell++)
         {
-            var (shard, place) = ((int)(cell / Grains.Shard.Cells), (int)(cell % Grains.Shard.Cells));
-            record = place == 0 ? ShardRecord.Read(Read(LedgerKeys.Shard(campaign, shard))!) : record;
-            yield return record!.Failed.Contains(place)
+            var (shard, index) = ((int)(cell / Grains.Shard.Cells), (int)(cell % Grains.Shard.Cells));
+            record = index == 0 ? ShardRecord.Read(Read(LedgerKeys.Shard(campaign, shard))!) : record;
+            yield return record!.Failed.Contains(index)
                 ? new CellResult(cell, [], "failed")
                 : Cells.ResultOf(seed, cell, MayKill);
         }
     }
 
-    private void Shard(Node from, StoreChange change, string campaign, int shard, byte[] bytes)
+    private void CheckShard(Node from, StoreChange change, string campaign, int shard, byte[] bytes)
     {
         var sums = _sums.TryGetValue(campaign, out var known) ? known : _sums[campaign] = [];
         if (change.Value is null)
@@ -107,137 +109,142 @@ public sealed partial class StoreWatch(World world, SimulatedStore store)
         var before = bytes.Length > 0 ? ShardRecord.Read(bytes) : new ShardRecord(after.Count);
         sums[shard] = (after.Done.Count, after.Failed.Count);
         var name = $"{campaign}/{shard}";
-        Leases(name, before, after);
-        Cells_(from, change, name, campaign, shard, before, after);
+        CheckLeases(name, before, after);
+        CheckCells(from, change, name, campaign, shard, before, after);
         var counters = store.Truth.Counters(LedgerKeys.Counters(campaign)).Result;
-        Demand(counters.GetValueOrDefault(Counter.Done) == sums.Values.Sum(s => s.Done)
+        Require(counters.GetValueOrDefault(Counter.Done) == sums.Values.Sum(s => s.Done)
             && counters.GetValueOrDefault(Counter.Failed) == sums.Values.Sum(s => s.Failed),
             $"{name}: counters are not the sums over the shards: {string.Join(' ', counters)}");
-        Demand(MayBeWrong || counters.GetValueOrDefault(Counter.Conflicts) == 0, $"{name}: results conflict");
-        Demand(after.IsComplete || !before.IsComplete
+        Require(MayBeWrong || counters.GetValueOrDefault(Counter.Conflicts) == 0, $"{name}: results conflict");
+        Require(after.IsComplete || !before.IsComplete
             || store.Truth.Members(LedgerKeys.Open(campaign)).Result.Contains($"{shard}"),
-                $"{name}: open, not in the set");
+                $"{name}: the shard is incomplete but is not in the set of open shards");
     }
 
-    private void Leases(string name, ShardRecord before, ShardRecord after)
+    private void CheckLeases(string name, ShardRecord before, ShardRecord after)
     {
         foreach (var lease in after.Leases.Where(l => !before.IsLive(l.Token)))
         {
             var last = _tokens.GetValueOrDefault(name);
-            Demand(lease.Token > last, $"{name}: token {lease.Token} after {last}");
+            Require(lease.Token > last, $"{name}: token {lease.Token} after {last}");
             _tokens[name] = Math.Max(last, lease.Token);
         }
 
-        for (var place = 0; place < after.Count; place++)
+        for (var index = 0; index < after.Count; index++)
         {
-            var holders = after.Leases.Where(l => l.Cells.Contains(place)).ToList();
-            Demand(holders.Count <= 1 || (holders.Count == 2 && holders.Any(l => l.IsHedge)
-                && holders[0].Silo != holders[1].Silo), $"{name}: place {place} is in {holders.Count} leases");
-            Demand(holders.Count == 0 || !after.Leases.All(l => after.Rest(l).Count == 0),
+            var holders = after.Leases.Where(l => l.Cells.Contains(index)).ToList();
+            Require(holders.Count <= 1 || (holders.Count == 2 && holders.Any(l => l.IsHedge)
+                && holders[0].Silo != holders[1].Silo), $"{name}: cell {index} is in {holders.Count} leases");
+            Require(holders.Count == 0 || !after.Leases.All(l => after.Rest(l).Count == 0),
                 $"{name}: a lease without open cells");
         }
     }
 
-    private void Cells_(
+    private void CheckCells(
         Node from, StoreChange change, string name, string campaign, int shard, ShardRecord before, ShardRecord after)
     {
-        var seed = SeedOf(campaign);
+        var seed = ReadSeed(campaign);
         var entries = change.Effects.OfType<StoreEffect.Append>()
             .Where(e => e.Key == LedgerKeys.Results(campaign, shard)).SelectMany(e => PackedResults.Read(e.Entry))
             .ToDictionary(r => (int)(r.Cell - Grains.Shard.First(shard)));
-        for (var place = 0; place < after.Count; place++)
+        for (var index = 0; index < after.Count; index++)
         {
-            var isNew = after.Done.Contains(place) && !before.Done.Contains(place);
-            var isCorrected = MayBeWrong && before.Done.Contains(place) && before.HashOf(place) != after.HashOf(place);
-            Demand((isNew || (isCorrected && after.Done.Contains(place))) == entries.ContainsKey(place),
-                $"{name}: the results stored are not those counted, {place}");
-            if (before.Done.Contains(place) && !after.Done.Contains(place))
+            var isNew = after.Done.Contains(index) && !before.Done.Contains(index);
+            var isCorrected = MayBeWrong && before.Done.Contains(index) && before.HashOf(index) != after.HashOf(index);
+            Require((isNew || (isCorrected && after.Done.Contains(index))) == entries.ContainsKey(index),
+                $"{name}: the stored results differ from the counted results at cell {index}");
+            if (before.Done.Contains(index) && !after.Done.Contains(index))
             {
-                Demand(Record(campaign) is { State: CampaignState.Auditing }, $"{name}: {place} reopened by no audit");
-                _blames.Remove($"{name}/{place}");
+                Require(ReadCampaign(campaign) is { State: CampaignState.Auditing },
+                    $"{name}: cell {index} was reopened outside an audit");
+                _blames.Remove($"{name}/{index}");
             }
 
-            var isDeath = isNew && entries[place].Error?.StartsWith("SILO_DEATH", StringComparison.Ordinal) == true;
-            if (isDeath || after.TroubleOf(place).Deaths > before.TroubleOf(place).Deaths)
+            var isDeath = isNew && entries[index].Error?.StartsWith("SILO_DEATH", StringComparison.Ordinal) == true;
+            if (isDeath || after.TroubleOf(index).Deaths > before.TroubleOf(index).Deaths)
             {
-                Blame(name, place, before, after);
+                CheckSiloDeath(name, index, before, after);
             }
 
             if (isNew)
             {
-                Demand(before.Leases.Any(l => l.Cells.Contains(place) && (isDeath || l.Silo == from.Name)),
-                    $"{name}: {from.Name} stored {place} without a lease");
-                Result(name, Cells.FateOf(seed, entries[place].Cell, MayKill), entries[place], isDeath, place,
-                    Cells.ResultOf(seed, entries[place].Cell, MayKill));
-                Demand(after.HashOf(place) == PackedResults.HashOf(entries[place].CanonicalBytes()),
-                    $"{name}: hash of {place}");
+                Require(before.Leases.Any(l => l.Cells.Contains(index) && (isDeath || l.Silo == from.Name)),
+                    $"{name}: {from.Name} stored {index} without a lease");
+                var cell = entries[index].Cell;
+                CheckResult(name, Cells.FateOf(seed, cell, MayKill), entries[index], isDeath, index,
+                    Cells.ResultOf(seed, cell, MayKill));
+                Require(after.HashOf(index) == PackedResults.HashOf(entries[index].CanonicalBytes()),
+                    $"{name}: the recorded hash of cell {index} does not match its result");
             }
         }
     }
 
-    private void Result(string name, Fate fate, CellResult result, bool isDeath, int place, CellResult expected)
+    private void CheckResult(
+        string name, Fate behaviour, CellResult result, bool isDeath, int index, CellResult expected)
     {
         var isExpected =
             PackedResults.HashOf(result.CanonicalBytes()) == PackedResults.HashOf(expected.CanonicalBytes());
-        if (isDeath && fate != Fate.Kills)
+        if (isDeath && behaviour != Fate.Kills)
         {
             Unlucky++;
-            isExpected = _blames.GetValueOrDefault($"{name}/{place}") >= ShardRecord.DeathsMost;
+            isExpected = _blames.GetValueOrDefault($"{name}/{index}") >= ShardRecord.DeathsMost;
         }
 
-        Demand(isExpected || MayBeWrong, $"{name}: {place} is {fate}, stored is {result.Error ?? "a number"}");
+        Require(isExpected || MayBeWrong,
+            $"{name}: cell {index} has behaviour {behaviour}, but its stored result is {result.Error ?? "a number"}");
     }
 
-    private void Blame(string name, int place, ShardRecord before, ShardRecord after)
+    private void CheckSiloDeath(string name, int index, ShardRecord before, ShardRecord after)
     {
-        _blames[$"{name}/{place}"] = _blames.GetValueOrDefault($"{name}/{place}") + 1;
+        _blames[$"{name}/{index}"] = _blames.GetValueOrDefault($"{name}/{index}") + 1;
         Blames++;
-        var lost = before.Leases.Where(l => l.Cells.Contains(place) && !after.IsLive(l.Token)).ToList();
+        var lost = before.Leases.Where(l => l.Cells.Contains(index) && !after.IsLive(l.Token)).ToList();
 
-        // A beat may be among the writes that the store lost.
-        var goneMs = s_gone - (store.TailsLost > 0 ? 2000 : 0);
-        Demand(lost.Any(l => _beats.TryGetValue(l.Silo, out var beat)
-            && (store.NowMs - beat.LastMs > goneMs || store.NowMs - beat.GapEndMs < s_gone)),
-            $"{name}: {place} is blamed for the death of {string.Join(',', lost.Select(l => l.Silo))}, which lives");
+        // The writes that the store lost may include a heartbeat.
+        var deadAfterMs = s_deadAfterMs - (store.TailsLost > 0 ? 2000 : 0);
+        var silos = string.Join(',', lost.Select(l => l.Silo));
+        Require(lost.Any(l => _heartbeats.TryGetValue(l.Silo, out var last)
+            && (store.NowMs - last.LastMs > deadAfterMs || store.NowMs - last.GapEndMs < s_deadAfterMs)),
+            $"{name}: cell {index} is blamed for the death of {silos}, which is alive");
     }
 
-    private void Campaign(CampaignRecord before, CampaignRecord after)
+    private void CheckCampaign(CampaignRecord before, CampaignRecord after)
     {
-        world.Say(null, $"{after.Id} is {after.State} by {after.Auditor}");
-        Demand(before.State != CampaignState.Cancelled || after.State == CampaignState.Cancelled,
+        loop.Say(null, $"{after.Id} is {after.State} by {after.Auditor}");
+        Require(before.State != CampaignState.Cancelled || after.State == CampaignState.Cancelled,
             $"{after.Id}: {after.State} after it was cancelled");
-        Demand(before.State != CampaignState.Completed || after.State == CampaignState.Completed || after.IsRetrying,
+        Require(before.State != CampaignState.Completed || after.State == CampaignState.Completed || after.IsRetrying,
             $"{after.Id}: {after.State} after it was completed");
         if (after.State == CampaignState.Completed && before.State != CampaignState.Completed)
         {
             Completed++;
             var sums = _sums[after.Id];
-            Demand(sums.Values.Sum(s => (long)s.Done) == after.Cells, $"{after.Id}: completed with open cells");
+            Require(sums.Values.Sum(s => (long)s.Done) == after.Cells, $"{after.Id}: completed with open cells");
             var counters = store.Truth.Counters(LedgerKeys.Counters(after.Id)).Result;
             var isRight = after.ResultHash == CellResult.Hash(Expected(after.Id, after.Cells));
-            var isDoubtful = counters.GetValueOrDefault(Counter.Doubtful) > 0;
-            Demand(isRight || MayBeWrong, $"{after.Id}: hash differs");
-            (WrongUnnoticed, Doubtful) = (WrongUnnoticed + (isRight || isDoubtful ? 0 : 1),
-                Doubtful + (isDoubtful ? 1 : 0));
-            Demand(counters[Counter.Done] == after.Cells,
+            var isDisputed = counters.GetValueOrDefault(Counter.Doubtful) > 0;
+            Require(isRight || MayBeWrong, $"{after.Id}: hash differs");
+            (WrongUnnoticed, Doubtful) = (WrongUnnoticed + (isRight || isDisputed ? 0 : 1),
+                Doubtful + (isDisputed ? 1 : 0));
+            Require(counters[Counter.Done] == after.Cells,
                 $"{after.Id}: completed, counters {string.Join(' ', counters)}");
         }
     }
 
-    private void Demand(bool holds, [InterpolatedStringHandlerArgument(nameof(holds))] BreachText law)
+    private void Require(bool holds, [InterpolatedStringHandlerArgument(nameof(holds))] BreachText message)
     {
         if (!holds)
         {
-            world.Break(law.ToString());
+            loop.Break(message.ToString());
         }
     }
 
     private byte[]? Read(string key) => store.Truth.Read(key).Result[0].Value;
 
-    private CampaignRecord? Record(string campaign) =>
+    private CampaignRecord? ReadCampaign(string campaign) =>
         Read(LedgerKeys.Campaign(campaign)) is { } bytes ? CampaignRecord.Read(bytes) : null;
 
-    private ulong SeedOf(string campaign) => ulong.Parse(Seed().Match(
+    private ulong ReadSeed(string campaign) => ulong.Parse(Seed().Match(
         JsonSerializer.Deserialize<CampaignSubmission>(Read(LedgerKeys.Submission(campaign))!)!.Text).Groups[1].Value,
         CultureInfo.InvariantCulture);
 

@@ -3,7 +3,8 @@ using System.Globalization;
 namespace ScenarioGrid.Grains.Tests.Simulation;
 
 /// <summary>
-/// One thread, one seed, one order of events: virtual time in which everything of a simulated cluster happens.
+/// The single-threaded event loop that runs a simulated cluster in virtual time. The seed determines the order of
+/// events.
 /// </summary>
 public sealed class World(int seed, bool isTraced)
 {
@@ -16,18 +17,18 @@ public sealed class World(int seed, bool isTraced)
 
     public Random Random { get; } = new(seed);
 
-    /// <summary>Virtual time, 100 ns.</summary>
+    /// <summary>The virtual time, in units of 100 ns.</summary>
     public long Now { get; private set; } = TimeSpan.TicksPerHour;
 
     public double Seconds => (Now - TimeSpan.TicksPerHour) / (double)TimeSpan.TicksPerSecond;
 
-    /// <summary>What happened, when traced.</summary>
+    /// <summary>The trace of events. It is empty unless tracing is enabled.</summary>
     public IReadOnlyList<string> Lines => _trace;
 
-    /// <summary>Hash of all that happened, traced or not.</summary>
+    /// <summary>A hash of all events, which is computed even if tracing is disabled.</summary>
     public ulong TraceHash => _traceHash;
 
-    /// <summary>First law that was broken, or null.</summary>
+    /// <summary>The first invariant violation, or null if there is none.</summary>
     public string? Broken { get; private set; }
 
     public bool Chance(double probability) => Random.NextDouble() < probability;
@@ -35,17 +36,20 @@ public sealed class World(int seed, bool isTraced)
     public TimeSpan Between(double fromSeconds, double toSeconds) =>
         TimeSpan.FromSeconds(fromSeconds + (toSeconds - fromSeconds) * Random.NextDouble());
 
-    /// <summary>Has something happen later, on a node or in the world.</summary>
+    /// <summary>Schedules an action on a node, or outside all nodes if the node is null.</summary>
     public void Schedule(Node? node, TimeSpan after, Action action) =>
         _events.Enqueue((node, action), (Now + Math.Max(0, after.Ticks), ++_ties));
 
-    /// <summary>Has a continuation run soon; which of several goes first the seed decides.</summary>
+    /// <summary>
+    /// Schedules a continuation after a short random delay, so that the seed determines the order of concurrent
+    /// continuations.
+    /// </summary>
     public void Post(Node node, Action action) =>
         Schedule(node, TimeSpan.FromTicks(Random.Next(1, 500)), action);
 
-    public void Say(Node? node, string what)
+    public void Say(Node? node, string message)
     {
-        foreach (var c in what)
+        foreach (var c in message)
         {
             _traceHash = (_traceHash ^ c) * 1099511628211;
         }
@@ -54,26 +58,26 @@ public sealed class World(int seed, bool isTraced)
         if (isTraced)
         {
             _trace.Add(string.Create(CultureInfo.InvariantCulture,
-                $"{Seconds,12:0.000000} {node?.Name ?? "-",-8} {what}"));
+                $"{Seconds,12:0.000000} {node?.Name ?? "-",-8} {message}"));
         }
     }
 
-    /// <summary>A law is broken; the first is kept and ends the run.</summary>
-    public void Break(string law)
+    /// <summary>Records an invariant violation. The first violation ends the run.</summary>
+    public void Break(string violation)
     {
-        Say(null, $"BROKEN: {law}");
-        Broken ??= string.Create(CultureInfo.InvariantCulture, $"at {Seconds:0.000} s: {law}");
+        Say(null, $"VIOLATION: {violation}");
+        Broken ??= string.Create(CultureInfo.InvariantCulture, $"at {Seconds:0.000} s: {violation}");
     }
 
-    /// <summary>Lets events happen until one says that it is over, or the time is.</summary>
-    /// <returns>True when it was over in time.</returns>
-    public bool Run(Func<bool> isOver, TimeSpan most)
+    /// <summary>Processes events until the simulation has finished or the time limit is reached.</summary>
+    /// <returns>True if the simulation finished within the limit.</returns>
+    public bool Run(Func<bool> isFinished, TimeSpan timeLimit)
     {
-        var end = Now + most.Ticks;
+        var end = Now + timeLimit.Ticks;
         var outside = SynchronizationContext.Current;
         try
         {
-            while (Broken is null && !isOver() && _events.TryDequeue(out var next, out var when))
+            while (Broken is null && !isFinished() && _events.TryDequeue(out var next, out var when))
             {
                 if (when.At > end)
                 {
@@ -83,11 +87,11 @@ public sealed class World(int seed, bool isTraced)
                 Now = when.At;
                 try
                 {
-                    Happen(next.Node, next.Action);
+                    Dispatch(next.Node, next.Action);
                 }
                 catch (Exception e)
                 {
-                    Break($"{next.Node?.Name ?? "the world"} broke: {e}");
+                    Break($"{next.Node?.Name ?? "the simulation"} failed: {e}");
                 }
             }
         }
@@ -96,10 +100,10 @@ public sealed class World(int seed, bool isTraced)
             SynchronizationContext.SetSynchronizationContext(outside);
         }
 
-        return isOver();
+        return isFinished();
     }
 
-    private void Happen(Node? node, Action action)
+    private void Dispatch(Node? node, Action action)
     {
         if (node is null)
         {

@@ -4,7 +4,7 @@ using ScenarioGrid.Scenarios;
 
 namespace ScenarioGrid.Grains.Tests.Work;
 
-/// <summary>What a campaign on the grid promises, on one silo.</summary>
+/// <summary>Tests of the campaign service on a single silo.</summary>
 public sealed class CampaignFrontTests : IAsyncLifetime
 {
     private static readonly string Text = ReferenceCampaign.Text(paths: 16, skipIdle: false)
@@ -18,7 +18,7 @@ public sealed class CampaignFrontTests : IAsyncLifetime
     public async Task DisposeAsync() => await _cluster.DisposeAsync();
 
     [Fact]
-    public async Task Every_cell_comes_back_once_over_several_shards_and_the_audit_gives_their_hash()
+    public async Task Every_cell_of_several_shards_is_returned_once_and_matches_the_audited_hash()
     {
         var (status, results) = await Run("all", Text);
         Assert.Equal((CampaignState.Completed, 600, 600, 0), (status.State, status.Cells, status.Done, status.Failed));
@@ -30,98 +30,98 @@ public sealed class CampaignFrontTests : IAsyncLifetime
     [Theory]
     [InlineData(">= 0 USD", 600)]
     [InlineData("> 1e15 USD", 0)]
-    public async Task A_campaign_that_ended_says_how_many_cells_pass_every_threshold(string threshold, int passing)
+    public async Task A_completed_campaign_reports_how_many_cells_pass_every_limit(string limit, int passing)
     {
-        var (status, _) = await Run("judged", Text + $"thresholds:\n  - vaults.badDebt.mean {threshold}\n");
+        var (status, _) = await Run("judged", Text + $"thresholds:\n  - vaults.badDebt.mean {limit}\n");
         Assert.Equal(passing, status.Passing);
     }
 
     [Fact]
-    public async Task The_same_submission_is_the_same_campaign_and_another_text_under_its_id_is_refused()
+    public async Task An_identical_submission_returns_the_same_campaign_and_a_different_text_with_its_id_is_rejected()
     {
         var first = await _cluster.Front.Submit(new CampaignSubmission(Text, 64), Caller.Local);
         var second = await _cluster.Front.Submit(new CampaignSubmission(Text, 64), Caller.Local);
         Assert.Equal((first.Campaign, true, false), (second.Campaign, first.IsNew, second.IsNew));
         var other = await _cluster.Front.Submit(new CampaignSubmission(Text, 128), Caller.Local);
         Assert.NotEqual(first.Campaign, other.Campaign);
-        await Refused("CONFLICT", () => _cluster.Front.Submit(
+        await AssertRejected("CONFLICT", () => _cluster.Front.Submit(
             new CampaignSubmission(Text + "# more\n", 64, Id: first.Campaign), Caller.Local));
     }
 
     [Fact]
-    public async Task An_invalid_text_is_refused_with_its_first_problem()
+    public async Task An_invalid_campaign_is_rejected_with_its_first_error()
     {
-        var refused = await Refused("INVALID", () => _cluster.Front.Submit(
+        var error = await AssertRejected("INVALID", () => _cluster.Front.Submit(
             new CampaignSubmission(Text.Replace("seed:", "sead:", StringComparison.Ordinal), 64, Id: "invalid"),
             Caller.Local));
         Assert.Contains(
-            "UNKNOWN_KEY: unknown key 'sead' (did you mean 'seed'?)", refused.Message, StringComparison.Ordinal);
-        await Refused("UNKNOWN_CAMPAIGN", () => _cluster.Front.Status("invalid", Caller.Local));
+            "UNKNOWN_KEY: unknown key 'sead' (did you mean 'seed'?)", error.Message, StringComparison.Ordinal);
+        await AssertRejected("UNKNOWN_CAMPAIGN", () => _cluster.Front.Status("invalid", Caller.Local));
     }
 
     [Theory]
     [InlineData(0)]
     [InlineData(100)]
     [InlineData(1 << 20)]
-    public async Task A_block_of_another_number_of_paths_than_can_be_stepped_is_refused(int blockPaths)
+    public async Task An_invalid_block_size_is_rejected(int blockPaths)
     {
-        var refused = await Refused("INVALID", () => _cluster.Front.Submit(
+        var error = await AssertRejected("INVALID", () => _cluster.Front.Submit(
             new CampaignSubmission(Text, blockPaths), Caller.Local));
         Assert.Equal(
-            $"blockPaths is {blockPaths}; it must be a multiple of 8 between 8 and 65536", refused.Message);
+            $"blockPaths is {blockPaths}; it must be a multiple of 8 between 8 and 65536", error.Message);
     }
 
     [Fact]
-    public async Task Paths_that_exchange_their_histories_are_not_spread()
+    public async Task A_rare_event_campaign_cannot_be_partitioned()
     {
         var text = ReferenceCampaign.Text(paths: 4096, skipIdle: false) + "\nrare: vaults.badDebt\n";
-        var refused = await Refused("INVALID", () => _cluster.Front.Submit(
+        var error = await AssertRejected("INVALID", () => _cluster.Front.Submit(
             new CampaignSubmission(text, 64, Spread: true), Caller.Local));
-        Assert.Contains("cannot be spread over silos", refused.Message, StringComparison.Ordinal);
+        Assert.Contains("cannot be partitioned across silos", error.Message, StringComparison.Ordinal);
     }
 
     [Fact]
-    public async Task A_campaign_that_no_worker_can_hold_is_refused()
+    public async Task A_campaign_that_exceeds_the_memory_of_a_worker_is_rejected()
     {
         await using var small = await TestCluster.Start(1, limits: new AdmissionLimits(WorkerBytes: 1 << 20));
         var large = Text.Replace("paths: 16", "paths: 1000000", StringComparison.Ordinal);
-        var refused = await Refused(
+        var error = await AssertRejected(
             "INVALID", () => small.Front.Submit(new CampaignSubmission(large, 64), Caller.Local));
-        Assert.Contains("limited to 1 MiB. Use at most ", refused.Message, StringComparison.Ordinal);
+        Assert.Contains("limited to 1 MiB. Use at most ", error.Message, StringComparison.Ordinal);
         await small.Front.Submit(new CampaignSubmission(Text, 64), Caller.Local);
     }
 
     [Fact]
-    public async Task A_campaign_of_an_engine_that_no_silo_has_says_so_and_what_to_do()
+    public async Task The_status_explains_that_no_silo_runs_the_engine_of_a_campaign()
     {
         await new CampaignLedger(_cluster.Store, new AdmissionLimits())
             .Accept(new CampaignSubmission(Text, 64, Id: "old"), "old", 600, "local", "0.0.9+feed");
         var status = await _cluster.Front.Status("old", Caller.Local);
         Assert.Equal(CampaignState.Running, status.State);
-        Assert.StartsWith("no silo of engine 0.0.9+feed is up", status.Reason, StringComparison.Ordinal);
+        Assert.StartsWith("no silo is running engine 0.0.9+feed", status.Reason, StringComparison.Ordinal);
         Assert.Equal(status.Reason, Assert.Single(await _cluster.Front.List(Caller.Local)).Reason);
         Assert.Equal("enough", (await _cluster.Front.Cancel("old", "enough", Caller.Local)).Reason);
     }
 
     [Fact]
-    public async Task A_retry_that_no_silo_could_compute_is_refused_and_the_campaign_stays_as_it_ended()
+    public async Task A_retry_that_no_silo_could_compute_is_rejected_and_leaves_the_campaign_unchanged()
     {
-        var ledger = new CampaignLedger(_cluster.Store, new AdmissionLimits());
-        await ledger.Accept(new CampaignSubmission(Text, 64, Id: "ended"), "ended", 1, "local", "0.0.9+feed");
-        await ledger.Change("ended", (record, _) =>
+        var repository = new CampaignLedger(_cluster.Store, new AdmissionLimits());
+        await repository.Accept(new CampaignSubmission(Text, 64, Id: "ended"), "ended", 1, "local", "0.0.9+feed");
+        await repository.Change("ended", (record, _) =>
             (record with { State = CampaignState.Completed, ResultHash = "ab" },
                 [new StoreEffect.Add(LedgerKeys.Counters("ended"), Counter.Failed, 1)]));
-        var refused = await Refused("CONFLICT", () => _cluster.Front.Retry("ended", Caller.Local));
-        Assert.Contains("engine 0.0.9+feed, and no silo of it is up", refused.Message, StringComparison.Ordinal);
+        var error = await AssertRejected("CONFLICT", () => _cluster.Front.Retry("ended", Caller.Local));
+        Assert.Contains("engine 0.0.9+feed, which no silo is running", error.Message, StringComparison.Ordinal);
         Assert.Equal("ab", (await _cluster.Front.Status("ended", Caller.Local)).ResultHash);
     }
 
     [Fact]
-    public async Task Nothing_of_a_campaign_stays_in_the_memory_of_silos_after_its_end()
+    public async Task The_grains_of_a_campaign_are_deactivated_after_it_ends()
     {
         await Run("gone", Text);
         var grid = _cluster.Grains.GetGrain<IManagementGrain>(0);
-        for (var look = 0; look < 100_000; look++)
+        for (var attempt = 0; attempt < 100_000; attempt++)
         {
             var active = await grid.GetSimpleGrainStatistics();
             if (!active.Any(g => g.ActivationCount > 0
@@ -153,74 +153,75 @@ public sealed class CampaignFrontTests : IAsyncLifetime
     [Fact]
     public async Task A_cancelled_campaign_keeps_its_reason_and_its_results_and_can_be_removed()
     {
-        var front = _cluster.Front;
-        await front.Submit(new CampaignSubmission(Text.Replace("6000s", "600000s", StringComparison.Ordinal), 64,
+        var service = _cluster.Front;
+        await service.Submit(new CampaignSubmission(Text.Replace("6000s", "600000s", StringComparison.Ordinal), 64,
             Id: "cancelled"), Caller.Local);
-        await front.Cancel("cancelled", "enough", Caller.Local);
-        var status = await front.Cancel("cancelled", "again", Caller.Local);
+        await service.Cancel("cancelled", "enough", Caller.Local);
+        var status = await service.Cancel("cancelled", "again", Caller.Local);
         Assert.Equal((CampaignState.Cancelled, "enough"), (status.State, status.Reason));
-        Assert.Contains((await front.Log("cancelled", 0, Caller.Local)).Lines,
+        Assert.Contains((await service.Log("cancelled", 0, Caller.Local)).Lines,
             l => l.Text == "cancelled: enough");
-        await front.Remove("cancelled", Caller.Local);
-        await Refused("UNKNOWN_CAMPAIGN", () => front.Submission("cancelled", new Caller("other", Role.Viewer)));
+        await service.Remove("cancelled", Caller.Local);
+        await AssertRejected(
+            "UNKNOWN_CAMPAIGN", () => service.Submission("cancelled", new Caller("other", Role.Viewer)));
     }
 
     [Fact]
-    public async Task A_campaign_of_another_owner_does_not_exist_and_a_viewer_changes_nothing()
+    public async Task A_campaign_is_hidden_from_other_owners_and_a_viewer_cannot_change_anything()
     {
         var (ann, bob) = (new Caller("ann", Role.Submitter), new Caller("bob", Role.Submitter));
-        var front = _cluster.Front;
-        await front.Submit(new CampaignSubmission(Text, 64, Id: "anns"), ann);
-        Assert.Equal("ann", (await front.Status("anns", ann)).Owner);
-        Assert.Equal("ann", (await front.Status("anns", Caller.Local)).Owner);
-        Assert.Empty(await front.List(bob));
-        await Refused("UNKNOWN_CAMPAIGN", () => front.Status("anns", bob));
-        await Refused("UNKNOWN_CAMPAIGN", () => front.Cancel("anns", "mine", bob));
-        await Refused("FORBIDDEN", () => front.Cancel("anns", "no", new Caller("ann", Role.Viewer)));
-        await Refused("FORBIDDEN", () => front.Submit(
+        var service = _cluster.Front;
+        await service.Submit(new CampaignSubmission(Text, 64, Id: "anns"), ann);
+        Assert.Equal("ann", (await service.Status("anns", ann)).Owner);
+        Assert.Equal("ann", (await service.Status("anns", Caller.Local)).Owner);
+        Assert.Empty(await service.List(bob));
+        await AssertRejected("UNKNOWN_CAMPAIGN", () => service.Status("anns", bob));
+        await AssertRejected("UNKNOWN_CAMPAIGN", () => service.Cancel("anns", "mine", bob));
+        await AssertRejected("FORBIDDEN", () => service.Cancel("anns", "no", new Caller("ann", Role.Viewer)));
+        await AssertRejected("FORBIDDEN", () => service.Submit(
             new CampaignSubmission(Text, 64), new Caller("ann", Role.Viewer)));
-        await Refused("FORBIDDEN", () => front.Cluster(ann));
-        await Refused("FORBIDDEN", () => front.Drain("any", ann));
-        await Refused("UNKNOWN_SILO", () => front.Drain("any", Caller.Local));
+        await AssertRejected("FORBIDDEN", () => service.Cluster(ann));
+        await AssertRejected("FORBIDDEN", () => service.Drain("any", ann));
+        await AssertRejected("UNKNOWN_SILO", () => service.Drain("any", Caller.Local));
     }
 
     [Fact]
-    public async Task An_id_tells_nobody_whether_another_owner_has_it()
+    public async Task Responses_do_not_reveal_whether_another_owner_uses_an_id()
     {
         var (ann, bob) = (new Caller("ann", Role.Submitter), new Caller("bob", Role.Submitter));
-        var front = _cluster.Front;
+        var service = _cluster.Front;
         var other = Text.Replace("6000s", "12000s", StringComparison.Ordinal);
-        await front.Submit(new CampaignSubmission(Text, 64, Id: "nightly"), ann);
-        var answer = await front.Submit(new CampaignSubmission(other, 64, Id: "nightly"), bob);
-        Assert.Equal(("nightly", true), (answer.Campaign, answer.IsNew));
-        var again = await front.Submit(new CampaignSubmission(other, 64, Id: "nightly"), bob);
+        await service.Submit(new CampaignSubmission(Text, 64, Id: "nightly"), ann);
+        var response = await service.Submit(new CampaignSubmission(other, 64, Id: "nightly"), bob);
+        Assert.Equal(("nightly", true), (response.Campaign, response.IsNew));
+        var again = await service.Submit(new CampaignSubmission(other, 64, Id: "nightly"), bob);
         Assert.Equal(("nightly", false), (again.Campaign, again.IsNew));
-        Assert.Equal("nightly", Assert.Single(await front.List(bob)).Campaign);
-        Assert.Equal("bob", (await front.Status("nightly", bob)).Owner);
-        Assert.Equal(other, (await front.Submission("nightly", bob)).Text);
-        Assert.Equal(Text, (await front.Submission("nightly", ann)).Text);
-        await front.Cancel("nightly", "bob's", bob);
-        Assert.Null((await front.Status("nightly", ann)).Reason);
-        Assert.Equal(["nightly", "nightly@bob"], (await front.List(Caller.Local)).Select(c => c.Campaign).Order());
-        await Refused("CONFLICT", () => front.Submit(new CampaignSubmission(Text, 64, Id: "nightly"), bob));
+        Assert.Equal("nightly", Assert.Single(await service.List(bob)).Campaign);
+        Assert.Equal("bob", (await service.Status("nightly", bob)).Owner);
+        Assert.Equal(other, (await service.Submission("nightly", bob)).Text);
+        Assert.Equal(Text, (await service.Submission("nightly", ann)).Text);
+        await service.Cancel("nightly", "bob's", bob);
+        Assert.Null((await service.Status("nightly", ann)).Reason);
+        Assert.Equal(["nightly", "nightly@bob"], (await service.List(Caller.Local)).Select(c => c.Campaign).Order());
+        await AssertRejected("CONFLICT", () => service.Submit(new CampaignSubmission(Text, 64, Id: "nightly"), bob));
     }
 
     [Fact]
-    public async Task Failed_cells_are_tried_again_and_nothing_else_is()
+    public async Task A_retry_recomputes_only_the_failed_cells()
     {
-        var (before, _) = await Run("again", Bomb("false", "[1, 2, 3]"));
+        var (before, _) = await Run("again", FailingCampaign("false", "[1, 2, 3]"));
         Assert.Equal(1, before.Failed);
         await _cluster.Front.Retry("again", Caller.Local);
-        var (after, _) = await Run("again", Bomb("false", "[1, 2, 3]"));
+        var (after, _) = await Run("again", FailingCampaign("false", "[1, 2, 3]"));
         Assert.Equal((3, 1, before.PathTicks), (after.Done, after.Failed, after.PathTicks));
         var stored = await _cluster.Front.Results("again", shard: 0, from: 0, Caller.Local);
         Assert.Equal(4, stored.Batches.SelectMany(PackedResults.ReadSound).Count());
     }
 
     [Fact]
-    public async Task A_cell_that_breaks_is_named_and_the_others_complete()
+    public async Task A_numeric_fault_is_reported_for_its_cell_and_the_other_cells_complete()
     {
-        var text = Bomb("false", "[1, 2, 3, 4, 5]");
+        var text = FailingCampaign("false", "[1, 2, 3, 4, 5]");
         var (status, results) = await Run("poison", text);
         Assert.Equal((5, 5, 1), (status.Cells, status.Done, status.Failed));
         var failed = Assert.Single(results, r => r.Error is not null);
@@ -231,7 +232,7 @@ public sealed class CampaignFrontTests : IAsyncLifetime
     [Fact]
     public async Task A_component_that_throws_fails_its_cell_and_not_the_campaign()
     {
-        var text = Bomb("true", "[1, 2, 3]");
+        var text = FailingCampaign("true", "[1, 2, 3]");
         var (status, results) = await Run("throws", text);
         Assert.Equal((3, 3, 1), (status.Cells, status.Done, status.Failed));
         Assert.Equal("internal-fault: InvalidOperationException: bomb",
@@ -241,52 +242,53 @@ public sealed class CampaignFrontTests : IAsyncLifetime
     [Theory]
     [InlineData("true", "InvalidOperationException: bomb")]
     [InlineData("false", "numeric-fault: bomb.value at path 5")]
-    public async Task A_part_that_breaks_fails_its_cell_and_not_the_campaign(string throws, string error)
+    public async Task An_error_in_a_partition_fails_its_cell_and_not_the_campaign(string throws, string error)
     {
-        var text = Bomb(throws, "[1, 2, 3]");
-        var (status, results) = await Run("part-" + throws, text, isSpread: true);
+        var text = FailingCampaign(throws, "[1, 2, 3]");
+        var (status, results) = await Run("part-" + throws, text, isPartitioned: true);
         Assert.Equal((3, 3, 1), (status.Cells, status.Done, status.Failed));
         Assert.Contains(error, Assert.Single(results, r => r.Error is not null).Error, StringComparison.Ordinal);
     }
 
     [Fact]
-    public async Task Instance_grains_show_what_they_hold_and_fence_late_borrowers()
+    public async Task An_instance_grain_reports_its_state_and_rejects_stale_fencing_tokens()
     {
         var venue = _cluster.Grains.GetGrain<IInstanceGrain>(GrainId.Create("venues", "fence/pool"));
         await _cluster.Front.Submit(new CampaignSubmission(Text, 64, Id: "fence"), Caller.Local);
         var content = (await new CampaignLedger(_cluster.Store, new AdmissionLimits()).Find("fence"))!.Content;
         var index = new ScenarioPlan(ReferenceCampaign.Read(Text)).Campaign.Instances.ToList()
             .FindIndex(i => i.Name == "pool");
-        var refused = await Assert.ThrowsAsync<GridException>(async () => await venue.Lend(7, "fence", content, index));
-        Assert.Equal("LOAN_LEFT_SILO", refused.Code);
+        var error = await Assert.ThrowsAsync<GridException>(
+            async () => await venue.Lend(7, "fence", content, index));
+        Assert.Equal("LOAN_LEFT_SILO", error.Code);
         var view = await venue.View();
         Assert.Equal(("reference-pool", true, 7), (view.Kind, view.IsLent, view.Fence));
         Assert.Equal("BUSY", (await Assert.ThrowsAsync<GridException>(async () => await venue.Checkpoint())).Code);
         Assert.Equal("FENCED", (await Assert.ThrowsAsync<GridException>(
             async () => await venue.Lend(7, "fence", content, index))).Code);
         await venue.Return(7, 0, 0, 0);
-        for (var look = 0; look < 1000 && (await venue.View()).IsLent; look++)
+        for (var attempt = 0; attempt < 1000 && (await venue.View()).IsLent; attempt++)
         {
-            // Giving back is one-way: the next looks may overtake it.
+            // Checking in is a one-way call, so the following inspections may overtake it.
         }
 
         Assert.Empty(await venue.Checkpoint());
     }
 
-    private static string Bomb(string throws, string levels) => Text
+    private static string FailingCampaign(string throws, string levels) => Text
         .Replace("steps: 600", "steps: 8", StringComparison.Ordinal)
         .Replace("    pool:", $"    bomb: {{kind: test-bomb, cell: 3, throws: {throws}}}\n    pool:",
             StringComparison.Ordinal)
         .Replace("vaults.copy: {from: 1, to: 600, steps: 8}", $"bomb.level: {levels}", StringComparison.Ordinal);
 
-    private static async Task<GridException> Refused(string code, Func<Task> ask)
+    private static async Task<GridException> AssertRejected(string code, Func<Task> call)
     {
-        var refused = await Assert.ThrowsAsync<GridException>(ask);
-        Assert.Equal(code, refused.Code);
-        return refused;
+        var error = await Assert.ThrowsAsync<GridException>(call);
+        Assert.Equal(code, error.Code);
+        return error;
     }
 
     private Task<(CampaignStatus Status, List<CellResult> Results)> Run(
-        string id, string text, bool isSpread = false) =>
-        _cluster.Run(new CampaignSubmission(text, 64, isSpread, Id: id));
+        string id, string text, bool isPartitioned = false) =>
+        _cluster.Run(new CampaignSubmission(text, 64, isPartitioned, Id: id));
 }

@@ -11,23 +11,23 @@ public sealed class CampaignWorkTests
     [InlineData(1000, 100, 1000, 50, 10)]
     [InlineData(1000, 100, 1000, 4000, 1)]
     [InlineData(1000, 0, 0, 0, 1)]
-    public void A_lease_is_8_windows_of_work_but_leaves_half_of_the_cells_to_the_other_workers(
-        long cells, long cellPathTicks, long windowPathTicks, int workers, int expected) =>
-        Assert.Equal(expected, Work(cells).CellsToLease(cellPathTicks, windowPathTicks, workers));
+    public void A_lease_covers_8_time_slices_but_leaves_at_least_half_of_the_cells_unleased(
+        long cells, long cellPathTicks, long slicePathTicks, int workers, int expected) =>
+        Assert.Equal(expected, CreateWork(cells).CellsToLease(cellPathTicks, slicePathTicks, workers));
 
     [Fact]
     public void Leases_shrink_as_the_cells_run_out()
     {
-        var work = Work(256);
+        var work = CreateWork(256);
         Assert.Equal(32, work.CellsToLease(1, 1000, 4));
         work.Done = 240;
         Assert.Equal(2, work.CellsToLease(1, 1000, 4));
     }
 
     [Fact]
-    public void A_lease_is_late_after_three_times_the_slowest_cells_and_never_before_3_seconds()
+    public void The_deadline_is_three_times_the_slowest_recent_cell_and_at_least_3_seconds()
     {
-        var work = Work(256);
+        var work = CreateWork(256);
         Assert.Equal(double.MaxValue, work.DueMs(10));
         work.Finished(4, 400);
         Assert.Equal(3000, work.DueMs(1));
@@ -38,9 +38,9 @@ public sealed class CampaignWorkTests
     [Theory]
     [InlineData(2, 60)]
     [InlineData(20, 4)]
-    public void The_last_checks_are_awaited_as_long_as_they_keep_pace(int secondsEach, int awaited)
+    public void Final_verification_is_awaited_as_long_as_it_makes_timely_progress(int secondsEach, int awaited)
     {
-        var (work, time) = (Work(256), new ManualTime());
+        var (work, time) = (CreateWork(256), new ManualTime());
         work.Finished(1, 1000);
         time.Advance(TimeSpan.FromMinutes(1));
         var second = 0;
@@ -58,9 +58,9 @@ public sealed class CampaignWorkTests
     }
 
     [Fact]
-    public void A_shard_that_another_worker_has_begun_meanwhile_is_not_forgotten()
+    public void Exhausting_an_old_shard_does_not_clear_the_current_shard()
     {
-        var work = Work(1000);
+        var work = CreateWork(1000);
         var (first, second) = (work.Shard(0), work.Shard(1));
         work.Current = second;
         work.Exhausted(first);
@@ -70,32 +70,32 @@ public sealed class CampaignWorkTests
     }
 
     [Fact]
-    public void A_silo_that_the_store_fails_rests_longer_and_longer_but_never_more_than_30_seconds()
+    public void The_pause_after_store_failures_doubles_up_to_30_seconds()
     {
-        var (work, time) = (Work(256), new ManualTime());
+        var (work, time) = (CreateWork(256), new ManualTime());
         foreach (var seconds in new[] { 0.1, 0.2, 0.4, 0.8, 1.6, 3.2, 6.4, 12.8, 25.6, 30, 30 })
         {
-            Assert.Equal(seconds, Rest(isStoreDown: true), 1e-6);
+            Assert.Equal(seconds, MeasurePause(isStoreDown: true), 1e-6);
         }
 
         work.Finished(1, 10);
-        Assert.Equal(0.1, Rest(isStoreDown: true), 1e-6);
+        Assert.Equal(0.1, MeasurePause(isStoreDown: true), 1e-6);
 
-        // A cell that fails may be bad itself: a campaign with many of them must end soon.
-        Assert.Equal(0.1, Rest(isStoreDown: false), 1e-6);
-        Assert.Equal(0.1, Rest(isStoreDown: false), 1e-6);
+        // A failing cell may itself be at fault. The pause stays short so that a campaign with many of them ends soon.
+        Assert.Equal(0.1, MeasurePause(isStoreDown: false), 1e-6);
+        Assert.Equal(0.1, MeasurePause(isStoreDown: false), 1e-6);
 
-        double Rest(bool isStoreDown)
+        double MeasurePause(bool isStoreDown)
         {
-            // Two workers that fail together are one failure.
+            // Two workers that fail at the same time count as one failure.
             work.Rest(isStoreDown, time);
             work.Rest(isStoreDown, time);
-            var rest = TimeSpan.FromTicks(work.AskAgainAt - time.GetTimestamp());
-            time.Advance(rest);
-            return rest.TotalSeconds;
+            var pause = TimeSpan.FromTicks(work.AskAgainAt - time.GetTimestamp());
+            time.Advance(pause);
+            return pause.TotalSeconds;
         }
     }
 
-    private static CampaignWork Work(long cells) =>
+    private static CampaignWork CreateWork(long cells) =>
         new(new CampaignRecord("c", "ann", "1", cells, Priority.Normal, "text", 0), s_store);
 }

@@ -5,16 +5,18 @@ using ScenarioGrid.Checks;
 
 namespace ScenarioGrid.Grains.Tests.Work;
 
-/// <summary>Reachable states on three silos, against one thread.</summary>
+/// <summary>Tests that compare model checks on three silos with single-threaded checks.</summary>
 public sealed class CheckGrainTests(CheckGrainTests.ThreeSilos silos) : IClassFixture<CheckGrainTests.ThreeSilos>
 {
-    /// <summary>Counts as in the tests of the models: TLC has the same.</summary>
+    /// <summary>
+    /// The expected counts are the same as in the model tests, and match those of the TLC model checker.
+    /// </summary>
     [Fact]
-    public async Task Counts_are_those_of_other_checkers()
+    public async Task State_counts_match_those_of_TLC()
     {
-        var now = (await Ended(silos.Cluster, Question("two-phase", "n=5"))).Progress;
+        var progress = (await RunCheck(silos.Cluster, Request("two-phase", "n=5"))).Progress;
 
-        Assert.Equal((8832, 58_146, 17), (now.Distinct, now.Generated, now.Depth));
+        Assert.Equal((8832, 58_146, 17), (progress.Distinct, progress.Generated, progress.Depth));
     }
 
     [Theory]
@@ -27,15 +29,15 @@ public sealed class CheckGrainTests(CheckGrainTests.ThreeSilos silos) : IClassFi
     [InlineData("rounding-18-decimals", 2)]
     [InlineData("index-write", 0)]
     [InlineData("vacuous", 0)]
-    public async Task Verdicts_and_traces_are_those_of_one_thread(string name, int trace)
+    public async Task Verdicts_and_traces_match_a_single_threaded_check(string name, int trace)
     {
-        var question = Question(name);
-        var model = question.Read();
-        var alone = Exploration.Run(model, 1, question.StatesMost, 1 << 24, _ => { }, default);
-        var outcome = await Ended(silos.Cluster, question);
+        var request = Request(name);
+        var model = request.Read();
+        var singleThreaded = Exploration.Run(model, 1, request.StatesMost, 1 << 24, _ => { }, default);
+        var outcome = await RunCheck(silos.Cluster, request);
 
         Assert.Equal(trace, outcome.Rules[0].Trace.Count);
-        Assert.Equal(Text(alone), Text(outcome));
+        Assert.Equal(Text(singleThreaded), Text(outcome));
     }
 
     [Theory]
@@ -44,7 +46,7 @@ public sealed class CheckGrainTests(CheckGrainTests.ThreeSilos silos) : IClassFi
     [InlineData("index-read", "debt[3] does not exist")]
     public async Task An_unsound_or_oversized_model_is_rejected(string name, string reason)
     {
-        var rejection = await Assert.ThrowsAsync<GridException>(() => Ended(silos.Cluster, Question(name)));
+        var rejection = await Assert.ThrowsAsync<GridException>(() => RunCheck(silos.Cluster, Request(name)));
 
         Assert.Equal("INVALID", rejection.Code);
         Assert.Contains(reason, rejection.Message, StringComparison.Ordinal);
@@ -53,29 +55,29 @@ public sealed class CheckGrainTests(CheckGrainTests.ThreeSilos silos) : IClassFi
     [Fact]
     public async Task A_silo_decides_leads_to_only_within_its_memory_budget()
     {
-        var model = Question("bridge").Read();
+        var model = Request("bridge").Read();
         var decided = Exploration.Run(model, 1, long.MaxValue, 1 << 24, _ => { }, default);
         var rules = decided.Rules.Select(rule => rule.Kind == RuleKind.LeadsTo ? rule with { Holds = null } : rule);
         var pending = decided with { Rules = [.. rules] };
         foreach (var (bytes, expected) in new[] { (1 << 10, pending), (1 << 20, decided) })
         {
-            var room = new CheckRoom(bytes);
+            var budget = new CheckRoom(bytes);
 
-            var outcome = await SiloLiveness.DecideAsync(model, pending, room, "ann", default);
+            var outcome = await SiloLiveness.DecideAsync(model, pending, budget, "ann", default);
 
             Assert.Equal(Text(expected), Text(outcome));
-            Assert.Equal(0, room.Taken);
+            Assert.Equal(0, budget.Taken);
         }
     }
 
     [Fact]
-    public async Task A_search_that_gives_up_does_so_at_the_same_level()
+    public async Task A_search_that_reaches_the_state_limit_stops_at_the_same_level_as_a_single_thread()
     {
-        var question = Question("two-phase", "n=5") with { StatesMost = 1000 };
-        var alone = Exploration.Run(question.Read(), 1, question.StatesMost, 1 << 24, _ => { }, default);
+        var request = Request("two-phase", "n=5") with { StatesMost = 1000 };
+        var singleThreaded = Exploration.Run(request.Read(), 1, request.StatesMost, 1 << 24, _ => { }, default);
 
-        Assert.False(alone.IsExhaustive);
-        Assert.Equal(Text(alone), Text(await Ended(silos.Cluster, question)));
+        Assert.False(singleThreaded.IsExhaustive);
+        Assert.Equal(Text(singleThreaded), Text(await RunCheck(silos.Cluster, request)));
     }
 
     [Theory]
@@ -83,65 +85,66 @@ public sealed class CheckGrainTests(CheckGrainTests.ThreeSilos silos) : IClassFi
     [InlineData("constants: {n: 1}\nsweep: {n: [1, 2]}\nvariables: {a: 0..n}\nactions: {}\n", "sweeps n")]
     [InlineData("variables: {a: 0..9}\nactions: {go: 'all(i in 1..99999999: a = i) -> a = 1'}\n", "too large")]
     [InlineData("variables: {'a[99999999]': 0..0}\nactions: {go: 'true -> a[1] = 0'}\nsymmetry: [[a]]\n", "at most 64")]
-    public async Task What_is_no_model_is_refused_and_harms_no_silo(string text, string why)
+    public async Task An_invalid_model_is_rejected_without_crashing_a_silo(string text, string reason)
     {
-        var refusal = await Assert.ThrowsAsync<GridException>(
-            () => Ended(silos.Cluster, new CheckQuestion(text, [], long.MaxValue)));
+        var rejection = await Assert.ThrowsAsync<GridException>(
+            () => RunCheck(silos.Cluster, new CheckQuestion(text, [], long.MaxValue)));
 
-        Assert.Equal("INVALID", refusal.Code);
-        Assert.Contains(why, refusal.Message, StringComparison.Ordinal);
+        Assert.Equal("INVALID", rejection.Code);
+        Assert.Contains(reason, rejection.Message, StringComparison.Ordinal);
     }
 
-    /// <summary>Compiled, such formulas would take the stack of a thread, and with it the silo.</summary>
+    /// <summary>Compiling these formulas would overflow the stack and crash the silo.</summary>
     [Theory]
     [InlineData("(")]
     [InlineData("not ")]
     [InlineData("a = 1 and ")]
-    public async Task Formulas_without_end_are_refused_and_harm_no_silo(string again)
+    public async Task Deeply_nested_formulas_are_rejected_without_crashing_a_silo(string fragment)
     {
-        var formula = string.Concat(Enumerable.Repeat(again, 20_000)) + "a = 1 -> a = 1";
+        var formula = string.Concat(Enumerable.Repeat(fragment, 20_000)) + "a = 1 -> a = 1";
         var text = $"variables: {{a: 0..9}}\nactions: {{go: '{formula}'}}\n";
 
         Assert.Equal("INVALID", (await Assert.ThrowsAsync<GridException>(
-            () => Ended(silos.Cluster, new CheckQuestion(text, [], long.MaxValue)))).Code);
+            () => RunCheck(silos.Cluster, new CheckQuestion(text, [], long.MaxValue)))).Code);
     }
 
     [Fact]
-    public async Task Viewers_may_not_ask() => Assert.Equal("FORBIDDEN", (await Assert.ThrowsAsync<GridException>(
-        () => silos.Cluster.Front.SubmitCheck(Question("lending"), new Caller("eve", Role.Viewer)))).Code);
+    public async Task A_viewer_cannot_submit_a_check() =>
+        Assert.Equal("FORBIDDEN", (await Assert.ThrowsAsync<GridException>(
+        () => silos.Cluster.Front.SubmitCheck(Request("lending"), new Caller("eve", Role.Viewer)))).Code);
 
     [Fact]
-    public async Task States_that_have_no_room_are_refused_until_there_is_some()
+    public async Task A_check_is_rejected_until_the_memory_budget_has_capacity()
     {
-        var room = silos.Cluster.Cluster.GetSiloServiceProvider(silos.Cluster.Cluster.Silos[0].SiloAddress)
+        var budget = silos.Cluster.Cluster.GetSiloServiceProvider(silos.Cluster.Cluster.Silos[0].SiloAddress)
             .GetRequiredService<CheckRoom>();
-        var question = Question("swap");
-        Assert.Throws<GridException>(() => room.Take("other", 1L << 60));
-        var refusal = await Assert.ThrowsAsync<GridException>(() => Ended(silos.Cluster, question));
-        room.Take("other", -(1L << 60));
+        var request = Request("swap");
+        Assert.Throws<GridException>(() => budget.Take("other", 1L << 60));
+        var rejection = await Assert.ThrowsAsync<GridException>(() => RunCheck(silos.Cluster, request));
+        budget.Take("other", -(1L << 60));
 
-        Assert.Equal("BUSY", refusal.Code);
-        Assert.Equal(41, (await Ended(silos.Cluster, question)).Progress.Distinct);
+        Assert.Equal("BUSY", rejection.Code);
+        Assert.Equal(41, (await RunCheck(silos.Cluster, request)).Progress.Distinct);
     }
 
-    /// <summary>The counts are those of one thread.</summary>
+    /// <summary>The expected counts come from a single-threaded check.</summary>
     [Fact]
-    public async Task A_check_begins_anew_when_a_silo_dies()
+    public async Task A_check_restarts_when_a_silo_dies()
     {
         await using var cluster = await TestCluster.Start(3);
         using var stop = new CancellationTokenSource(TimeSpan.FromMinutes(5));
-        var pace = new PollPace();
-        var job = await cluster.Front.SubmitCheck(Question("two-phase", "n=8"), Caller.Local);
+        var backoff = new PollPace();
+        var job = await cluster.Front.SubmitCheck(Request("two-phase", "n=8"), Caller.Local);
         while (job.Status!.Distinct <= 1000)
         {
-            await pace.Wait(true, stop.Token);
+            await backoff.Wait(true, stop.Token);
             job = await cluster.Front.PollCheck(job.Id, Caller.Local);
         }
 
         await cluster.Cluster.KillSiloAsync(cluster.Cluster.Silos[^1]);
         while (job.State == CheckState.Running)
         {
-            await pace.Wait(true, stop.Token);
+            await backoff.Wait(true, stop.Token);
             try
             {
                 job = await cluster.Front.PollCheck(job.Id, Caller.Local);
@@ -160,26 +163,26 @@ public sealed class CheckGrainTests(CheckGrainTests.ThreeSilos silos) : IClassFi
     }
 
     [Fact]
-    public async Task A_check_that_nobody_asks_about_ends_and_frees_its_memory()
+    public async Task A_check_that_is_not_polled_ends_and_frees_its_memory()
     {
         await using var cluster = await TestCluster.Start(2);
-        CheckRoom[] rooms = [.. cluster.Cluster.Silos.Select(s =>
+        CheckRoom[] budgets = [.. cluster.Cluster.Silos.Select(s =>
             cluster.Cluster.GetSiloServiceProvider(s.SiloAddress).GetRequiredService<CheckRoom>())];
-        var (question, pace) = (Question("two-phase", "n=10"), new PollPace());
+        var (request, backoff) = (Request("two-phase", "n=10"), new PollPace());
         using var stop = new CancellationTokenSource(TimeSpan.FromSeconds(120));
-        var id = (await cluster.Front.SubmitCheck(question, Caller.Local)).Id;
+        var id = (await cluster.Front.SubmitCheck(request, Caller.Local)).Id;
         while ((await cluster.Front.PollCheck(id, Caller.Local)).Status!.Distinct < 1000)
         {
-            await pace.Wait(true, stop.Token);
+            await backoff.Wait(true, stop.Token);
         }
 
-        Assert.All(rooms, r => Assert.True(r.Taken > 0));
+        Assert.All(budgets, r => Assert.True(r.Taken > 0));
         var management = cluster.Cluster.GetSiloServiceProvider(cluster.Cluster.Silos[0].SiloAddress)
             .GetRequiredService<IGrainFactory>().GetGrain<IManagementGrain>(0);
-        while (rooms.Any(r => r.Taken > 0))
+        while (budgets.Any(r => r.Taken > 0))
         {
             await management.ForceActivationCollection(TimeSpan.Zero);
-            await pace.Wait(true, stop.Token);
+            await backoff.Wait(true, stop.Token);
         }
     }
 
@@ -188,47 +191,47 @@ public sealed class CheckGrainTests(CheckGrainTests.ThreeSilos silos) : IClassFi
     public async Task Only_its_owner_or_an_operator_can_see_and_cancel_a_check_and_cancelling_frees_its_memory()
     {
         var cluster = silos.Cluster.Cluster;
-        var front = silos.Cluster.Front;
+        var service = silos.Cluster.Front;
         var owner = new Caller("ann", Role.Submitter);
         var stranger = new Caller("bob", Role.Submitter);
         var counter = new CheckQuestion(
             "variables: {a: 0..1000000000}\nactions: {count: a < 1000000000 -> a = a + 1}\n", [], long.MaxValue);
         using var stop = new CancellationTokenSource(TimeSpan.FromSeconds(120));
-        var pace = new PollPace();
-        var id = (await front.SubmitCheck(counter, owner)).Id;
-        while ((await front.PollCheck(id, owner)).Status!.Distinct < 2)
+        var backoff = new PollPace();
+        var id = (await service.SubmitCheck(counter, owner)).Id;
+        while ((await service.PollCheck(id, owner)).Status!.Distinct < 2)
         {
-            await pace.Wait(true, stop.Token);
+            await backoff.Wait(true, stop.Token);
         }
 
-        var poll = await Assert.ThrowsAsync<GridException>(() => front.PollCheck(id, stranger));
-        var cancel = await Assert.ThrowsAsync<GridException>(() => front.CancelCheck(id, "", stranger));
+        var poll = await Assert.ThrowsAsync<GridException>(() => service.PollCheck(id, stranger));
+        var cancel = await Assert.ThrowsAsync<GridException>(() => service.CancelCheck(id, "", stranger));
         Assert.Equal(("UNKNOWN_CHECK", "UNKNOWN_CHECK"), (poll.Code, cancel.Code));
-        Assert.Empty(await front.ListChecks(stranger));
-        Assert.Contains(await front.ListChecks(Caller.Local), job => job.Id == id && job.Owner == "ann");
+        Assert.Empty(await service.ListChecks(stranger));
+        Assert.Contains(await service.ListChecks(Caller.Local), job => job.Id == id && job.Owner == "ann");
 
-        await front.CancelCheck(id, "too large", Caller.Local);
+        await service.CancelCheck(id, "too large", Caller.Local);
 
         var ended = await Assert.ThrowsAsync<GridException>(
-            () => new CampaignClient(front, owner).FollowCheckAsync(id, _ => { }, stop.Token));
+            () => new CampaignClient(service, owner).FollowCheckAsync(id, _ => { }, stop.Token));
         Assert.Equal("CANCELLED", ended.Code);
         while (cluster.Silos.Any(
             silo => cluster.GetSiloServiceProvider(silo.SiloAddress).GetRequiredService<CheckRoom>().Taken > 0))
         {
-            await pace.Wait(true, stop.Token);
+            await backoff.Wait(true, stop.Token);
         }
     }
 
-    private static CheckQuestion Question(string model, params string[] constants) => new(
+    private static CheckQuestion Request(string model, params string[] constants) => new(
         File.ReadAllText(Path.Combine(AppContext.BaseDirectory, "models", $"{model}.yaml")), constants, 10_000_000);
 
     private static string Text(CheckOutcome outcome) => JsonSerializer.Serialize(outcome with { Bytes = 0 });
 
-    private static async Task<CheckOutcome> Ended(TestCluster cluster, CheckQuestion question)
+    private static async Task<CheckOutcome> RunCheck(TestCluster cluster, CheckQuestion request)
     {
         using var stop = new CancellationTokenSource(TimeSpan.FromSeconds(120));
         var client = new CampaignClient(cluster.Front, Caller.Local);
-        var submitted = await client.SubmitCheckAsync(question);
+        var submitted = await client.SubmitCheckAsync(request);
         var completed = await client.FollowCheckAsync(submitted.Id, _ => { }, stop.Token);
         return completed.Status!.ToOutcome()!;
     }

@@ -2,13 +2,13 @@ namespace ScenarioGrid.Grains.Tests.Work;
 
 public sealed class ComputePoolTests
 {
-    private static readonly TimeSpan s_patience = TimeSpan.FromSeconds(30);
-    private static readonly TimeSpan s_window = TimeSpan.FromSeconds(1);
+    private static readonly TimeSpan s_timeout = TimeSpan.FromSeconds(30);
+    private static readonly TimeSpan s_sliceTimeout = TimeSpan.FromSeconds(1);
 
     [Fact]
-    public async Task Work_is_done_and_its_exception_is_told()
+    public async Task The_pool_runs_jobs_and_propagates_their_exceptions()
     {
-        using var pool = new ComputePool(2, s_patience, TimeProvider.System);
+        using var pool = new ComputePool(2, s_timeout, TimeProvider.System);
         var sum = 0;
         await Task.WhenAll(Enumerable.Range(1, 100).Select(n => pool.Run(() => Interlocked.Add(ref sum, n))));
         Assert.Equal(5050, sum);
@@ -18,45 +18,45 @@ public sealed class ComputePoolTests
     }
 
     [Fact]
-    public async Task A_pool_is_stuck_once_as_many_threads_as_it_has_cores_do_not_come_back()
+    public async Task A_pool_is_stuck_once_it_has_abandoned_as_many_threads_as_its_size()
     {
         using var release = new ManualResetEventSlim();
         var time = new ManualTime();
-        using var pool = new ComputePool(2, s_window, time);
-        await BlockUntilGivenUpAsync(pool, time, release);
+        using var pool = new ComputePool(2, s_sliceTimeout, time);
+        await BlockUntilAbandonedAsync(pool, time, release);
         Assert.Equal(TimeSpan.Zero, pool.StuckFor);
-        await BlockUntilGivenUpAsync(pool, time, release);
+        await BlockUntilAbandonedAsync(pool, time, release);
         Assert.True(pool.StuckFor > TimeSpan.Zero);
         release.Set();
         await Task.Run(() =>
         {
             while (pool.StuckFor > TimeSpan.Zero)
             {
-                // The threads come back by themselves.
+                // The abandoned threads exit once their work returns.
             }
-        }).WaitAsync(s_patience);
+        }).WaitAsync(s_timeout);
     }
 
-    /// <summary>A minute each is what they have while the silo works.</summary>
+    /// <summary>Jobs have a timeout of one minute, which disposal must not wait for.</summary>
     [Fact]
-    public async Task The_end_of_a_pool_does_not_wait_long_for_work_that_goes_on()
+    public async Task Disposing_a_pool_does_not_wait_long_for_running_jobs()
     {
         using var release = new ManualResetEventSlim();
-        using var begun = new CountdownEvent(4);
+        using var started = new CountdownEvent(4);
         var pool = new ComputePool(4, TimeSpan.FromMinutes(1), TimeProvider.System);
         for (var i = 0; i < 4; i++)
         {
             _ = pool.Run(() =>
             {
-                begun.Signal();
+                started.Signal();
                 release.Wait();
             });
         }
 
-        Assert.True(begun.Wait(s_patience));
+        Assert.True(started.Wait(s_timeout));
         try
         {
-            await Task.Run(pool.Dispose).WaitAsync(s_patience);
+            await Task.Run(pool.Dispose).WaitAsync(s_timeout);
         }
         finally
         {
@@ -65,21 +65,21 @@ public sealed class ComputePoolTests
     }
 
     [Fact]
-    public async Task Stuck_work_is_given_up_and_its_thread_replaced_while_the_others_go_on()
+    public async Task A_stuck_thread_is_abandoned_and_replaced_so_that_other_jobs_can_run()
     {
         using var release = new ManualResetEventSlim();
         var time = new ManualTime();
-        var pool = new ComputePool(1, s_window, time);
-        await BlockUntilGivenUpAsync(pool, time, release);
+        var pool = new ComputePool(1, s_sliceTimeout, time);
+        await BlockUntilAbandonedAsync(pool, time, release);
         var isDone = false;
-        await pool.Run(() => isDone = true).WaitAsync(s_patience);
+        await pool.Run(() => isDone = true).WaitAsync(s_timeout);
         Assert.Equal((true, 1, 1), (isDone, pool.Lost, pool.Threads));
         pool.Dispose();
         release.Set();
         Assert.Throws<ObjectDisposedException>(() => { _ = pool.Run(() => { }); });
     }
 
-    private static async Task BlockUntilGivenUpAsync(ComputePool pool, ManualTime time, ManualResetEventSlim release)
+    private static async Task BlockUntilAbandonedAsync(ComputePool pool, ManualTime time, ManualResetEventSlim release)
     {
         var started = new TaskCompletionSource(TaskCreationOptions.RunContinuationsAsynchronously);
         var work = pool.Run(() =>
@@ -88,7 +88,7 @@ public sealed class ComputePoolTests
             release.Wait();
         });
         await started.Task;
-        time.Advance(2 * s_window);
+        time.Advance(2 * s_sliceTimeout);
         await Assert.ThrowsAsync<TimeoutException>(() => work);
     }
 }

@@ -6,7 +6,7 @@ using ScenarioGrid.Bench;
 
 namespace ScenarioGrid.Grains.Tests.Work;
 
-/// <summary>What the workers of a silo ask of the store, and what becomes of them when it hangs.</summary>
+/// <summary>Tests of the dispatcher's store requests, and of its behaviour when the store hangs.</summary>
 public sealed class DispatcherTests
 {
     private static readonly string Text = ReferenceCampaign.Text(paths: 16, skipIdle: false)
@@ -15,7 +15,7 @@ public sealed class DispatcherTests
     private readonly ManualTime _time = new();
     private readonly MemoryStore _inner;
     private readonly WatchedStore _store;
-    private SiloPulse _pulse = null!;
+    private SiloPulse _heartbeat = null!;
 
     public DispatcherTests()
     {
@@ -26,7 +26,7 @@ public sealed class DispatcherTests
     }
 
     [Fact]
-    public async Task Workers_that_ask_a_store_that_hangs_share_one_wait_and_computing_goes_on()
+    public async Task Workers_share_one_request_to_a_hanging_store_and_computation_continues()
     {
         var dispatcher = await Start();
         var work = (await dispatcher.Take(0))!;
@@ -46,7 +46,7 @@ public sealed class DispatcherTests
     }
 
     [Fact]
-    public async Task A_busy_silo_does_not_read_every_second_what_all_others_say()
+    public async Task A_busy_silo_does_not_read_all_heartbeats_every_second()
     {
         var dispatcher = await Start();
         for (var second = 0; second < 8; second++)
@@ -68,12 +68,12 @@ public sealed class DispatcherTests
         for (var second = 0; second < 4; second++)
         {
             _time.Advance(TimeSpan.FromSeconds(1));
-            await _pulse.Beat();
+            await _heartbeat.Beat();
         }
 
         Assert.Null(await dispatcher.Take(0));
 
-        // Without one the cells are tried here: a campaign must end.
+        // If no silo has enough memory, the cells are attempted here so that the campaign ends.
         await _inner.Forget("large");
         _time.Advance(TimeSpan.FromSeconds(2));
         Assert.NotNull(await dispatcher.Take(0));
@@ -89,38 +89,40 @@ public sealed class DispatcherTests
         var campaigns = new CampaignLedger(store, new AdmissionLimits());
         var plans = new PlanCache(campaigns, TestCluster.Catalog);
         var fence = new SiloFence();
-        _pulse = new SiloPulse(
+        _heartbeat = new SiloPulse(
             store, "here", 3, Reports.Runs.RunFolder.EngineVersion, _time, fence, NullLogger<SiloPulse>.Instance)
         {
             WorkerBytes = 1_000,
         };
-        await _pulse.Start();
+        await _heartbeat.Start();
         await campaigns.Accept(new CampaignSubmission(Text, 64, Id: "job"), "job", 600, "ann",
             Reports.Runs.RunFolder.EngineVersion, size);
-        return new Dispatcher(store, campaigns, plans, new Neighbours(_pulse, _time), _pulse, fence,
+        return new Dispatcher(store, campaigns, plans, new Neighbours(_heartbeat, _time), _heartbeat, fence,
             new WorkSignal(), _time, NullLogger<Dispatcher>.Instance);
     }
 }
 
-/// <summary>A store that counts its calls, tells of them, and answers one of them when a test says so.</summary>
+/// <summary>
+/// A store proxy that counts and reports its calls, and lets a test control the response to one method.
+/// </summary>
 public class WatchedStore : DispatchProxy
 {
-    /// <summary>Hears of every call before it is made; what it throws is the answer.</summary>
+    /// <summary>A callback that runs before every call. If it throws, the call fails with that exception.</summary>
     public Action<string, object?[]> Asked { get; set; } = (_, _) => { };
 
     public ILedgerStore Inner { get; set; } = null!;
 
     public ConcurrentDictionary<string, int> Calls { get; } = new();
 
-    /// <summary>Answers every question for members while it is set.</summary>
+    /// <summary>The response to every request for set members, or null to forward these requests.</summary>
     public Task<string[]>? Members { get; set; }
 
     protected override object? Invoke(MethodInfo? targetMethod, object?[]? args)
     {
         Calls.AddOrUpdate(targetMethod!.Name, 1, (_, n) => n + 1);
         Asked(targetMethod.Name, args!);
-        return targetMethod.Name == nameof(ILedgerStore.Members) && Members is { } answer
-            ? answer
+        return targetMethod.Name == nameof(ILedgerStore.Members) && Members is { } response
+            ? response
             : targetMethod.Invoke(Inner, args);
     }
 }

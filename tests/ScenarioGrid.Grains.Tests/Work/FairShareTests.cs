@@ -3,7 +3,7 @@ namespace ScenarioGrid.Grains.Tests.Work;
 public sealed class FairShareTests
 {
     [Fact]
-    public void Campaigns_share_by_priority_whatever_the_size_of_their_cells() =>
+    public void Campaigns_share_the_workers_by_priority_regardless_of_cell_size() =>
         Gen.Select(Gen.Double[1, 100], Gen.Double[1, 100], Gen.Double[1, 100]).Sample((low, normal, high) =>
         {
             var (fair, given) = (new FairShare(), new Dictionary<string, double>());
@@ -27,7 +27,7 @@ public sealed class FairShareTests
         }, iter: 5);
 
     [Fact]
-    public void A_new_campaign_neither_waits_nor_takes_all_though_another_had_nothing_to_give()
+    public void A_new_or_previously_idle_campaign_neither_starves_nor_monopolises_the_workers()
     {
         var fair = new FairShare();
         CampaignRecord[] two = [Record("busy", Priority.Normal), Record("stuck", Priority.Normal)];

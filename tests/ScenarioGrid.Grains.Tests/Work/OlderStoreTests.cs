@@ -4,73 +4,73 @@ using Microsoft.Extensions.Logging.Abstractions;
 
 namespace ScenarioGrid.Grains.Tests.Work;
 
-/// <summary>A store that comes back as an older copy of itself: restored, or from a replica that lagged.</summary>
+/// <summary>Tests of a store that is rolled back by a restore or by a failover to a lagging replica.</summary>
 public sealed class OlderStoreTests
 {
     private static readonly TimeSpan s_second = TimeSpan.FromSeconds(1);
 
     private readonly ManualTime _time = new();
     private readonly WatchedStore _store;
-    private readonly SiloPulse _pulse;
-    private readonly Neighbours _neighbours;
+    private readonly SiloPulse _heartbeat;
+    private readonly Neighbours _cluster;
 
     public OlderStoreTests()
     {
         var store = DispatchProxy.Create<ILedgerStore, WatchedStore>();
         _store = (WatchedStore)(object)store;
         _store.Inner = new MemoryStore(_time);
-        _pulse = new SiloPulse(store, "here", 1, "1", _time, new SiloFence(), NullLogger<SiloPulse>.Instance);
-        _neighbours = new Neighbours(_pulse, _time);
+        _heartbeat = new SiloPulse(store, "here", 1, "1", _time, new SiloFence(), NullLogger<SiloPulse>.Instance);
+        _cluster = new Neighbours(_heartbeat, _time);
     }
 
     [Theory]
     [InlineData(true, 0.001)]
     [InlineData(false, 0.001)]
     [InlineData(true, 5)]
-    public async Task Nobody_counts_as_dead_by_it_until_all_had_the_time_to_speak_again(
-        bool isBeatFirst, double outageSeconds)
+    public async Task After_a_rollback_no_silo_counts_as_dead_until_it_has_had_time_to_send_a_heartbeat(
+        bool sendsHeartbeatFirst, double outageSeconds)
     {
         var copy = new MemoryStore(_time);
-        _store.Asked = (what, with) => typeof(ILedgerStore).GetMethod(what)!.Invoke(copy, with);
-        await _pulse.Start();
-        await Second("there");
-        await Second("left");
+        _store.Asked = (method, arguments) => typeof(ILedgerStore).GetMethod(method)!.Invoke(copy, arguments);
+        await _heartbeat.Start();
+        await AdvanceOneSecond("there");
+        await AdvanceOneSecond("left");
         _store.Asked = (_, _) => { };
         for (var i = 0; i < 20; i++)
         {
-            await Second("there");
+            await AdvanceOneSecond("there");
         }
 
-        Assert.True(_neighbours.MayJudge(await _neighbours.Look(TimeSpan.Zero)));
+        Assert.True(_cluster.MayJudge(await _cluster.Look(TimeSpan.Zero)));
         _store.Inner = copy;
         _time.Advance(TimeSpan.FromSeconds(outageSeconds));
-        if (isBeatFirst)
+        if (sendsHeartbeatFirst)
         {
-            await _pulse.Beat();
+            await _heartbeat.Beat();
         }
 
-        var view = await _neighbours.Look(TimeSpan.Zero);
+        var view = await _cluster.Look(TimeSpan.Zero);
         Assert.True(view.Silos.IsGone("there"));
-        Assert.False(_neighbours.MayJudge(view));
+        Assert.False(_cluster.MayJudge(view));
         for (var i = 0; i < 10; i++)
         {
-            await Second("there");
-            Assert.False(_neighbours.MayJudge(await _neighbours.Look(TimeSpan.Zero)));
+            await AdvanceOneSecond("there");
+            Assert.False(_cluster.MayJudge(await _cluster.Look(TimeSpan.Zero)));
         }
 
-        // What the copy says of silos that left since then blames no cell for their silence.
-        await Second("there");
-        view = await _neighbours.Look(TimeSpan.Zero);
-        Assert.True(_neighbours.MayJudge(view));
+        // The rolled-back store lists a silo that has since left. Its missing heartbeats must not be blamed on a cell.
+        await AdvanceOneSecond("there");
+        view = await _cluster.Look(TimeSpan.Zero);
+        Assert.True(_cluster.MayJudge(view));
         var old = new ShardLease(1, 0, "left", 0, 0, false, new CellSet([1]));
         Assert.Equal(Holder.Idle, view.Silos.HolderOf(old, "job", 0, double.MaxValue));
     }
 
-    private async Task Second(string other)
+    private async Task AdvanceOneSecond(string other)
     {
         _time.Advance(s_second);
         await ((ILedgerStore)(object)_store).Beat(other, JsonSerializer.SerializeToUtf8Bytes(
             new SiloPulse.Words("1", 0, SiloPulse.Working, 0, 0, [SiloPulse.SlotView.Idle], "host")));
-        await _pulse.Beat();
+        await _heartbeat.Beat();
     }
 }

@@ -3,15 +3,16 @@ using ScenarioGrid.Grains.Tests.Ledger;
 
 namespace ScenarioGrid.Grains.Tests.Work;
 
-/// <summary>Which plan the cells of a campaign are computed from.</summary>
+/// <summary>Tests that cells are computed from the correct plan.</summary>
 public sealed class PlanCacheTests
 {
     private readonly LedgerFixture _grid = new();
 
     [Fact]
-    public async Task A_silo_that_knew_another_campaign_of_the_same_id_computes_from_the_text_that_stands_there_now()
+    public async Task A_campaign_that_reuses_an_id_gets_its_own_plan()
     {
-        // As on a silo that steps parts of spread scenarios: it learns of the new campaign only from who asks it.
+        // This resembles a silo that only hosts partitions. It learns of the new campaign only when its plan is
+        // requested.
         var plans = new PlanCache(_grid.Campaigns, TestCluster.Catalog);
         var first = await _grid.Accept(1, text: ReferenceCampaign.Text(paths: 16, skipIdle: false));
         Assert.Equal(16, (await plans.Get("job", first.Content)).Campaign.Paths);
@@ -20,7 +21,7 @@ public sealed class PlanCacheTests
         var second = await _grid.Accept(1, text: ReferenceCampaign.Text(paths: 32, skipIdle: false));
         Assert.Equal(32, (await plans.Get("job", second.Content)).Campaign.Paths);
 
-        // Whoever still works on the first gets its plan or none, and never that of the second.
+        // A worker that is still on the first campaign gets that plan or an error, but never the second plan.
         plans.Retain([second]);
         Assert.Equal("UNKNOWN_CAMPAIGN",
             (await Assert.ThrowsAsync<GridException>(() => plans.Get("job", first.Content))).Code);

@@ -5,7 +5,7 @@ using ScenarioGrid.Measures;
 
 namespace ScenarioGrid.Grains.Tests.Work;
 
-/// <summary>What becomes of spread scenarios when a silo with parts of them goes.</summary>
+/// <summary>Tests of partitioned scenarios when a silo that hosts partitions leaves the cluster.</summary>
 public sealed class SpreadLossTests
 {
     private const int Cells = 40;
@@ -17,29 +17,29 @@ public sealed class SpreadLossTests
     [Theory]
     [InlineData(true)]
     [InlineData(false)]
-    public async Task No_cell_fails_and_no_bit_changes_when_a_silo_leaves_or_dies(bool isGraceful)
+    public async Task No_cell_fails_and_the_results_are_identical_when_a_silo_leaves_or_dies(bool isGraceful)
     {
         await using var cluster = await TestCluster.Start(3);
-        var front = cluster.Cluster.GetSiloServiceProvider(cluster.Cluster.Silos[0].SiloAddress)
+        var service = cluster.Cluster.GetSiloServiceProvider(cluster.Cluster.Silos[0].SiloAddress)
             .GetRequiredService<ICampaignFront>();
-        var client = new CampaignClient(front, Caller.Local);
+        var client = new CampaignClient(service, Caller.Local);
         var campaign = (await client.Submit(new CampaignSubmission(Text, 64, Spread: true))).Campaign;
         var results = new List<CellResult>();
-        var ending = Task.CompletedTask;
+        var stopping = Task.CompletedTask;
         using var stop = new CancellationTokenSource(TimeSpan.FromSeconds(120));
         using var sink = new StreamingSink([], results.AddRange);
-        var status = await client.FollowAsync(campaign, sink, now =>
+        var status = await client.FollowAsync(campaign, sink, progress =>
         {
-            // The last silo goes while cells are under way.
-            if (now.Done > 3 && ending.IsCompletedSuccessfully && cluster.Cluster.Silos.Count == 3)
+            // The last silo stops while cells are in progress.
+            if (progress.Done > 3 && stopping.IsCompletedSuccessfully && cluster.Cluster.Silos.Count == 3)
             {
-                Assert.True(now.Done < Cells, "the campaign ended before a silo did");
-                ending = End(cluster.Cluster, isGraceful);
+                Assert.True(progress.Done < Cells, "the campaign ended before the silo was stopped");
+                stopping = StopLastSilo(cluster.Cluster, isGraceful);
             }
 
             return Task.CompletedTask;
         }, stop.Token);
-        await ending;
+        await stopping;
         Assert.Equal(2, cluster.Cluster.Silos.Count);
         Assert.All(results, r => Assert.Null(r.Error));
         Assert.Equal((CampaignState.Completed, Cells, 0), (status.State, status.Done, status.Failed));
@@ -47,6 +47,6 @@ public sealed class SpreadLossTests
         Assert.Equal(undisturbed.ResultHash, status.ResultHash);
     }
 
-    private static Task End(InProcessTestCluster cluster, bool isGraceful) =>
+    private static Task StopLastSilo(InProcessTestCluster cluster, bool isGraceful) =>
         isGraceful ? cluster.StopSiloAsync(cluster.Silos[^1]) : cluster.KillSiloAsync(cluster.Silos[^1]);
 }

@@ -3,7 +3,7 @@ using ScenarioGrid.Bench;
 
 namespace ScenarioGrid.Grains.Tests.Work;
 
-/// <summary>What becomes of cells when the store does not answer one silo.</summary>
+/// <summary>Tests of the effect on cells when a silo cannot reach the store.</summary>
 public sealed class StoreLossTests
 {
     private static readonly string Text = ReferenceCampaign.Text(paths: 64, skipIdle: false)
@@ -13,31 +13,32 @@ public sealed class StoreLossTests
     [Theory]
     [InlineData(false)]
     [InlineData(true)]
-    public async Task No_cell_is_blamed_for_a_silo_that_cannot_read_its_campaign(bool isSpread)
+    public async Task No_cell_fails_because_a_silo_temporarily_cannot_read_its_campaign(bool isPartitioned)
     {
-        var refused = 0;
-        await using var cluster = await TestCluster.Start(2, seen: store =>
+        var reads = 0;
+        await using var cluster = await TestCluster.Start(2, wrapStore: store =>
         {
             var link = DispatchProxy.Create<ILedgerStore, WatchedStore>();
             var watched = (WatchedStore)(object)link;
             watched.Inner = store;
-            watched.Asked = (what, with) =>
+            watched.Asked = (method, arguments) =>
             {
-                if (what == nameof(ILedgerStore.Read) && ((string[])with[0]!).Contains(LedgerKeys.Submission("job"))
-                    && Interlocked.Increment(ref refused) <= 6)
+                if (method == nameof(ILedgerStore.Read)
+                    && ((string[])arguments[0]!).Contains(LedgerKeys.Submission("job"))
+                    && Interlocked.Increment(ref reads) <= 6)
                 {
-                    throw new StoreException("the store does not answer");
+                    throw new StoreException("the store is unavailable");
                 }
             };
             return link;
         });
 
-        // No silo has taken it in, so each must read its text.
-        var submission = new CampaignSubmission(Text, 64, Id: "job", Spread: isSpread);
+        // The campaign is written directly to the store, so no silo has its plan and each must read its text.
+        var submission = new CampaignSubmission(Text, 64, Id: "job", Spread: isPartitioned);
         await new CampaignLedger(cluster.Store, new AdmissionLimits()).Accept(
             submission, "job", 12, Caller.Local.Name, Reports.Runs.RunFolder.EngineVersion);
         var (status, _) = await cluster.Run(submission);
-        Assert.True(refused > 6);
+        Assert.True(reads > 6);
         Assert.Equal((CampaignState.Completed, 12, 0), (status.State, status.Done, status.Failed));
     }
 }

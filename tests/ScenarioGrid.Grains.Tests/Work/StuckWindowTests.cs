@@ -3,7 +3,7 @@ using ScenarioGrid.Models.Kernel;
 
 namespace ScenarioGrid.Grains.Tests.Work;
 
-/// <summary>What becomes of a worker whose thread does not come back.</summary>
+/// <summary>Tests of a worker whose compute thread hangs.</summary>
 public sealed class StuckWindowTests
 {
     private static readonly string Text = ReferenceCampaign.Text(paths: 16, skipIdle: false)
@@ -12,44 +12,45 @@ public sealed class StuckWindowTests
         + "\nsweep:\n  knot.level: {from: 1, to: 8, steps: 8}\n";
 
     [Fact]
-    public async Task A_thread_that_was_given_up_keeps_its_instances_for_itself()
+    public async Task The_instances_of_an_abandoned_thread_are_not_reused()
     {
-        await using var cluster = await TestCluster.Start(1, windowMost: TimeSpan.FromSeconds(3));
+        await using var cluster = await TestCluster.Start(1, sliceTimeout: TimeSpan.FromSeconds(3));
         try
         {
             var (status, results) = await cluster.Run(new CampaignSubmission(Text, 64, Id: "knot"));
             Assert.Equal((8, 8, 1), (status.Cells, status.Done, status.Failed));
-            Assert.Contains("did not end within 3 s", results.Single(r => r.Cell == 1).Error, StringComparison.Ordinal);
+            var error = results.Single(r => r.Cell == 1).Error;
+            Assert.Contains("did not finish within 3 s", error, StringComparison.Ordinal);
             var worker = cluster.Cluster.Silos[0].SiloAddress.ToParsableString() + "#0";
-            var lent = 0;
+            var checkedOut = 0;
             for (var attempt = 0; attempt < 10; attempt++)
             {
                 var key = GrainId.Create("venues", $"knot/{worker}/{status.SubmittedMs:x}.{attempt}/pool");
-                lent += (await cluster.Grains.GetGrain<IInstanceGrain>(key).View()).IsLent ? 1 : 0;
+                checkedOut += (await cluster.Grains.GetGrain<IInstanceGrain>(key).View()).IsLent ? 1 : 0;
             }
 
-            Assert.Equal(ShardRecord.ErrorsMost, lent);
+            Assert.Equal(ShardRecord.ErrorsMost, checkedOut);
         }
         finally
         {
-            TestKnot.Loose.Set();
+            TestKnot.Release.Set();
         }
     }
 }
 
-/// <summary>Does not return from the second cell until it is let loose.</summary>
+/// <summary>A component that hangs in the second cell until it is released.</summary>
 [Component("test-knot", Family = "Bonds")]
 public sealed class TestKnot(TestKnot.Parameters p) : Component
 {
     public sealed record Parameters
     {
-        /// <summary>Level of the cell.</summary>
+        /// <summary>A swept value that identifies the cell.</summary>
         [Bounds(0, 100)]
         public Quantity<Number> Level { get; init; } = new(1);
     }
 
-    /// <summary>Ends what hangs.</summary>
-    public static ManualResetEventSlim Loose { get; } = new();
+    /// <summary>The event that releases the hanging threads.</summary>
+    public static ManualResetEventSlim Release { get; } = new();
 
     public Lane<Number> Value { get; } = Lane.Output<Number>(0, Over.Final);
 
@@ -58,7 +59,7 @@ public sealed class TestKnot(TestKnot.Parameters p) : Component
         Value.Span.Fill(p.Level.Value);
         if (p.Level.Value == 2)
         {
-            Loose.Wait();
+            Release.Wait();
         }
     }
 }

@@ -2,21 +2,21 @@ using ScenarioGrid.Models.Kernel;
 
 namespace ScenarioGrid.Grains.Tests.Work;
 
-/// <summary>Breaks on one path at one tick in one cell.</summary>
+/// <summary>A component that fails on one path of one cell, starting at a fixed tick.</summary>
 [Component("test-bomb", Family = "Bonds")]
 public sealed class TestBomb(TestBomb.Parameters p) : Component
 {
     public sealed record Parameters
     {
-        /// <summary>Level of the cell.</summary>
+        /// <summary>A swept value that identifies the cell.</summary>
         [Bounds(0, 100)]
         public Quantity<Number> Level { get; init; } = new(1);
 
-        /// <summary>Level at which it breaks.</summary>
+        /// <summary>The level at which the component fails.</summary>
         [Bounds(0, 100)]
         public Quantity<Number> Cell { get; init; } = new(3);
 
-        /// <summary>Throws instead of writing what is no number.</summary>
+        /// <summary>True to throw an exception instead of writing NaN.</summary>
         public bool Throws { get; init; }
     }
 
@@ -26,13 +26,13 @@ public sealed class TestBomb(TestBomb.Parameters p) : Component
     {
         for (var path = 0; path < tick.Paths; path++)
         {
-            var breaks = p.Level == p.Cell && tick.Index >= 7 && tick.FirstPath + path == 5;
-            if (breaks && p.Throws)
+            var fails = p.Level == p.Cell && tick.Index >= 7 && tick.FirstPath + path == 5;
+            if (fails && p.Throws)
             {
                 throw new InvalidOperationException("bomb");
             }
 
-            Value.Span[path] = breaks ? double.NaN : p.Level.Value;
+            Value.Span[path] = fails ? double.NaN : p.Level.Value;
         }
     }
 }

@@ -5,36 +5,36 @@ public sealed class WarmUpTests
     [Theory]
     [InlineData(int.MaxValue)]
     [InlineData(3)]
-    public async Task A_silo_is_warm_when_its_small_campaign_is_computed_or_real_work_has_come(int untilWork)
+    public async Task The_warm_up_ends_when_its_campaign_is_computed_or_real_work_arrives(int untilWork)
     {
-        var (warmUp, windows) = (new WarmUp(Models.Kernel.ComponentCatalog.Default, new ManualTime()), 0);
+        var (warmUp, slices) = (new WarmUp(Models.Kernel.ComponentCatalog.Default, new ManualTime()), 0);
         await warmUp.Run(
             action =>
             {
                 Assert.False(warmUp.IsDone);
                 action();
-                windows++;
+                slices++;
                 return Task.CompletedTask;
             },
-            () => windows >= untilWork);
+            () => slices >= untilWork);
         Assert.True(warmUp.IsDone);
-        Assert.True(untilWork == 3 ? windows == 3 : windows > 100);
+        Assert.True(untilWork == 3 ? slices == 3 : slices > 100);
     }
 
     [Fact]
-    public async Task A_slow_silo_is_ready_after_5_seconds_however_far_it_has_come()
+    public async Task The_warm_up_ends_after_5_seconds_on_a_slow_silo()
     {
-        var (time, windows) = (new ManualTime(), 0);
+        var (time, slices) = (new ManualTime(), 0);
         var warmUp = new WarmUp(Models.Kernel.ComponentCatalog.Default, time);
         await warmUp.Run(
             action =>
             {
                 action();
                 time.Advance(TimeSpan.FromSeconds(1));
-                windows++;
+                slices++;
                 return Task.CompletedTask;
             },
             () => false);
-        Assert.Equal((true, 5), (warmUp.IsDone, windows));
+        Assert.Equal((true, 5), (warmUp.IsDone, slices));
     }
 }

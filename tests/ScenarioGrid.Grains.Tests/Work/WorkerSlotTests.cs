@@ -6,41 +6,43 @@ using ScenarioGrid.Reports.Runs;
 
 namespace ScenarioGrid.Grains.Tests.Work;
 
-/// <summary>What a worker says of itself.</summary>
+/// <summary>Tests of the activity that a worker reports.</summary>
 public sealed class WorkerSlotTests
 {
     [Fact]
-    public async Task A_worker_that_audits_a_campaign_does_not_look_like_one_that_hangs_in_a_cell()
+    public async Task A_worker_reports_itself_as_idle_while_it_audits_a_campaign()
     {
         var store = DispatchProxy.Create<ILedgerStore, WatchedStore>();
         var watched = (WatchedStore)(object)store;
         watched.Inner = new MemoryStore(TimeProvider.System);
         var campaigns = new CampaignLedger(store, new AdmissionLimits());
         var (fence, signal, time) = (new SiloFence(), new WorkSignal(), TimeProvider.System);
-        var pulse = new SiloPulse(
+        var heartbeat = new SiloPulse(
             store, "here", 2, RunFolder.EngineVersion, time, fence, NullLogger<SiloPulse>.Instance);
-        await pulse.Start();
+        await heartbeat.Start();
         var dispatcher = new Dispatcher(store, campaigns, new PlanCache(campaigns, TestCluster.Catalog),
-            new Neighbours(pulse, time), pulse, fence, signal, time, NullLogger<Dispatcher>.Instance);
+            new Neighbours(heartbeat, time), heartbeat, fence, signal, time, NullLogger<Dispatcher>.Instance);
         await campaigns.Accept(new CampaignSubmission(ReferenceCampaign.Text(paths: 16, skipIdle: false), 64), "job", 1,
             "ann", RunFolder.EngineVersion);
 
         using var stop = new CancellationTokenSource();
         var busy = new TaskCompletionSource<int>();
-        watched.Asked = (what, _) =>
+        watched.Asked = (method, _) =>
         {
-            if (what == nameof(ILedgerStore.Entries))
+            if (method == nameof(ILedgerStore.Entries))
             {
-                busy.TrySetResult(pulse.BusySlots);
+                busy.TrySetResult(heartbeat.BusySlots);
                 stop.Cancel();
             }
         };
-        await new WorkerSlot(0, dispatcher, pulse, fence, _ => new OneCell(dispatcher), signal, time,
+        await new WorkerSlot(0, dispatcher, heartbeat, fence, _ => new OneCell(dispatcher), signal, time,
             NullLogger.Instance).Run(stop.Token);
         Assert.Equal(0, await busy.Task);
     }
 
-    /// <summary>Has the one cell of a campaign, while another worker finds that nothing else is left.</summary>
+    /// <summary>
+    /// A scenario grain that computes a campaign's only cell, while a second worker finds that no work is left.
+    /// </summary>
     private sealed class OneCell(Dispatcher dispatcher) : IScenarioGrain
     {
         public Task Begin(Lease lease) => Task.CompletedTask;
