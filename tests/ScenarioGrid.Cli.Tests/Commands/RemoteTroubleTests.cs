@@ -62,7 +62,7 @@ public class RemoteTroubleTests(SmallRun run)
         string[] show = ["show", "small-01", "--runs", folder.Path];
         var ended = (await Ask(cluster, show)).Expect(Exit.Failed);
         Assert.Equal("", ended.Out);
-        Assert.EndsWith($"computed again with: scenariogrid retry small-01 --cluster {cluster.Address}",
+        Assert.EndsWith($"recompute them with: scenariogrid retry small-01 --cluster {cluster.Address}",
             Assert.Single(ended.ErrorLines), StringComparison.Ordinal);
         campaign.Entries = sound;
         (await Ask(cluster, show)).Expect(Exit.Ok);

@@ -82,7 +82,7 @@ public sealed class FullStoreTests : IAsyncLifetime
         Assert.True((await Submit("a", 4000)).IsNew);
         var refused = await Assert.ThrowsAsync<GridException>(() => Submit("b", 4000));
         Assert.Equal("BUSY", refused.Code);
-        Assert.StartsWith("the results take 4 MB and the store has ", refused.Message, StringComparison.Ordinal);
+        Assert.StartsWith("the results need 4 MB and the store has ", refused.Message, StringComparison.Ordinal);
         Assert.Equal("INVALID", (await Assert.ThrowsAsync<GridException>(() => Submit("c", 9000))).Code);
         await campaigns.Cancel("a-01", "room");
         Assert.True((await Submit("b", 4000)).IsNew);

@@ -28,7 +28,7 @@ case_F20() {
   failed_wanted=4
   judge 1 poisoned any
   same_but 4
-  for k in 'InvalidOperationException: poison' numeric-fault conservation 'window did not end'; do
+  for k in 'InvalidOperationException: poison' numeric-fault conservation 'time slice did not finish'; do
     grep -q "$k" "$work/poisoned.rows" || bad "no row says $k"
   done
 }
