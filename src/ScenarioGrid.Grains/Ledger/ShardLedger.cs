@@ -151,8 +151,8 @@ public sealed class ShardLedger(
         }, ifRemoved: 0, new StoreEffect.Require(LedgerKeys.Campaign(campaign), claim.ToBytes()));
 
     /// <summary>Reads compressed batches of results, starting at a position.</summary>
-    public Task<StoreEntries> Results(long from, int most) =>
-        store.Entries(LedgerKeys.Results(campaign, shard), from, most);
+    public Task<StoreEntries> Results(long from, int maxCount) =>
+        store.Entries(LedgerKeys.Results(campaign, shard), from, maxCount);
 
     private static CommitSummary Commit(
         ShardRecord record, ShardEffects effects, long token, string silo, long pathTicks, List<CellResult> results)

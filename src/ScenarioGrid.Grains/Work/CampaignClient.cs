@@ -111,7 +111,7 @@ public sealed class CampaignClient(ICampaignFront service, Caller caller, string
 
     /// <summary>Submits a model check and returns once it is admitted.</summary>
     /// <exception cref="GridException">INVALID, BUSY, FORBIDDEN.</exception>
-    public Task<CheckJob> SubmitCheckAsync(CheckQuestion question) => service.SubmitCheck(question, caller);
+    public Task<CheckJob> SubmitCheckAsync(CheckQuestion request) => service.SubmitCheck(request, caller);
 
     /// <summary>Cancels a model check.</summary>
     /// <exception cref="GridException">UNKNOWN_CHECK, FORBIDDEN.</exception>
