@@ -94,11 +94,11 @@ public sealed class HttpCampaignFront : ICampaignFront, IDisposable
     public Task Drain(string silo, Caller caller) => Send(
         HttpMethod.Post, $"api/v1/cluster/silos/{Uri.EscapeDataString(silo)}/drain", null, _ => Task.FromResult(true));
 
-    public async Task<CheckJob> SubmitCheck(CheckQuestion question, Caller caller)
+    public async Task<CheckJob> SubmitCheck(CheckQuestion request, Caller caller)
     {
-        var constants = string.Concat(question.Constants.Select(c => $"&set={Uri.EscapeDataString(c)}"));
-        var path = $"{Checks}?states={Text(question.StatesMost)}{constants}";
-        return (await Json<CheckDocument>(HttpMethod.Post, path, () => Yaml(question.Text))).Check;
+        var constants = string.Concat(request.Constants.Select(c => $"&set={Uri.EscapeDataString(c)}"));
+        var path = $"{Checks}?states={Text(request.StatesMost)}{constants}";
+        return (await Json<CheckDocument>(HttpMethod.Post, path, () => Yaml(request.Text))).Check;
     }
 
     public async Task<CheckJob> PollCheck(string check, Caller caller) =>

@@ -94,8 +94,8 @@ public sealed class OrleansCampaignFront : ICampaignFront, IAsyncDisposable
         return true;
     });
 
-    public Task<CheckJob> SubmitCheck(CheckQuestion question, Caller caller) =>
-        Ask(() => _front.SubmitCheck(question, caller));
+    public Task<CheckJob> SubmitCheck(CheckQuestion request, Caller caller) =>
+        Ask(() => _front.SubmitCheck(request, caller));
 
     public Task<CheckJob> PollCheck(string check, Caller caller) => Ask(() => _front.PollCheck(check, caller));
 

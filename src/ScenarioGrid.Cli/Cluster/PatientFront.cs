@@ -68,8 +68,8 @@ public sealed class PatientFront(
         return true;
     });
 
-    public Task<CheckJob> SubmitCheck(CheckQuestion question, Caller caller) =>
-        Ask(() => front.SubmitCheck(question, caller));
+    public Task<CheckJob> SubmitCheck(CheckQuestion request, Caller caller) =>
+        Ask(() => front.SubmitCheck(request, caller));
 
     public Task<CheckJob> PollCheck(string check, Caller caller) => Ask(() => front.PollCheck(check, caller));
 

@@ -87,16 +87,16 @@ public sealed class RedisStore : ILedgerStore, IAsyncDisposable
         Array.ConvertAll(await Ask(db => db.SetMembersAsync(key)), m => (string)m!);
 
     /// <inheritdoc/>
-    public async Task<StoreEntries> Entries(string key, long from, int most)
+    public async Task<StoreEntries> Entries(string key, long from, int maxCount)
     {
-        var answer = await Run(RedisScripts.Entries, [key], [Math.Max(0, from), most]);
+        var answer = await Run(RedisScripts.Entries, [key], [Math.Max(0, from), maxCount]);
         return new((byte[][])answer[1]!, (long)answer[0]);
     }
 
     /// <inheritdoc/>
-    public async Task<(long? LastMs, long NowMs)> Beat(string silo, byte[] says)
+    public async Task<(long? LastMs, long NowMs)> Beat(string silo, byte[] payload)
     {
-        var answer = (RedisValue[])(await Run(RedisScripts.Beat, [BeatsKey], [silo, says]))!;
+        var answer = (RedisValue[])(await Run(RedisScripts.Beat, [BeatsKey], [silo, payload]))!;
         return (answer[1].IsNull ? null : (long)answer[1], (long)answer[0]);
     }
 

@@ -132,10 +132,10 @@ internal sealed class FakeFront : ICampaignFront
         _drained[silo] = true;
     }
 
-    public async Task<CheckJob> SubmitCheck(CheckQuestion question, Caller caller)
+    public async Task<CheckJob> SubmitCheck(CheckQuestion request, Caller caller)
     {
         await Called(nameof(SubmitCheck));
-        _question = question;
+        _question = request;
         Check = new CheckJob("check:1", caller.Name, CheckState.Running, 1_000, RunFolder.EngineVersion);
         return Check;
     }

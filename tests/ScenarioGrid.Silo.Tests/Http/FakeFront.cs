@@ -113,12 +113,12 @@ public sealed class FakeFront : ICampaignFront
         Changes.Enqueue($"drain {silo}");
     }
 
-    public async Task<CheckJob> SubmitCheck(CheckQuestion question, Caller caller)
+    public async Task<CheckJob> SubmitCheck(CheckQuestion request, Caller caller)
     {
         await Answer();
-        var status = CheckStatus.Of(new ExplorationProgress(question.Text.Length, question.StatesMost, 2, 3)) with
+        var status = CheckStatus.Of(new ExplorationProgress(request.Text.Length, request.StatesMost, 2, 3)) with
         {
-            Rules = [.. question.Constants.Select(c => new CheckedRule(c, "", null, ["", "go"], ["0", "1"]))],
+            Rules = [.. request.Constants.Select(c => new CheckedRule(c, "", null, ["", "go"], ["0", "1"]))],
         };
         return RunningCheck(Mine) with { Status = status };
     }
