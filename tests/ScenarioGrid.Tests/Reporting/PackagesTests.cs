@@ -26,9 +26,9 @@ public class PackagesTests
     public void A_package_that_is_recommended_is_named_first()
     {
         var sentence = FirstSentences.Of(new ReportData(Chosen(54)))[0];
-        Assert.Equal("Take package between: set the window of vaults to 20 minutes and the liquidation threshold to "
+        Assert.Equal("Take preset between: set the window of vaults to 20 minutes and the liquidation threshold to "
             + "78 %.", sentence);
-        Assert.StartsWith("Take package known: set ", FirstSentences.Of(new ReportData(Chosen(9)))[0],
+        Assert.StartsWith("Take preset known: set ", FirstSentences.Of(new ReportData(Chosen(9)))[0],
             StringComparison.Ordinal);
     }
 
@@ -38,7 +38,7 @@ public class PackagesTests
         var chart = HeatMapChart.Of(new ReportData(Chosen(54)))!;
         Assert.EndsWith("as in the cell of the grid that is nearest to the choice.", chart.About,
             StringComparison.Ordinal);
-        Assert.Contains("package known", ChartJson.Of(chart.Patches), StringComparison.Ordinal);
+        Assert.Contains("preset known", ChartJson.Of(chart.Patches), StringComparison.Ordinal);
     }
 
     [Fact]
@@ -47,9 +47,9 @@ public class PackagesTests
         var data = new ReportData(Outcome);
         Assert.Equal([55, 9, 54], data.Named.Select(c => c.Index));
         Assert.Contains("; today, with ", FirstSentences.Of(data)[1], StringComparison.Ordinal);
-        Assert.Contains("; with package known (the ", FirstSentences.Of(data)[1], StringComparison.Ordinal);
+        Assert.Contains("; with preset known (the ", FirstSentences.Of(data)[1], StringComparison.Ordinal);
         Assert.Contains(data.Others, o =>
-            o.Sentence.StartsWith("Cell 54, package between (", StringComparison.Ordinal));
+            o.Sentence.StartsWith("Cell 54, preset between (", StringComparison.Ordinal));
     }
 
     [Fact]
@@ -64,7 +64,7 @@ public class PackagesTests
     public void Every_report_names_them(string format)
     {
         var text = Encoding.UTF8.GetString(Samples.Bytes(ReportFormats.Find(format), Outcome));
-        Assert.All(["package known", "package between", "today"], name =>
+        Assert.All(["preset known", "preset between", "current"], name =>
             Assert.Contains(name, text, StringComparison.Ordinal));
     }
 
@@ -73,7 +73,7 @@ public class PackagesTests
     {
         var data = new ReportData(Outcome);
         var chart = ChartJson.Of(VerdictChart.Of(data, CellTable.Of(data))!.Patches["0"]);
-        Assert.Contains("\"12h\",\"today\",\"package known\",\"package between\"]", chart, StringComparison.Ordinal);
+        Assert.Contains("\"12h\",\"current\",\"preset known\",\"preset between\"]", chart, StringComparison.Ordinal);
     }
 
     private static RunOutcome Chosen(long cell) => Outcome with

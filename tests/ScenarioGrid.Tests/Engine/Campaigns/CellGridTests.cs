@@ -21,7 +21,7 @@ public class CellGridTests
         """;
 
     [Fact]
-    public void Cells_that_are_listed_are_run_alone_with_the_settings_they_have_in_the_whole()
+    public void Only_the_listed_cells_are_run_and_they_keep_their_settings()
     {
         var (whole, few) = (Written.Campaign(Text.Replace(", ONLY", "", StringComparison.Ordinal)),
             Written.Campaign(Text.Replace("ONLY", "only: [0, 7, 11, 12]", StringComparison.Ordinal)));
@@ -30,7 +30,7 @@ public class CellGridTests
         Assert.Equal((13, 12, 4, 3), (all.Count, all.Swept, some.Count, some.Swept));
         Assert.Equal(
             new long[] { 0, 7, 11, 12 }.Select(all.Settings), Enumerable.Range(0, 4).Select(c => some.Settings(c)));
-        Assert.Equal(["package known", "today", "package large"], new long[] { 1, 2, 3 }.Select(few.NameOf));
+        Assert.Equal(["preset known", "current", "preset large"], new long[] { 1, 2, 3 }.Select(few.NameOf));
         Assert.False(some.IsFullGrid);
     }
 
@@ -38,7 +38,7 @@ public class CellGridTests
     [InlineData("[3, 1]", "ORDER")]
     [InlineData("[]", "ORDER")]
     [InlineData("[13]", "INT_RANGE")]
-    public void Cells_out_of_order_or_beyond_the_sweep_are_refused(string only, string code)
+    public void Cells_out_of_order_or_beyond_the_sweep_are_rejected(string only, string code)
     {
         var problems = new Problems();
 

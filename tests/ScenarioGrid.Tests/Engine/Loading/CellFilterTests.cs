@@ -15,25 +15,25 @@ public class CellFilterTests
         """;
 
     [Theory]
-    [InlineData("pool.fee=5 bps", 6, "package a")]
-    [InlineData("pool.fee=30 bps", 5, "today")]
-    [InlineData("vaults.gasPolicy=dynamic", 10, "package b")]
-    [InlineData("vaults.liquidationThreshold=80%", 3, "today")]
+    [InlineData("pool.fee=5 bps", 6, "preset a")]
+    [InlineData("pool.fee=30 bps", 5, "current")]
+    [InlineData("vaults.gasPolicy=dynamic", 10, "preset b")]
+    [InlineData("vaults.liquidationThreshold=80%", 3, "current")]
     public void The_current_configuration_and_matching_presets_remain(string filter, int cells, string? name)
     {
         var whole = WorldBinderTests.Read(Lines);
         var problems = new Problems();
         var overrides = CellFilter.Overrides(whole, [filter], problems);
         var root = (SpecMap)SpecReader.Read("campaign", System.Text.Encoding.UTF8.GetBytes(whole.Text), problems)!;
-        var cut = CampaignOverrides.Read("campaign", root, overrides, BuiltInComponents.Catalog, problems);
+        var filtered = CampaignOverrides.Read("campaign", root, overrides, BuiltInComponents.Catalog, problems);
         Assert.Equal("", problems.ToString());
 
-        // What is run elsewhere is read from the text.
-        var again = CampaignFile.Read(cut!.Text, BuiltInComponents.Catalog, problems)!;
-        var (from, to) = (new CellGrid(whole.Sweep, whole.Seed), new CellGrid(again.Sweep, again.Seed));
+        // Workers read the campaign from its text, so the filter must survive a round trip.
+        var reparsed = CampaignFile.Read(filtered!.Text, BuiltInComponents.Catalog, problems)!;
+        var (from, to) = (new CellGrid(whole.Sweep, whole.Seed), new CellGrid(reparsed.Sweep, reparsed.Seed));
         Assert.Equal(cells, to.Count);
-        Assert.Equal(from.Settings(whole.Current!.Value)[..2], to.Settings(again.Current!.Value)[..2]);
-        Assert.Equal(name, again.NameOf(to.Swept));
+        Assert.Equal(from.Settings(whole.Current!.Value)[..2], to.Settings(reparsed.Current!.Value)[..2]);
+        Assert.Equal(name, reparsed.NameOf(to.Swept));
         Assert.All(Enumerable.Range(0, cells), c => Assert.Contains(
             Enumerable.Range(0, (int)from.Count), w => from.Settings(w)[..2].SequenceEqual(to.Settings(c)[..2])));
     }

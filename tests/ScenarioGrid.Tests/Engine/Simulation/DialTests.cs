@@ -42,7 +42,7 @@ public class DialTests
         const string Flight = "- {at: 1h, shock: liquidity-flight, venue: pool, fraction: 75 %, halfLife: 0s}";
         Assert.All(Values(Steward, Flight)("steward.share"), share => Assert.Equal(0.343, share, 1e-12));
         var warning = Assert.Single(Written.Campaign(Text(Steward, Flight)).Warnings).Message;
-        Assert.Equal("steward changes nothing at vaults, which has nothing to lower: "
+        Assert.Equal("steward has no effect on vaults, which has no limit to lower; "
             + "set vaults.borrowCap or vaults.supplyCap", warning);
     }
 
@@ -52,7 +52,7 @@ public class DialTests
         var problems = new Problems();
         CampaignFile.Read(Text(Guard.Replace("pool]", "eth]", StringComparison.Ordinal), ""),
             BuiltInComponents.Catalog, problems);
-        Assert.Contains("'eth' is a gbm-market, which has no inbox or dial 'halted' that a pause-guard needs",
+        Assert.Contains("'eth' is a gbm-market, which has no inbox or stress input 'halted' that a pause-guard needs",
             Assert.Single(problems.Sorted()).Message, StringComparison.Ordinal);
     }
 

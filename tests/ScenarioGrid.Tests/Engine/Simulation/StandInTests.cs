@@ -28,7 +28,7 @@ public class StandInTests
     {
         var problems = new Problems();
         CampaignFile.Read(Text(Calm, Turbulent, $"across: {{{across}}}"), BuiltInComponents.Catalog, problems);
-        Assert.Contains("would be in two places at once", Assert.Single(problems.Sorted()).Message,
+        Assert.Contains("is used in two substitutions", Assert.Single(problems.Sorted()).Message,
             StringComparison.Ordinal);
     }
 

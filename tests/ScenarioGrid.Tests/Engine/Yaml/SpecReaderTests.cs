@@ -6,7 +6,7 @@ namespace ScenarioGrid.Tests.Engine.Yaml;
 public class SpecReaderTests
 {
     [Fact]
-    public void Maps_lists_and_texts_become_a_tree()
+    public void Maps_lists_and_scalars_are_parsed_into_a_tree()
     {
         var (root, problems) = TestYaml.Read("""
             # a comment
@@ -30,7 +30,7 @@ public class SpecReaderTests
     }
 
     [Fact]
-    public void Every_node_knows_its_place_and_path()
+    public void Every_node_has_a_location_and_a_path()
     {
         var (root, _) = TestYaml.Read("a:\n  b: [x, {c: y}]\n  d: \"q\"\ne: [k: v]\n");
 
@@ -54,7 +54,7 @@ public class SpecReaderTests
     [InlineData("a: \"40M USD\"", 4, 9, false)]
     [InlineData("a: \"4\\u0030M USD\"", 4, 4, false)]
     [InlineData("a: 40M\n  USD", 4, 4, true)]
-    public void The_column_of_a_letter_counts_quotes_unless_escapes_hide_it(
+    public void The_column_of_a_character_is_exact_unless_the_scalar_has_escapes_or_line_breaks(
         string text, int offset, int column, bool isPlain)
     {
         var scalar = Assert.IsType<SpecScalar>(TestYaml.All(TestYaml.Read(text).Root).Last());
@@ -75,23 +75,24 @@ public class SpecReaderTests
     [InlineData("a: {<<: {b: 1}}", "f:1:5: YAML_MERGE: merge keys are not accepted")]
     [InlineData("? [a]\n: 1", "f:1:3: YAML_KEY: a key must be a plain name")]
     [InlineData(": 1", "f:1:1: YAML_KEY: a key must be a plain name")]
-    [InlineData("a: 1\nb: 2\na: 3", "f:3:1: DUPLICATE_KEY: 'a' first set at line 1")]
-    [InlineData("a: 1\n'a': 3", "f:2:1: DUPLICATE_KEY: 'a' first set at line 1")]
-    [InlineData("{x: {a: 1, b: 2, b: 3}}", "f:1:18: DUPLICATE_KEY: 'b' first set at line 1")]
-    [InlineData("v\u0430ult: 1", "f:1:1: ID_CHARS: 'v\u0430ult' has non-ASCII U+0430")]
-    [InlineData("a\U0001F600: 1", "f:1:1: ID_CHARS: 'a\U0001F600' has non-ASCII U+1F600")]
-    [InlineData("\"a\\tb\": 1", "f:1:1: ID_CHARS: 'a\\u0009b' has control character U+0009")]
+    [InlineData("a: 1\nb: 2\na: 3", "f:3:1: DUPLICATE_KEY: 'a' is already set at line 1")]
+    [InlineData("a: 1\n'a': 3", "f:2:1: DUPLICATE_KEY: 'a' is already set at line 1")]
+    [InlineData("{x: {a: 1, b: 2, b: 3}}", "f:1:18: DUPLICATE_KEY: 'b' is already set at line 1")]
+    [InlineData("v\u0430ult: 1", "f:1:1: ID_CHARS: 'v\u0430ult' contains the non-ASCII character U+0430")]
+    [InlineData("a\U0001F600: 1", "f:1:1: ID_CHARS: 'a\U0001F600' contains the non-ASCII character U+1F600")]
+    [InlineData("\"a\\tb\": 1", "f:1:1: ID_CHARS: 'a\\u0009b' contains the control character U+0009")]
     [InlineData("a: \"x\\0\"", "f:1:4: CONTROL_CHAR: character U+0000 is not allowed")]
     [InlineData("a: 1\n\u0085b: 2", "f:2:1: CONTROL_CHAR: character U+0085 is not allowed")]
     [InlineData("a: x\u001b[2J", "f:1:5: CONTROL_CHAR: character U+001B is not allowed")]
     [InlineData("a: x\u2028b: y", "f:1:5: CONTROL_CHAR: character U+2028 is not allowed")]
-    [InlineData("", "f:1:1: EMPTY: no scenario in file")]
-    [InlineData("# only\n\n# comments", "f:1:1: EMPTY: no scenario in file")]
-    [InlineData("...\n", "f:1:1: EMPTY: no scenario in file")]
-    [InlineData("---\n", "f:1:1: EMPTY: no scenario in file")]
-    [InlineData("\t\n", "f:1:1: EMPTY: no scenario in file")]
-    [InlineData("a:\n\tb: 1\n \tc: 2", "f:2:1: YAML: tab used for indentation\nf:3:2: YAML: tab used for indentation")]
-    public void What_is_not_accepted_is_named_with_its_place(string text, string expected) =>
+    [InlineData("", "f:1:1: EMPTY: the file contains no campaign")]
+    [InlineData("# only\n\n# comments", "f:1:1: EMPTY: the file contains no campaign")]
+    [InlineData("...\n", "f:1:1: EMPTY: the file contains no campaign")]
+    [InlineData("---\n", "f:1:1: EMPTY: the file contains no campaign")]
+    [InlineData("\t\n", "f:1:1: EMPTY: the file contains no campaign")]
+    [InlineData("a:\n\tb: 1\n \tc: 2",
+        "f:2:1: YAML: tab used for indentation; use spaces\nf:3:2: YAML: tab used for indentation; use spaces")]
+    public void Unsupported_YAML_is_reported_with_its_location(string text, string expected) =>
         Assert.Equal(expected, TestYaml.Read(text).Problems);
 
     [Theory]
@@ -101,7 +102,7 @@ public class SpecReaderTests
     [InlineData("a: @x\n")]
     [InlineData("a: {b: c, ,}\n")]
     [InlineData("a: \"\\ud800\"\n")]
-    public void Broken_text_is_one_problem_and_no_tree(string text)
+    public void Malformed_YAML_gives_one_error_and_no_tree(string text)
     {
         var (root, problems) = TestYaml.Read(text);
         Assert.Null(root);
@@ -109,18 +110,19 @@ public class SpecReaderTests
     }
 
     [Fact]
-    public void All_problems_come_in_one_pass()
+    public void All_errors_are_reported_in_one_pass()
     {
         var (root, problems) = TestYaml.Read("vol: 1\nvol: 2\ngas: !x 3\n\u00e9: 4\n<<: {}\nfee: 5\n");
         Assert.Equal(
-            "f:2:1: DUPLICATE_KEY: 'vol' first set at line 1\nf:3:6: YAML_TAG: tags are not accepted\n"
-            + "f:4:1: ID_CHARS: '\u00e9' has non-ASCII U+00E9\nf:5:1: YAML_MERGE: merge keys are not accepted",
+            "f:2:1: DUPLICATE_KEY: 'vol' is already set at line 1\nf:3:6: YAML_TAG: tags are not accepted\n"
+            + "f:4:1: ID_CHARS: '\u00e9' contains the non-ASCII character U+00E9\n"
+            + "f:5:1: YAML_MERGE: merge keys are not accepted",
             problems);
         Assert.Equal("{vol: '1', gas: '3', \u00e9: '4', fee: '5'}", TestYaml.Show(root));
     }
 
     [Fact]
-    public void A_byte_that_is_not_utf8_is_named_with_its_place()
+    public void An_invalid_UTF8_byte_is_reported_with_its_location()
     {
         byte[] second = [.. "a: 1\r\nb: "u8, 0xff, .. "\n"u8];
         Assert.Equal("f:2:4: ENCODING: byte 0xFF is not UTF-8", TestYaml.Read(second).Problems);
@@ -130,7 +132,7 @@ public class SpecReaderTests
     }
 
     [Fact]
-    public void Line_ends_and_byte_order_mark_of_editors_are_accepted()
+    public void All_line_endings_and_a_byte_order_mark_are_accepted()
     {
         Assert.Equal("{a: '1', b: '2'}", TestYaml.Show(TestYaml.Read([0xef, 0xbb, 0xbf, .. "a: 1\r\nb: 2\r\n"u8]).Root));
         Assert.Equal(2, ((SpecMap)TestYaml.Read("a: 1\rb: 2\r").Root!).Entries[1].Line);
@@ -141,11 +143,12 @@ public class SpecReaderTests
     {
         var text = "a: 1\n#".PadRight(262_144, '#');
         Assert.Equal("", TestYaml.Read(text).Problems);
-        Assert.Equal("f:1:1: SPEC_SIZE: 262145 bytes, limit 262144", TestYaml.Read(text + "#").Problems);
+        Assert.Equal(
+            "f:1:1: SPEC_SIZE: the file has 262145 bytes; the maximum is 262144", TestYaml.Read(text + "#").Problems);
     }
 
     [Fact]
-    public void The_limit_of_values_is_exact()
+    public void The_node_limit_is_exact()
     {
         static string List(int values) => $"[{string.Join(',', Enumerable.Repeat("1", values - 1))}]";
         Assert.Equal("", TestYaml.Read(List(20_000)).Problems);
@@ -153,7 +156,7 @@ public class SpecReaderTests
     }
 
     [Fact]
-    public void The_largest_files_are_answered_within_time_and_memory()
+    public void The_largest_allowed_files_are_parsed_in_bounded_time_and_memory()
     {
         string[] units =
         [
@@ -171,7 +174,7 @@ public class SpecReaderTests
             var milliseconds = WorkClock.Measure(() =>
             {
                 var (root, problems) = TestYaml.Read(bytes);
-                Assert.True(root is not null || problems.Length > 0, $"no answer for '{head}' + many '{unit}'");
+                Assert.True(root is not null || problems.Length > 0, $"no result for '{head}' + many '{unit}'");
             }).TotalMilliseconds;
             allocated = GC.GetAllocatedBytesForCurrentThread() - allocated;
             Assert.True(

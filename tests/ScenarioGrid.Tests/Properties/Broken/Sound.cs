@@ -3,8 +3,9 @@ using ScenarioGrid.Kernel.Units;
 
 namespace ScenarioGrid.Tests.Properties.Broken;
 
-/// <summary>A store of dollars that obeys every law: the others of this folder differ from it by one fault
-/// each.</summary>
+/// <summary>
+/// A USD balance that satisfies every property. It is the control for the broken components in this folder.
+/// </summary>
 [Component("sound", Family.Lending)]
 public sealed class Sound(Sound.Parameters p) : Component
 {
