@@ -2,15 +2,15 @@ using CsCheck;
 
 namespace ScenarioGrid;
 
-/// <summary>Random tests take the same cases in every run, on any number of threads.</summary>
+/// <summary>Makes property-based tests use the same cases in every run, regardless of the number of threads.</summary>
 /// <remarks>
-/// CsCheck takes only the first case from a given seed and all others from the clock. These methods give it a seed for
-/// every case; the compiler prefers them to those of CsCheck because they stand in a namespace around the tests. When
-/// CsCheck_Time or CsCheck_Seed is set, CsCheck searches by itself.
+/// CsCheck derives only the first case from a given seed, and seeds all others from the clock. These extension methods
+/// pass a fixed seed for every case. The compiler prefers them to those of CsCheck because they are declared in a
+/// namespace that encloses the tests. If CsCheck_Time or CsCheck_Seed is set, CsCheck runs its normal random search.
 /// </remarks>
 internal static class FixedCases
 {
-    /// <summary>CsCheck searches for new cases.</summary>
+    /// <summary>True if CsCheck is configured to search for new cases.</summary>
     public static bool IsSearch => Check.Time >= 0 || Check.Seed is not null;
 
     public static void Sample<T>(this Gen<T> gen, Action<T> assert, long iter = -1)
@@ -66,7 +66,7 @@ internal static class FixedCases
     private static IEnumerable<string> Seeds(long iter)
     {
         var random = new PCG(1, 18);
-        for (var left = iter < 0 ? Check.Iter : iter; left > 0; left--)
+        for (var remaining = iter < 0 ? Check.Iter : iter; remaining > 0; remaining--)
         {
             yield return new PCG(1, random.Next64()).ToString();
         }

@@ -5,11 +5,13 @@ using Xunit;
 
 namespace ScenarioGrid;
 
-/// <summary>Part of every test project.</summary>
+/// <summary>
+/// Checks that property-based tests are deterministic. This class is compiled into every test project.
+/// </summary>
 public class FixedCasesTests
 {
     [Fact]
-    public void Every_run_takes_the_same_cases()
+    public void Every_run_uses_the_same_cases()
     {
         if (FixedCases.IsSearch)
         {
@@ -22,13 +24,13 @@ public class FixedCasesTests
     }
 
     [Fact]
-    public void No_random_test_takes_its_cases_from_the_clock()
+    public void No_property_based_test_is_seeded_from_the_clock()
     {
         using var file = new PEReader(File.OpenRead(typeof(FixedCases).Assembly.Location));
         var reader = file.GetMetadataReader();
-        var forms = reader.MemberReferences.Select(reader.GetMemberReference).Count(member =>
+        var overloads = reader.MemberReferences.Select(reader.GetMemberReference).Count(member =>
             reader.GetString(member.Name) == nameof(Check.Sample) && member.Parent.Kind == HandleKind.TypeReference
             && reader.GetString(reader.GetTypeReference((TypeReferenceHandle)member.Parent).Name) == nameof(Check));
-        Assert.True(forms == 1, "a test calls Sample in a form that tests/FixedCases.cs lacks: add the form there");
+        Assert.True(overloads == 1, "a test calls an overload of Sample that is missing from tests/FixedCases.cs; add it");
     }
 }

@@ -3,8 +3,8 @@ using System.Numerics;
 using System.Security.Cryptography;
 using ScenarioGrid.Models.Kernel;
 
-// Prints one SHA-256 over the outputs of LaneMath and Philox, then whether the processor's vectors were used.
-// LaneMathBitsTests runs it with instruction sets switched off: the hash must not change.
+// Prints a SHA-256 hash of the outputs of LaneMath and Philox, and then whether SIMD instructions were used.
+// LaneMathBitsTests runs this program with different instruction sets disabled, and checks that the hash is the same.
 using var hash = IncrementalHash.CreateHash(HashAlgorithmName.SHA256);
 var draws = new Tick(0, 1, 1, 0, 4_000, PhiloxKey.Of(2024, "bits"), PhiloxKey.Of(2024, "shared"));
 for (var i = 0; i < draws.Vectors; i++)
@@ -42,7 +42,7 @@ foreach (var x in edges)
 Console.WriteLine(Convert.ToHexString(hash.GetHashAndReset()));
 Console.WriteLine(Vector.IsHardwareAccelerated);
 
-// Path after path, so that the order is the same at every width.
+// Hashes the outputs path by path, so that the order does not depend on the vector width.
 void Add(int paths, ReadOnlySpan<Vec> outputs)
 {
     Span<byte> bytes = stackalloc byte[sizeof(double)];
@@ -50,7 +50,7 @@ void Add(int paths, ReadOnlySpan<Vec> outputs)
     {
         foreach (var output in outputs)
         {
-            // Sign and payload of a NaN are not specified.
+            // The sign and payload of a NaN are unspecified, so every NaN is hashed as the same value.
             BinaryPrimitives.WriteDoubleLittleEndian(bytes, double.IsNaN(output[path]) ? double.NaN : output[path]);
             hash.AppendData(bytes);
         }

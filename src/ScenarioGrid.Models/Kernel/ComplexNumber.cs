@@ -1,6 +1,9 @@
 namespace ScenarioGrid.Models.Kernel;
 
-/// <summary>A complex number with the same bits on every machine, for characteristic functions.</summary>
+/// <summary>
+/// A complex number whose operations are bit-for-bit reproducible on every machine. It is used to evaluate
+/// characteristic functions.
+/// </summary>
 /// <param name="Real">Real part.</param>
 /// <param name="Imaginary">Imaginary part.</param>
 public readonly record struct ComplexNumber(double Real, double Imaginary)
@@ -8,7 +11,7 @@ public readonly record struct ComplexNumber(double Real, double Imaginary)
     /// <summary>The square root of -1.</summary>
     public static ComplexNumber I { get; } = new(0, 1);
 
-    /// <summary>Square of the distance from 0.</summary>
+    /// <summary>Squared modulus, |z|^2.</summary>
     public double Norm => Real * Real + Imaginary * Imaginary;
 
     public static implicit operator ComplexNumber(double real) => new(real, 0);
@@ -32,25 +35,25 @@ public readonly record struct ComplexNumber(double Real, double Imaginary)
             (a.Imaginary * b.Real - a.Real * b.Imaginary) / norm);
     }
 
-    /// <summary>e to the power z.</summary>
+    /// <summary>Returns e raised to the power z.</summary>
     public static ComplexNumber Exp(ComplexNumber z)
     {
-        var size = LaneMath.Exp(z.Real);
-        return new ComplexNumber(size * Trigonometry.Cos(z.Imaginary), size * Trigonometry.Sin(z.Imaginary));
+        var modulus = LaneMath.Exp(z.Real);
+        return new ComplexNumber(modulus * Trigonometry.Cos(z.Imaginary), modulus * Trigonometry.Sin(z.Imaginary));
     }
 
-    /// <summary>Natural logarithm, its imaginary part in [-pi, pi].</summary>
-    public static ComplexNumber Log(ComplexNumber z) => new(0.5 * LaneMath.Log(z.Norm), Angle(z));
+    /// <summary>Returns the principal natural logarithm, whose imaginary part is in [-pi, pi].</summary>
+    public static ComplexNumber Log(ComplexNumber z) => new(0.5 * LaneMath.Log(z.Norm), Argument(z));
 
-    /// <summary>ln(1 + z), which keeps its digits where z is small.</summary>
+    /// <summary>Returns ln(1 + z) without loss of precision for small z.</summary>
     public static ComplexNumber Log1p(ComplexNumber z) =>
-        new(0.5 * LaneMath.Log1p(2 * z.Real + z.Norm), Angle(1 + z));
+        new(0.5 * LaneMath.Log1p(2 * z.Real + z.Norm), Argument(1 + z));
 
-    /// <summary>Square root with a real part of at least 0.</summary>
+    /// <summary>Returns the principal square root, whose real part is non-negative.</summary>
     public static ComplexNumber Sqrt(ComplexNumber z)
     {
-        var size = Math.Sqrt(z.Norm);
-        var large = Math.Sqrt((size + Math.Abs(z.Real)) / 2);
+        var modulus = Math.Sqrt(z.Norm);
+        var large = Math.Sqrt((modulus + Math.Abs(z.Real)) / 2);
         if (large == 0)
         {
             return 0;
@@ -61,25 +64,26 @@ public readonly record struct ComplexNumber(double Real, double Imaginary)
         return new ComplexNumber(real, z.Imaginary < 0 ? -imaginary : imaginary);
     }
 
-    /// <summary>Angle to the positive real axis.</summary>
-    private static double Angle(ComplexNumber z)
+    /// <summary>Returns the argument of z, which is its angle to the positive real axis.</summary>
+    private static double Argument(ComplexNumber z)
     {
-        var size = Math.Sqrt(z.Norm);
-        if (size == 0)
+        var modulus = Math.Sqrt(z.Norm);
+        if (modulus == 0)
         {
             return 0;
         }
 
-        // A guess within 0.004, then the sine of what it misses, of which the arc sine is a short series.
-        double x = Math.Abs(z.Real) / size, y = Math.Abs(z.Imaginary) / size;
-        var guess = y <= x ? Guess(y / x) : Math.PI / 2 - Guess(x / y);
-        var missed = y * Trigonometry.Cos(guess) - x * Trigonometry.Sin(guess);
-        var square = missed * missed;
-        var angle = guess + missed * (1 + square * (1.0 / 6 + square * (3.0 / 40 + square * (15.0 / 336))));
+        // Estimate the angle to within 0.004. Then compute the sine of the error, and correct the estimate with a short
+        // arcsine series.
+        double x = Math.Abs(z.Real) / modulus, y = Math.Abs(z.Imaginary) / modulus;
+        var guess = y <= x ? ApproximateAtan(y / x) : Math.PI / 2 - ApproximateAtan(x / y);
+        var sinError = y * Trigonometry.Cos(guess) - x * Trigonometry.Sin(guess);
+        var square = sinError * sinError;
+        var angle = guess + sinError * (1 + square * (1.0 / 6 + square * (3.0 / 40 + square * (15.0 / 336))));
         angle = z.Real < 0 ? Math.PI - angle : angle;
         return z.Imaginary < 0 ? -angle : angle;
     }
 
-    /// <summary>Arc tangent of t in [0, 1], within 0.004.</summary>
-    private static double Guess(double t) => t * (Math.PI / 4 + 0.273 * (1 - t));
+    /// <summary>Approximates the arctangent of t in [0, 1] to within 0.004.</summary>
+    private static double ApproximateAtan(double t) => t * (Math.PI / 4 + 0.273 * (1 - t));
 }

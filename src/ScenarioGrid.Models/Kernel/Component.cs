@@ -2,11 +2,19 @@ using System.Runtime.CompilerServices;
 
 namespace ScenarioGrid.Models.Kernel;
 
-/// <summary>A model: parameters, lanes and one step. It knows no clock, file, logger or other component.</summary>
+/// <summary>
+/// Base class of all models. A component declares its parameters and lanes, and advances them one tick at a time.
+/// </summary>
+/// <remarks>
+/// A component has no access to clocks, files or loggers. It communicates with other components only through its ports.
+/// </remarks>
 public abstract class Component
 {
-    /// <summary>Sets the lanes of a fresh block where their initial value is not one number. Runs before the first
-    /// step, more than once: first on nothing, then on what the others show at their start.</summary>
+    /// <summary>Initialises the lanes of a new block of paths whose initial values are not constants.</summary>
+    /// <remarks>
+    /// The engine calls this method more than once before the first step. The first call comes before the other
+    /// components have been initialised, and later calls see their initial outputs.
+    /// </remarks>
     public virtual void Start(in Tick tick)
     {
         for (var i = 0; i < tick.Vectors; i++)
@@ -15,9 +23,14 @@ public abstract class Component
         }
     }
 
-    /// <summary>Advances every path of the block by one tick. Allocates nothing; path i reads path i only.</summary>
-    /// <remarks>Compiled without a profile: with one, whichever kind ran most at first is compiled into this loop, as
-    /// far as there is room, and may take twice its time.</remarks>
+    /// <summary>Advances every path of the block by one tick.</summary>
+    /// <remarks>
+    /// <para>An override must not allocate, and one path must never read the values of another.</para>
+    /// <para>
+    /// Profile-guided optimisation is disabled for this method. Otherwise the JIT compiler would inline part of
+    /// whichever kind ran most often at start-up into this loop, which can double the run time of that kind.
+    /// </para>
+    /// </remarks>
     [MethodImpl(MethodImplOptions.AggressiveOptimization)]
     public virtual void Step(in Tick tick)
     {
@@ -28,85 +41,110 @@ public abstract class Component
         }
     }
 
-    /// <summary>Sets a vector of paths at the start.</summary>
+    /// <summary>Initialises the paths of vector <paramref name="i"/>.</summary>
     protected virtual void Start(in Tick tick, int i)
     {
     }
 
-    /// <summary>Works out what is the same on every path of a tick.</summary>
+    /// <summary>
+    /// Computes the values that all paths share in this tick. It is called before any path is advanced.
+    /// </summary>
     protected virtual void Begin(in Tick tick)
     {
     }
 
-    /// <summary>The model: one tick of a vector of paths.</summary>
+    /// <summary>
+    /// Advances the paths of vector <paramref name="i"/> by one tick. Override this method to implement the equations
+    /// of the model.
+    /// </summary>
     protected virtual void Step(in Tick tick, int i)
     {
     }
 }
 
-/// <summary>A mechanism that several components have: an account, a limit, a quorum. It has parameters, lanes and
-/// equations like a component, and no place of its own in a campaign file.</summary>
-/// <remarks>Its lanes are ports of the component, under their own names; where the component calls the part otherwise
-/// than its class, that name comes first: <c>Counted</c> with <c>Sum</c> is <c>countedSum</c>.</remarks>
+/// <summary>
+/// A mechanism that several components share, such as an account, a rate limit or a quorum. Like a component, it has
+/// parameters, lanes and equations, but it has no entry of its own in a campaign file.
+/// </summary>
+/// <remarks>
+/// The lanes of a part become ports of the component that holds it. If the property that holds the part is named
+/// differently from the part's class, the property name prefixes the port name. For example, the lane <c>Sum</c> of a
+/// part in the property <c>Counted</c> becomes the port <c>countedSum</c>.
+/// </remarks>
 public abstract class Part;
 
-/// <summary>Parameters of a part. In a campaign file they stand among those of the component.</summary>
+/// <summary>
+/// Base type for the parameters of a part. A campaign file lists them together with the parameters of the component.
+/// </summary>
 public abstract record PartParameters;
 
-/// <summary>What keeps an attack from succeeding, the weakest reason first.</summary>
+/// <summary>
+/// The reason why an attack cannot succeed. The values are ordered from the weakest reason to the strongest.
+/// </summary>
 public enum Obstacle
 {
-    /// <summary>Nothing.</summary>
+    /// <summary>Nothing blocks the attack.</summary>
     None,
 
-    /// <summary>What it waits for has not come.</summary>
+    /// <summary>The opportunity that the attack requires has not arisen.</summary>
     Occasion,
 
-    /// <summary>It takes more money than the attacker has.</summary>
+    /// <summary>The attack requires more money than the attacker has.</summary>
     Means,
 
-    /// <summary>It would cost more than it brings.</summary>
+    /// <summary>The cost of the attack exceeds its gain.</summary>
     Cost,
 
-    /// <summary>The settings of the target let nobody reach it.</summary>
+    /// <summary>The parameters of the target put it out of reach of any attacker.</summary>
     Reach,
 
-    /// <summary>Arbitrageurs answer before anybody sees the price that it makes.</summary>
+    /// <summary>Arbitrageurs restore the price before the manipulated price is observed.</summary>
     Arbitrage,
 
-    /// <summary>The scenario ends before it can succeed.</summary>
+    /// <summary>The scenario ends before the attack can succeed.</summary>
     Horizon,
 }
 
-/// <summary>A component that acts against the system from an onset on.</summary>
+/// <summary>A component that attacks the system, starting at a given onset time.</summary>
 public abstract class Attack : Component
 {
-    /// <summary>1 where the attack was begun: its mean is the share of paths on which it was tried.</summary>
-    [Called("an attack that seems worth it", IsEvent = true)]
+    /// <summary>
+    /// Indicator that the attack was attempted (1) or not (0). Its mean is the probability of an attempt.
+    /// </summary>
+    [Called("an attempted attack", IsEvent = true)]
     [Bounds(0, 1)] public Lane<Fraction> Engaged { get; } = Lane.Output<Fraction>(0, Over.Final);
 
-    /// <summary>What stood in its way when it was last weighed: the number of an
-    /// <see cref="Kernel.Obstacle"/>.</summary>
+    /// <summary>
+    /// Reason why the attack was blocked when the attacker last evaluated it, as the numeric value of an
+    /// <see cref="Kernel.Obstacle"/>.
+    /// </summary>
     [Bounds(0, (int)Kernel.Obstacle.Horizon)] public Lane<Count> Obstacle { get; } = Lane.Output<Count>(0, Over.Final);
 
-    /// <summary>1 where the attacker has got what he came for: its mean is the probability of success. An attack that
-    /// does not pay him may still cost its victim.</summary>
+    /// <summary>
+    /// Indicator that the attack achieved its goal (1) or not (0). Its mean is the probability of success. An attack
+    /// that is unprofitable for the attacker can still cause a loss to the target.
+    /// </summary>
     [Called("a successful attack", IsEvent = true)]
     [Bounds(0, 1)] public Lane<Fraction> Success { get; } = Lane.Output<Fraction>(0, Over.Final);
 
-    /// <summary>Seconds from the start of the scenario to the first tick of the attack; set before
-    /// <see cref="Component.Start(in Tick)"/>.</summary>
+    /// <summary>
+    /// Time from the start of the scenario to the first tick of the attack, in seconds. The engine sets it before it
+    /// calls <see cref="Component.Start(in Tick)"/>.
+    /// </summary>
     public double Onset { get; set; }
 }
 
-/// <summary>The rule that every attack applies after its last tick.</summary>
+/// <summary>The end-of-scenario rule that every attack applies after its last tick.</summary>
 public static class AttackHorizon
 {
-    /// <summary>Sets the obstacle to <see cref="Obstacle.Horizon"/> where the attack is unfinished and has not
-    /// succeeded.</summary>
-    /// <remarks>An attack that started too late is unfinished even on a path where a defence happened to stop it,
-    /// because the paths on which the defence fails cannot show their loss. An attack that was deterred is
-    /// not.</remarks>
+    /// <summary>
+    /// Marks an attack as blocked by <see cref="Obstacle.Horizon"/> on the paths where it is unfinished and has not
+    /// succeeded.
+    /// </summary>
+    /// <remarks>
+    /// An attack that started too late counts as unfinished even on a path where a defence happened to stop it, because
+    /// the paths on which the defence fails cannot show their loss. A deterred attack does not count as unfinished.
+    /// </remarks>
     /// <param name="attack">The attack, after its last tick.</param>
     /// <param name="i">Index of the vector of paths.</param>
     /// <param name="isUnfinished">Paths on which the scenario is too short for the pay-off to arrive.</param>
@@ -118,168 +156,219 @@ public static class AttackHorizon
     }
 }
 
-/// <summary>A disturbance from outside: it turns one dial of one instance over time.</summary>
+/// <summary>An external disturbance that changes one stress input of one instance over time.</summary>
 public abstract class Shock
 {
     /// <summary>
-    /// What the dial is turned by, <paramref name="seconds"/> after the onset (never called before it).
+    /// Returns the value to apply to the stress input <paramref name="seconds"/> after the onset. The engine never
+    /// calls this method before the onset.
     /// </summary>
     /// <param name="seconds">Seconds since the onset, at least 0.</param>
-    /// <param name="severity">1 is the shock as published, 0 is no shock.</param>
-    /// <returns>A multiple for dials that are neutral at 1, an addend for dials that are neutral at 0.</returns>
+    /// <param name="severity">Scale of the shock. 1 applies the shock as specified, and 0 disables it.</param>
+    /// <returns>A multiplier if the neutral value of the stress input is 1, or an increment if it is 0.</returns>
     public abstract double At(double seconds, double severity);
 }
 
-/// <summary>Names a component kind. Its family, and so its stage and grain, is the last word of its
-/// namespace.</summary>
+/// <summary>
+/// Declares a class as a component kind. The last segment of its namespace is its family, which determines its stage
+/// and grain type.
+/// </summary>
 [AttributeUsage(AttributeTargets.Class)]
 public sealed class ComponentAttribute(string name) : Attribute
 {
+    /// <summary>Name of the kind in campaign files.</summary>
     public string Name { get; } = name;
 
-    /// <summary>Family where the namespace does not tell it.</summary>
+    /// <summary>Family of the kind. Set it only if the namespace does not end in the family name.</summary>
     public string? Family { get; init; }
 }
 
-/// <summary>Names a shock kind, the slot that says whom it strikes, and the dial it turns.</summary>
+/// <summary>Declares a class as a shock kind, and names its target.</summary>
 [AttributeUsage(AttributeTargets.Class)]
-public sealed class ShockAttribute(string name, string slot, string dial) : Attribute
+public sealed class ShockAttribute(string name, string slot, string stressInput) : Attribute
 {
+    /// <summary>Name of the kind in campaign files.</summary>
     public string Name { get; } = name;
 
+    /// <summary>Name of the slot that selects the target instance.</summary>
     public string Slot { get; } = slot;
 
-    public string Dial { get; } = dial;
+    /// <summary>Name of the stress input that the shock changes on the target instance.</summary>
+    public string Dial { get; } = stressInput;
 }
 
-/// <summary>Two ways over slots, such as "market" and "pool/market", must lead to one instance.</summary>
+/// <summary>Requires two slot chains, such as "market" and "pool/market", to resolve to the same instance.</summary>
 [AttributeUsage(AttributeTargets.Class, AllowMultiple = true)]
-public sealed class SameInstanceAttribute(string one, string other) : Attribute
+public sealed class SameInstanceAttribute(string first, string second) : Attribute
 {
-    public string One { get; } = one;
+    /// <summary>First chain of slot names, separated by slashes.</summary>
+    public string One { get; } = first;
 
-    public string Other { get; } = other;
+    /// <summary>Second chain of slot names, separated by slashes.</summary>
+    public string Other { get; } = second;
 }
 
-/// <summary>An input that only one instance of its kind may read of another: each books all of it as its own.</summary>
+/// <summary>
+/// Marks an input whose source may be read by only one instance of this kind. Each reader records the full amount, so a
+/// second reader would count it twice.
+/// </summary>
 [AttributeUsage(AttributeTargets.Property)]
 public sealed class SoleAttribute : Attribute;
 
-/// <summary>An input that means what its reader takes it for only where another output of the same instance is a
-/// certain constant.</summary>
-/// <param name="port">The other output.</param>
-/// <param name="value">The constant.</param>
-/// <param name="otherwise">What is wrong with any other instance, and how to mend it: "... which " stands before
-/// it.</param>
+/// <summary>
+/// Marks an input that is valid only if another output of the source instance has a given constant value.
+/// </summary>
+/// <param name="port">Name of the other output.</param>
+/// <param name="value">Required value of that output.</param>
+/// <param name="errorMessage">
+/// Error text that explains why any other instance is unsuitable and how to fix the problem. It continues a sentence
+/// that ends in "... which ".
+/// </param>
 [AttributeUsage(AttributeTargets.Property)]
-public sealed class RequiresAttribute(string port, double value, string otherwise) : Attribute
+public sealed class RequiresAttribute(string port, double value, string errorMessage) : Attribute
 {
-    public string Otherwise { get; } = otherwise;
+    /// <summary>Error text for a source instance that does not meet the requirement.</summary>
+    public string Otherwise { get; } = errorMessage;
 
-    /// <summary>True where a kind has that constant.</summary>
+    /// <summary>Returns true if the kind has the output with the required value.</summary>
     public bool IsMetBy(ComponentKind kind) => kind.Port(port)?.Initial == value;
 }
 
-/// <summary>At least one of these slots must be named: without any the component would do nothing.</summary>
+/// <summary>
+/// Requires at least one of the listed slots to be set, because the component has no effect otherwise.
+/// </summary>
 [AttributeUsage(AttributeTargets.Class, AllowMultiple = true)]
 public sealed class NeedsAttribute(params string[] slots) : Attribute
 {
+    /// <summary>Names of the slots.</summary>
     public IReadOnlyList<string> Slots { get; } = slots;
 }
 
-/// <summary>A slot names so many instances at most.</summary>
+/// <summary>Sets the maximum number of instances that a list slot can name.</summary>
 [AttributeUsage(AttributeTargets.Class, AllowMultiple = true)]
 public sealed class MostAttribute(string slot, int count) : Attribute
 {
+    /// <summary>Name of the slot.</summary>
     public string Slot { get; } = slot;
 
+    /// <summary>Maximum number of instances.</summary>
     public int Count { get; } = count;
 }
 
-/// <summary>The lane holds value of an asset: its change per tick equals what enters minus what leaves.</summary>
+/// <summary>
+/// Marks a lane as a balance of an asset. The conservation check verifies that its change in each tick equals the
+/// inflows minus the outflows.
+/// </summary>
 [AttributeUsage(AttributeTargets.Property)]
 public sealed class HoldsAttribute(string asset) : Attribute
 {
+    /// <summary>Name of the asset.</summary>
     public string Asset { get; } = asset;
 }
 
-/// <summary>Value of an asset that entered the component in this tick (may be negative for a net flow).</summary>
+/// <summary>
+/// Marks a lane as the amount of an asset that entered the component in this tick. A net flow may be negative.
+/// </summary>
 [AttributeUsage(AttributeTargets.Property)]
 public sealed class EntersAttribute(string asset) : Attribute
 {
+    /// <summary>Name of the asset.</summary>
     public string Asset { get; } = asset;
 }
 
-/// <summary>Value of an asset that left the component in this tick.</summary>
+/// <summary>Marks a lane as the amount of an asset that left the component in this tick.</summary>
 [AttributeUsage(AttributeTargets.Property)]
 public sealed class LeavesAttribute(string asset) : Attribute
 {
+    /// <summary>Name of the asset.</summary>
     public string Asset { get; } = asset;
 }
 
-/// <summary>The mean of the port is one over things, such as requests, and not over time: a tick counts as much as the
-/// port named here has in it. A path without any has no mean and is left out.</summary>
+/// <summary>
+/// Averages a port over items, such as requests, instead of over time. Each tick is weighted by the value of the named
+/// port. A path with no items has no mean and is excluded from statistics.
+/// </summary>
 [AttributeUsage(AttributeTargets.Property)]
 public sealed class MeanOverAttribute(string port) : Attribute
 {
-    /// <summary>Property of the lane that counts the things of a tick.</summary>
+    /// <summary>Property name of the lane that counts the items in each tick.</summary>
     public string Port { get; } = port;
 }
 
-/// <summary>The port says something about events, and has no value on a path where the port named here counted none:
-/// such a path is left out of every statistic. Of several, one that counted suffices.</summary>
-/// <remarks>A value at the end asks what was counted at the end, any other what was counted in all ticks.</remarks>
+/// <summary>
+/// Marks a port that describes events, and is undefined on paths where the named port counted none. Those paths are
+/// excluded from all statistics. If the attribute is applied several times, one positive count is enough.
+/// </summary>
+/// <remarks>
+/// A port that is measured by its final value uses the final count. Any other port uses the count over all ticks.
+/// </remarks>
 [AttributeUsage(AttributeTargets.Property, AllowMultiple = true)]
 public sealed class OnlyWithAttribute(string port) : Attribute
 {
-    /// <summary>Property of the lane that counts the events: above 0 where there were any.</summary>
+    /// <summary>Property name of the lane that counts the events. It is positive if any occurred.</summary>
     public string Port { get; } = port;
 
-    /// <summary>Row of that lane.</summary>
+    /// <summary>Row of the counting lane.</summary>
     public int Row { get; init; }
 }
 
-/// <summary>A time at the end of a path that is infinite where another port is above 0 then: what it measures has not
-/// ended with the scenario.</summary>
+/// <summary>
+/// Marks a duration that can be right-censored. If the named port is positive at the end of a path, the episode
+/// outlasted the scenario and the duration is reported as infinite.
+/// </summary>
 [AttributeUsage(AttributeTargets.Property)]
 public sealed class EndlessWithAttribute(string port) : Attribute
 {
-    /// <summary>Property of the lane that is above 0 while it lasts.</summary>
+    /// <summary>Property name of the lane that is positive while the episode lasts.</summary>
     public string Port { get; } = port;
 }
 
-/// <summary>Money that somebody lost or was made to give up: the story of a path says how much and when.</summary>
+/// <summary>
+/// Marks a port as money that was lost or forcibly given up. The event timeline of a path reports its amount and
+/// timing.
+/// </summary>
 [AttributeUsage(AttributeTargets.Property)]
 public sealed class HarmAttribute : Attribute
 {
-    /// <summary>False for what changes hands against somebody's will, or is a part of a loss that is told
-    /// too.</summary>
+    /// <summary>
+    /// True if the amount counts as a separate loss. Set it to false for a forced transfer, or for a part of a loss
+    /// that another port also reports.
+    /// </summary>
     public bool IsLost { get; init; } = true;
 }
 
-/// <summary>Something that is used up in a bad time: money of a fund, depth of a pool. What breaks a system tells which
-/// of them went first.</summary>
+/// <summary>
+/// Marks a port as a reserve that is depleted under stress, such as the capital of a fund or the depth of a pool.
+/// Reverse stress tests report which reserve ran out first.
+/// </summary>
 [AttributeUsage(AttributeTargets.Property)]
 public sealed class ReserveAttribute : Attribute;
 
-/// <summary>What is pushed here is the wire of a loop: forced sales move the price that forces more of them. A cell
-/// that is run again with the wire cut tells what the loop adds to two measures.</summary>
+/// <summary>
+/// Marks the push that closes a feedback loop, in which forced sales move the price and so force further sales. The
+/// engine reruns a configuration with the push disconnected to estimate how much the loop adds to two measures.
+/// </summary>
 [AttributeUsage(AttributeTargets.Property)]
-public sealed class LoopAttribute(string forced, string loss) : Attribute
+public sealed class LoopAttribute(string forcedSales, string loss) : Attribute
 {
-    /// <summary>Property of the measure of what is forced, in dollars.</summary>
-    public string Forced { get; } = forced;
+    /// <summary>Property name of the measure of forced sales, in US dollars.</summary>
+    public string Forced { get; } = forcedSales;
 
-    /// <summary>Property of the measure of what is lost by it, in dollars.</summary>
+    /// <summary>Property name of the measure of the resulting loss, in US dollars.</summary>
     public string Loss { get; } = loss;
 }
 
-/// <summary>The state is exponential with mean 1 whatever has been before, and nobody has seen it: a copy of a path can
-/// draw its own, and so another future.</summary>
+/// <summary>
+/// Marks a state that is exponentially distributed with mean 1, is independent of the path's history and has not been
+/// observed. When importance splitting clones a path, it can redraw this state so that the clones diverge.
+/// </summary>
 [AttributeUsage(AttributeTargets.Property)]
 public sealed class MemorylessAttribute : Attribute;
 
-/// <summary>What the dial is a multiple of: a parameter, on which it has no effect at 0 or none.</summary>
+/// <summary>
+/// Names the parameter that a stress input multiplies. The stress input has no effect if that parameter is 0 or
+/// <c>none</c>.
+/// </summary>
 [AttributeUsage(AttributeTargets.Property)]
 public sealed class ScalesAttribute(string parameter) : Attribute
 {
@@ -287,12 +376,17 @@ public sealed class ScalesAttribute(string parameter) : Attribute
     public string Parameter { get; } = parameter;
 }
 
-/// <summary>What people call the measure, where the words of its name do not say it: "value stolen".</summary>
+/// <summary>
+/// Sets the display name of a measure, such as "value stolen". Use it if the words of the property name are unclear.
+/// </summary>
 [AttributeUsage(AttributeTargets.Property)]
-public sealed class CalledAttribute(string words) : Attribute
+public sealed class CalledAttribute(string text) : Attribute
 {
-    public string Words { get; } = words;
+    /// <summary>Display name of the measure.</summary>
+    public string Words { get; } = text;
 
-    /// <summary>True for a measure that is 1 once something has happened: its mean is the chance of that.</summary>
+    /// <summary>
+    /// True for an indicator that becomes 1 once an event has occurred. Its mean is the probability of the event.
+    /// </summary>
     public bool IsEvent { get; init; }
 }

@@ -3,11 +3,11 @@ using System.Reflection;
 
 namespace ScenarioGrid.Models.Kernel;
 
-/// <summary>Everything the engine knows of one component, shock or attack class.</summary>
+/// <summary>Metadata of a component, shock or attack class, with factory methods for its instances.</summary>
 public sealed class ComponentKind
 {
     private readonly Lazy<Func<double[], object>> _create;
-    private readonly Lazy<Func<double[], IChecked[]>> _ruled;
+    private readonly Lazy<Func<double[], IChecked[]>> _createConstrained;
 
     private ComponentKind(string name, string family, Type type)
     {
@@ -16,7 +16,7 @@ public sealed class ComponentKind
         Type = type;
         Parameters = ReadParameters(type);
         _create = new Lazy<Func<double[], object>>(CompileConstructor);
-        _ruled = new Lazy<Func<double[], IChecked[]>>(CompileRuled);
+        _createConstrained = new Lazy<Func<double[], IChecked[]>>(CompileConstrainedRecords);
         var defaults = Parameters.Select(p => p.Default).ToArray();
         if (typeof(Component).IsAssignableFrom(type))
         {
@@ -30,63 +30,72 @@ public sealed class ComponentKind
         SameInstances = [.. type.GetCustomAttributes<SameInstanceAttribute>()];
     }
 
-    /// <summary>Name in the campaign file.</summary>
+    /// <summary>Name of the kind in campaign files.</summary>
     public string Name { get; }
 
-    /// <summary>The name as one of its instances is called: "an optimistic-rollup".</summary>
+    /// <summary>Name with its indefinite article, such as "an optimistic-rollup".</summary>
     public string AName => ("aeiou".Contains(Name[0]) ? "an " : "a ") + Name;
 
-    /// <summary>Folder of the model; the grain type is its lower-case form.</summary>
+    /// <summary>
+    /// Family of the kind, which is the folder that contains the model. The grain type is the family name in lower
+    /// case.
+    /// </summary>
     public string Family { get; }
 
+    /// <summary>Class that implements the kind.</summary>
     public Type Type { get; }
 
+    /// <summary>Stage of the tick in which instances of the kind are advanced.</summary>
     public Stage Stage => Families.StageOf(Family);
 
+    /// <summary>Parameters of the kind and of its parts, sorted by name.</summary>
     public IReadOnlyList<ParameterInfo> Parameters { get; }
 
     /// <summary>Ports, sorted by name.</summary>
     public IReadOnlyList<PortInfo> Ports { get; } = [];
 
+    /// <summary>Slots, sorted by name.</summary>
     public IReadOnlyList<SlotInfo> Slots { get; }
 
-    /// <summary>Classes of the parts that it is made of.</summary>
+    /// <summary>Types of the parts that the component contains.</summary>
     public IEnumerable<Type> Parts => Ports.SelectMany(p => p.Way.SkipLast(1)).Select(p => p.PropertyType).Distinct();
 
-    /// <summary>Slots of which at least one must be named.</summary>
+    /// <summary>Groups of slots. At least one slot of each group must be set.</summary>
     public IReadOnlyList<IReadOnlyList<string>> Needs { get; }
 
-    /// <summary>Most instances that a slot names, where there is a limit.</summary>
+    /// <summary>Maximum number of instances for each slot that has a maximum.</summary>
     public IReadOnlyDictionary<string, int> Most { get; }
 
-    /// <summary>Set for shocks: the slot and the dial.</summary>
+    /// <summary>Target slot and stress input of a shock, or null for other kinds.</summary>
     public ShockAttribute? Shock { get; private init; }
 
-    /// <summary>True when it moves by recorded prices.</summary>
+    /// <summary>True if the kind is driven by historical prices.</summary>
     public bool ReadsSeries => typeof(ISeriesReader).IsAssignableFrom(Type);
 
-    /// <summary>Ways over slots that must lead to one instance, in pairs.</summary>
+    /// <summary>Pairs of slot chains that must resolve to the same instance.</summary>
     public IReadOnlyList<SameInstanceAttribute> SameInstances { get; }
 
+    /// <summary>True if the kind derives from <see cref="Attack"/>.</summary>
     public bool IsAttack => typeof(Attack).IsAssignableFrom(Type);
 
+    /// <summary>Returns the port with the given name, or null if there is none.</summary>
     public PortInfo? Port(string name) => IndexOfPort(name) is >= 0 and var port ? Ports[port] : null;
 
-    /// <summary>Index of a port, or -1.</summary>
+    /// <summary>Returns the index of a port, or -1 if there is none with that name.</summary>
     public int IndexOfPort(string name) => IndexOf(Ports, p => p.Name == name);
 
-    /// <summary>Index of a parameter, or -1.</summary>
+    /// <summary>Returns the index of a parameter, or -1 if there is none with that name.</summary>
     public int IndexOf(string parameter) => IndexOf(Parameters, p => p.Name == parameter);
 
-    /// <summary>A fresh component with the given parameter values, in the order of <see cref="Parameters"/>.</summary>
+    /// <summary>Creates a component from parameter values, given in the order of <see cref="Parameters"/>.</summary>
     public Component Create(double[] values) => (Component)CreateObject(values);
 
-    /// <summary>A shock with the given parameter values.</summary>
+    /// <summary>Creates a shock from parameter values, given in the order of <see cref="Parameters"/>.</summary>
     public Shock CreateShock(double[] values) => (Shock)CreateObject(values);
 
-    /// <summary>The rules between parameters that the values break.</summary>
+    /// <summary>Checks the constraints between parameters and returns those that the values violate.</summary>
     public IEnumerable<(string Parameter, string Message)> Check(double[] values) =>
-        _ruled.Value(values).SelectMany(r => r.Check());
+        _createConstrained.Value(values).SelectMany(r => r.Check());
 
     internal static ComponentKind Of(Type type, ComponentAttribute attribute) =>
         new(attribute.Name, attribute.Family ?? FamilyOf(type), type);
@@ -94,11 +103,11 @@ public sealed class ComponentKind
     internal static ComponentKind Of(Type type, ShockAttribute attribute) =>
         new(attribute.Name, "Shocks", type) { Shock = attribute };
 
-    private static int IndexOf<T>(IReadOnlyList<T> items, Func<T, bool> isMeant)
+    private static int IndexOf<T>(IReadOnlyList<T> items, Func<T, bool> predicate)
     {
         for (var i = 0; i < items.Count; i++)
         {
-            if (isMeant(items[i]))
+            if (predicate(items[i]))
             {
                 return i;
             }
@@ -115,13 +124,14 @@ public sealed class ComponentKind
         return _create.Value(values);
     }
 
-    /// <summary>Makes the parameters that have rules, and no others.</summary>
-    private Func<double[], IChecked[]> CompileRuled()
+    /// <summary>Compiles a factory that creates only the parameter records that have constraints.</summary>
+    private Func<double[], IChecked[]> CompileConstrainedRecords()
     {
         var values = Expression.Parameter(typeof(double[]));
-        return Expression.Lambda<Func<double[], IChecked[]>>(Expression.NewArrayInit(typeof(IChecked),
-            Ruled(ParameterType(Type)).Select(r => Expression.Convert(Record(r, values), typeof(IChecked)))), values)
-            .Compile();
+        var records = ConstrainedRecords(ParameterType(Type))
+            .Select(r => Expression.Convert(NewRecord(r, values), typeof(IChecked)));
+        var array = Expression.NewArrayInit(typeof(IChecked), records);
+        return Expression.Lambda<Func<double[], IChecked[]>>(array, values).Compile();
     }
 
     private Func<double[], object> CompileConstructor()
@@ -131,26 +141,46 @@ public sealed class ComponentKind
         var constructor = Type.GetConstructors().Single();
         Expression body = record is null
             ? Expression.New(constructor)
-            : Expression.New(constructor, Record(record, values));
+            : Expression.New(constructor, NewRecord(record, values));
         return Expression.Lambda<Func<double[], object>>(Expression.Convert(body, typeof(object)), values).Compile();
     }
 
-    private MemberInitExpression Record(Type record, Expression values) =>
-        Expression.MemberInit(Expression.New(record), Settable(record).Select(p => Expression.Bind(p, IsGroup(p)
-            ? Record(p.PropertyType, values)
-            : FromDouble(p.PropertyType, Expression.ArrayIndex(
-                values, Expression.Constant(IndexOf(Camel(p.Name))))))));
+    private MemberInitExpression NewRecord(Type record, Expression values)
+    {
+        var bindings = SettableProperties(record).Select(p => Expression.Bind(p, PropertyValue(p, values)));
+        return Expression.MemberInit(Expression.New(record), bindings);
+    }
+
+    private Expression PropertyValue(PropertyInfo property, Expression values)
+    {
+        if (IsGroup(property))
+        {
+            return NewRecord(property.PropertyType, values);
+        }
+
+        var index = Expression.Constant(IndexOf(Camel(property.Name)));
+        return FromDouble(property.PropertyType, Expression.ArrayIndex(values, index));
+    }
 
     private static bool IsGroup(PropertyInfo property) =>
         typeof(PartParameters).IsAssignableFrom(property.PropertyType);
 
-    private static IEnumerable<PropertyInfo> Settable(Type record) =>
+    private static IEnumerable<PropertyInfo> SettableProperties(Type record) =>
         record.GetProperties(BindingFlags.Public | BindingFlags.Instance).Where(p => p.CanWrite);
 
-    /// <summary>The record and its groups that have rules between parameters.</summary>
-    private static IEnumerable<Type> Ruled(Type? record) => record is null ? [] :
-        Settable(record).Where(IsGroup).SelectMany(p => Ruled(p.PropertyType))
-            .Concat(typeof(IChecked).IsAssignableFrom(record) ? [record] : []);
+    /// <summary>
+    /// Returns the types, among a parameter record and its nested groups, that have constraints between parameters.
+    /// </summary>
+    private static IEnumerable<Type> ConstrainedRecords(Type? record)
+    {
+        if (record is null)
+        {
+            return [];
+        }
+
+        var nested = SettableProperties(record).Where(IsGroup).SelectMany(p => ConstrainedRecords(p.PropertyType));
+        return typeof(IChecked).IsAssignableFrom(record) ? nested.Append(record) : nested;
+    }
 
     private static Expression FromDouble(Type type, Expression value)
     {
@@ -177,14 +207,18 @@ public sealed class ComponentKind
 
         List<ParameterInfo> all = [.. ReadParameters(type, Activator.CreateInstance(record)!)
             .OrderBy(p => p.Property.Name, StringComparer.Ordinal)];
-        return all.GroupBy(p => p.Name).FirstOrDefault(p => p.Count() > 1) is { } twice
-            ? throw new InvalidOperationException($"{type.Name} has the parameter '{twice.Key}' "
-                + $"{string.Join(" and ", twice.Select(p => $"in {p.Property.DeclaringType!.Name}"))}; rename one")
-            : all;
+        if (all.GroupBy(p => p.Name).FirstOrDefault(p => p.Count() > 1) is { } duplicate)
+        {
+            var places = string.Join(" and ", duplicate.Select(p => $"in {p.Property.DeclaringType!.Name}"));
+            throw new InvalidOperationException(
+                $"{type.Name} has the parameter '{duplicate.Key}' {places}; rename one");
+        }
+
+        return all;
     }
 
     private static IEnumerable<ParameterInfo> ReadParameters(Type owner, object defaults) =>
-        Settable(defaults.GetType()).SelectMany(p => IsGroup(p)
+        SettableProperties(defaults.GetType()).SelectMany(p => IsGroup(p)
             ? ReadParameters(owner, p.GetValue(defaults)!)
             : [ReadParameter(owner, p, p.GetValue(defaults)!)]);
 
@@ -206,7 +240,8 @@ public sealed class ComponentKind
 
         if (!type.IsGenericType || type.GetGenericTypeDefinition() != typeof(Quantity<>))
         {
-            throw new InvalidOperationException($"{owner.Name}.{property.Name} is neither quantity, switch nor choice");
+            throw new InvalidOperationException(
+                $"{owner.Name}.{property.Name} has an unsupported type; use Quantity<TUnit>, bool or an enum");
         }
 
         var bounds = property.GetCustomAttribute<BoundsAttribute>()
@@ -227,45 +262,69 @@ public sealed class ComponentKind
     private static List<PortInfo> ReadPorts(Component sample) =>
         [.. ReadPorts(sample, []).OrderBy(p => p.Name, StringComparer.Ordinal)];
 
-    private static IEnumerable<PortInfo> ReadPorts(object owner, PropertyInfo[] way) => owner.GetType()
-        .GetProperties(BindingFlags.Public | BindingFlags.Instance).Where(p => p.GetIndexParameters().Length == 0)
-        .SelectMany(property => property.GetValue(owner) switch
+    private static IEnumerable<PortInfo> ReadPorts(object owner, PropertyInfo[] chain) => owner.GetType()
+        .GetProperties(BindingFlags.Public | BindingFlags.Instance)
+        .Where(property => property.GetIndexParameters().Length == 0)
+        .SelectMany(property => ReadPortsOfProperty(property.GetValue(owner), [.. chain, property]));
+
+    private static IEnumerable<PortInfo> ReadPortsOfProperty(object? value, PropertyInfo[] chain)
+    {
+        switch (value)
         {
-            Part part => ReadPorts(part, [.. way, property]),
-            Lane lane => [ReadPort([.. way, property], lane.Kind, lane.Unit, lane.Rows, lane.Route, lane.Absent)
-                with { Over = lane.Over, Initial = lane.Initial, IsTable = lane.IsTable }],
-            LaneList list => [ReadPort([.. way, property], list.Kind, list.Unit, list.Rows, list.Route, list.Absent)
-                with { IsList = true, Initial = list.Initial, Over = list.Over }],
-            _ => [],
-        });
+            case Part part:
+                return ReadPorts(part, chain);
+            case Lane lane:
+                var port = ReadPort(chain, lane.Kind, lane.Unit, lane.Rows, lane.Route, lane.Absent);
+                return [port with { Over = lane.Over, Initial = lane.Initial, IsTable = lane.IsTable }];
+            case LaneList list:
+                var listPort = ReadPort(chain, list.Kind, list.Unit, list.Rows, list.Route, list.Absent);
+                return [listPort with { IsList = true, Initial = list.Initial, Over = list.Over }];
+            default:
+                return [];
+        }
+    }
 
     private static PortInfo ReadPort(
-        PropertyInfo[] way, LaneKind kind, UnitInfo unit, int rows, string? route, double? absent)
+        PropertyInfo[] chain, LaneKind kind, UnitInfo unit, int rows, string? route, double? absent)
     {
-        var lane = way[^1];
+        var lane = chain[^1];
         var bounds = lane.GetCustomAttribute<BoundsAttribute>();
-        return new PortInfo(PortInfo.NameOf(way), way, kind, unit, rows, false,
-            route is null ? null : kind == LaneKind.Output ? new Route([route], "") : Route.Parse(route),
-            absent, Over.None,
-            bounds?.Low ?? double.NegativeInfinity, bounds?.High ?? double.PositiveInfinity,
-            lane.GetCustomAttribute<HoldsAttribute>()?.Asset, lane.GetCustomAttribute<EntersAttribute>()?.Asset,
-            lane.GetCustomAttribute<LeavesAttribute>()?.Asset);
+        var low = bounds?.Low ?? double.NegativeInfinity;
+        var high = bounds?.High ?? double.PositiveInfinity;
+        var balanceAsset = lane.GetCustomAttribute<HoldsAttribute>()?.Asset;
+        var inflowAsset = lane.GetCustomAttribute<EntersAttribute>()?.Asset;
+        var outflowAsset = lane.GetCustomAttribute<LeavesAttribute>()?.Asset;
+        var parsedRoute = route switch
+        {
+            null => null,
+            _ when kind == LaneKind.Output => new Route([route], ""),
+            _ => Route.Parse(route),
+        };
+        return new PortInfo(
+            PortInfo.NameOf(chain), chain, kind, unit, rows, false, parsedRoute, absent, Over.None, low, high,
+            balanceAsset, inflowAsset, outflowAsset);
     }
 
     private static List<SlotInfo> ReadSlots(
-        IReadOnlyList<PortInfo> ports, IReadOnlyList<IReadOnlyList<string>> needs) => ports
+        IReadOnlyList<PortInfo> ports, IReadOnlyList<IReadOnlyList<string>> requiredGroups) => ports
         .Where(p => p.Kind is LaneKind.Input or LaneKind.Push)
         .GroupBy(p => p.Route!.Slots[0])
         .OrderBy(g => g.Key, StringComparer.Ordinal)
-        .Select(g => new SlotInfo(
-            g.Key, g.Any(p => p.IsList), g.Any(p => p.Absent is null && p.Kind == LaneKind.Input)
-                || needs.Any(n => n is [var only] && only == g.Key), [.. g]))
+        .Select(g => ReadSlot(g, requiredGroups))
         .ToList();
 
-    /// <summary>ChallengeWindow as challengeWindow.</summary>
+    private static SlotInfo ReadSlot(
+        IGrouping<string, PortInfo> ports, IReadOnlyList<IReadOnlyList<string>> requiredGroups)
+    {
+        var hasRequiredInput = ports.Any(p => p.Absent is null && p.Kind == LaneKind.Input);
+        var isOnlySlotOfGroup = requiredGroups.Any(group => group is [var only] && only == ports.Key);
+        return new SlotInfo(ports.Key, ports.Any(p => p.IsList), hasRequiredInput || isOnlySlotOfGroup, [.. ports]);
+    }
+
+    /// <summary>Converts a name to camel case, for example "ChallengeWindow" to "challengeWindow".</summary>
     internal static string Camel(string name) => char.ToLowerInvariant(name[0]) + name[1..];
 
-    /// <summary>BlackThursday2020 as black-thursday-2020.</summary>
+    /// <summary>Converts a name to kebab case, for example "BlackThursday2020" to "black-thursday-2020".</summary>
     internal static string Kebab(string name)
     {
         var text = new System.Text.StringBuilder();

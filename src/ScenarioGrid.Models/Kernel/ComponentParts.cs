@@ -3,16 +3,18 @@ using System.Reflection;
 
 namespace ScenarioGrid.Models.Kernel;
 
-/// <summary>A parameter of a kind: how it is written, bounded and set. Its value is one double (choices: the index;
-/// switches: 0 or 1).</summary>
-/// <param name="Name">As in the campaign file.</param>
-/// <param name="Unit">Unit of a quantity, null for switches and choices.</param>
-/// <param name="Low">Smallest allowed value in base units.</param>
-/// <param name="High">Largest allowed value in base units.</param>
-/// <param name="Whole">True when only whole numbers are allowed.</param>
-/// <param name="Choices">Names of the choices, or null.</param>
-/// <param name="Default">Value when the campaign says nothing, in base units.</param>
-/// <param name="Property">The property of the parameter record.</param>
+/// <summary>Metadata of a parameter: its name, unit, bounds and default.</summary>
+/// <remarks>
+/// Every parameter value is stored as one double. A choice is stored as its index, and a switch as 0 or 1.
+/// </remarks>
+/// <param name="Name">Name in campaign files.</param>
+/// <param name="Unit">Unit of a quantity, or null for switches and choices.</param>
+/// <param name="Low">Smallest allowed value, in base units.</param>
+/// <param name="High">Largest allowed value, in base units.</param>
+/// <param name="Whole">True if only integers are allowed.</param>
+/// <param name="Choices">Names of the choices, or null if the parameter is not a choice.</param>
+/// <param name="Default">Value used if the campaign does not set the parameter, in base units.</param>
+/// <param name="Property">Property of the parameter record that declares the parameter.</param>
 public sealed record ParameterInfo(
     string Name, UnitInfo? Unit, double Low, double High, bool Whole, IReadOnlyList<string>? Choices, double Default,
     PropertyInfo Property)
@@ -23,143 +25,178 @@ public sealed record ParameterInfo(
     /// <summary>True for a limit that also accepts <see cref="Quantity.None"/>.</summary>
     public bool AllowsNone { get; init; }
 
-    /// <summary>True where the severity of the attack multiplies it: <see cref="MeansAttribute"/>.</summary>
+    /// <summary>
+    /// True if the severity of the attack multiplies the parameter. See <see cref="MeansAttribute"/>.
+    /// </summary>
     public bool IsMeans { get; init; }
 
-    /// <summary>Set where nobody who runs the market decides it.</summary>
+    /// <summary>
+    /// Default stress case of a parameter that the operator of the market does not control, or null for other
+    /// parameters.
+    /// </summary>
     public ChanceAttribute? Chance { get; init; }
 }
 
-/// <summary>A port of a kind: a lane, or a list of lanes, by the name other instances and measures call it.</summary>
-/// <param name="Name">Name of the lane, after that of the part that has it where the component calls the part
-/// otherwise than its class.</param>
-/// <param name="Way">Properties from the component to the lane, over the parts between them.</param>
-/// <param name="Kind">What it is to the component.</param>
-/// <param name="Unit">Unit of its values.</param>
-/// <param name="Rows">Number of values per path; that of a state may depend on parameters, and is told for their
-/// defaults.</param>
-/// <param name="IsList">True with a lane for each instance of a list slot.</param>
-/// <param name="Route">Where it reads or writes.</param>
-/// <param name="Absent">What is read where the slot is left out.</param>
-/// <param name="Over">How it is measured.</param>
-/// <param name="Low">Least value.</param>
-/// <param name="High">Largest value.</param>
-/// <param name="Holds">Asset that it holds.</param>
-/// <param name="Enters">Asset that enters by it.</param>
-/// <param name="Leaves">Asset that leaves by it.</param>
+/// <summary>
+/// Metadata of a port. A port is a lane, or a list of lanes, that other instances and measures refer to by name.
+/// </summary>
+/// <param name="Name">
+/// Name of the port. The name of the property that holds a part is prefixed if it differs from the part's class name.
+/// </param>
+/// <param name="Way">Chain of properties that leads from the component, through any parts, to the lane.</param>
+/// <param name="Kind">Role of the lane in its component.</param>
+/// <param name="Unit">Unit of the values.</param>
+/// <param name="Rows">
+/// Number of values per path. If the row count of a state depends on parameters, this is the count at their defaults.
+/// </param>
+/// <param name="IsList">True if the port has one lane for each instance in a list slot.</param>
+/// <param name="Route">Source of an input or destination of a push.</param>
+/// <param name="Absent">Value that an input reads if its slot is not set.</param>
+/// <param name="Over">Aggregation over time that turns the port into a measure.</param>
+/// <param name="Low">Smallest allowed value.</param>
+/// <param name="High">Largest allowed value.</param>
+/// <param name="Holds">Asset of which the port is a balance, or null.</param>
+/// <param name="Enters">Asset of which the port is an inflow, or null.</param>
+/// <param name="Leaves">Asset of which the port is an outflow, or null.</param>
 public sealed record PortInfo(
     string Name, IReadOnlyList<PropertyInfo> Way, LaneKind Kind, UnitInfo Unit, int Rows, bool IsList, Route? Route,
     double? Absent, Over Over, double Low, double High, string? Holds, string? Enters, string? Leaves)
 {
     private readonly Lazy<Func<Component, object>> _read = new(() => CompileGetter(Way));
 
-    /// <summary>Value before the first step: of a dial, and of what turns it, the one that changes nothing.</summary>
+    /// <summary>
+    /// Value before the first step. For a stress input, and for a push to one, this is the neutral value.
+    /// </summary>
     public double Initial { get; init; }
 
-    /// <summary>True where it has as many rows as the port at its other end.</summary>
+    /// <summary>True if the port takes its row count from the port that it is connected to.</summary>
     public bool IsTable { get; init; }
 
-    /// <summary>The property that is the lane.</summary>
+    /// <summary>Property that declares the lane.</summary>
     public PropertyInfo Property => Way[^1];
 
-    /// <summary>What people call it: <see cref="CalledAttribute"/>, else the words of its name: "bad debt".</summary>
+    /// <summary>
+    /// Display name, such as "bad debt". It comes from <see cref="CalledAttribute"/> if present, and otherwise from the
+    /// words of the port name.
+    /// </summary>
     public string Words { get; init; } = Way[^1].GetCustomAttribute<CalledAttribute>()?.Words ?? NameWords.Of(Name);
 
-    /// <summary>True where its mean is the chance of something.</summary>
+    /// <summary>True if the port is an event indicator, whose mean is a probability.</summary>
     public bool IsEvent { get; init; } = Way[^1].GetCustomAttribute<CalledAttribute>() is { IsEvent: true };
 
-    /// <summary>True where it is money lost or given up: <see cref="HarmAttribute"/>.</summary>
+    /// <summary>
+    /// True if the port is money that was lost or forcibly given up. See <see cref="HarmAttribute"/>.
+    /// </summary>
     public bool IsHarm { get; } = Way[^1].IsDefined(typeof(HarmAttribute));
 
-    /// <summary>True where it is money lost that no other port of the instance counts too.</summary>
+    /// <summary>True if the port is a loss that no other port of the instance includes.</summary>
     public bool IsLoss { get; } = Way[^1].GetCustomAttribute<HarmAttribute>() is { IsLost: true };
 
-    /// <summary>True where it is used up in a bad time: <see cref="ReserveAttribute"/>.</summary>
+    /// <summary>
+    /// True if the port is a reserve that is depleted under stress. See <see cref="ReserveAttribute"/>.
+    /// </summary>
     public bool IsReserve { get; } = Way[^1].IsDefined(typeof(ReserveAttribute));
 
-    /// <summary>True where a copy of a path can draw it anew: <see cref="MemorylessAttribute"/>.</summary>
+    /// <summary>
+    /// True if the state can be redrawn when a path is cloned. See <see cref="MemorylessAttribute"/>.
+    /// </summary>
     public bool IsMemoryless { get; } = Way[^1].IsDefined(typeof(MemorylessAttribute));
 
-    /// <summary>True where only one of a kind may read it of another: <see cref="SoleAttribute"/>.</summary>
+    /// <summary>
+    /// True if only one instance of the kind may read a given source. See <see cref="SoleAttribute"/>.
+    /// </summary>
     public bool IsSole { get; } = Way[^1].IsDefined(typeof(SoleAttribute));
 
-    /// <summary>What an input asks of whom it reads, besides the port.</summary>
+    /// <summary>Additional requirement that an input places on its source instance, or null.</summary>
     public RequiresAttribute? Requires { get; } = Way[^1].GetCustomAttribute<RequiresAttribute>();
 
-    /// <summary>Name of the parameter that a dial multiplies: <see cref="ScalesAttribute"/>.</summary>
+    /// <summary>Name of the parameter that a stress input multiplies. See <see cref="ScalesAttribute"/>.</summary>
     public string? Scales { get; } = Way[^1].GetCustomAttribute<ScalesAttribute>()?.Parameter;
 
-    /// <summary>The port with the things that the mean is over, or null for time: <see cref="MeanOverAttribute"/>.
+    /// <summary>
+    /// Name of the port that weights the mean, or null for a mean over time. See <see cref="MeanOverAttribute"/>.
     /// </summary>
     public string? MeanOver { get; } = Way[^1].GetCustomAttribute<MeanOverAttribute>() is { } mean
         ? Sibling(Way, mean.Port) : null;
 
-    /// <summary>Ports and rows that count the events without which there is no value: <see cref="OnlyWithAttribute"/>.
+    /// <summary>
+    /// Ports and rows that count the events without which this port is undefined. See <see cref="OnlyWithAttribute"/>.
     /// </summary>
     public IReadOnlyList<(string Port, int Row)> OnlyWith { get; } =
         [.. Way[^1].GetCustomAttributes<OnlyWithAttribute>().Select(o => (Sibling(Way, o.Port), o.Row))];
 
-    /// <summary>The port that is above 0 while what is measured lasts, or null: <see cref="EndlessWithAttribute"/>.
+    /// <summary>
+    /// Name of the port that is positive while the measured episode lasts, or null. See
+    /// <see cref="EndlessWithAttribute"/>.
     /// </summary>
-    public string? EndlessWith { get; } = Way[^1].GetCustomAttribute<EndlessWithAttribute>() is { } endless
-        ? Sibling(Way, endless.Port) : null;
+    public string? EndlessWith { get; } = Way[^1].GetCustomAttribute<EndlessWithAttribute>() is { } censored
+        ? Sibling(Way, censored.Port) : null;
 
-    /// <summary>True where a path on which nothing happened has no value.</summary>
+    /// <summary>True if the port is undefined on paths where no relevant event occurred.</summary>
     public bool MayLackData => MeanOver is not null || OnlyWith.Count > 0;
 
-    /// <summary>Ports with what a loop forces and what is lost by it, where this one is its wire:
-    /// <see cref="LoopAttribute"/> at the push or at the part that has it.</summary>
+    /// <summary>
+    /// Names of the forced-sales and loss ports of the feedback loop that this push closes, or null. They come from a
+    /// <see cref="LoopAttribute"/> on the push or on the part that contains it.
+    /// </summary>
     public (string Forced, string Loss)? Loop { get; } = Kind == LaneKind.Push
         && Way.Select(p => p.GetCustomAttribute<LoopAttribute>()).FirstOrDefault(l => l is not null) is { } loop
             ? (ComponentKind.Camel(loop.Forced), ComponentKind.Camel(loop.Loss)) : null;
 
-    /// <summary>The lane or lane list of a component at this port.</summary>
+    /// <summary>Returns the lane or lane list of this port on the given component.</summary>
     public object Read(Component component) => _read.Value(component);
 
-    /// <summary>Name of the port at the end of a way.</summary>
-    internal static string NameOf(IReadOnlyList<PropertyInfo> way) => ComponentKind.Camel(string.Concat(
-        way.SkipLast(1).Where(part => part.Name != part.PropertyType.Name.Split('`')[0]).Append(way[^1])
+    /// <summary>Returns the name of the port at the end of a property chain.</summary>
+    internal static string NameOf(IReadOnlyList<PropertyInfo> chain) => ComponentKind.Camel(string.Concat(
+        chain.SkipLast(1).Where(part => part.Name != part.PropertyType.Name.Split('`')[0]).Append(chain[^1])
             .Select(p => p.Name)));
 
-    /// <summary>Name of another port of the same component or part, or of one of its parts: "Part.Lane".</summary>
-    private static string Sibling(IReadOnlyList<PropertyInfo> way, string lane)
+    /// <summary>
+    /// Returns the name of another port of the same component or part. A lane of a nested part is written as
+    /// "Part.Lane".
+    /// </summary>
+    private static string Sibling(IReadOnlyList<PropertyInfo> chain, string lane)
     {
         var names = lane.Split('.');
-        var first = way[^1].ReflectedType!.GetProperty(names[0])!;
-        return NameOf([.. way.SkipLast(1), first, .. names.Skip(1).Select(n => first.PropertyType.GetProperty(n)!)]);
+        var first = chain[^1].ReflectedType!.GetProperty(names[0])!;
+        return NameOf([.. chain.SkipLast(1), first, .. names.Skip(1).Select(n => first.PropertyType.GetProperty(n)!)]);
     }
 
-    private static Func<Component, object> CompileGetter(IReadOnlyList<PropertyInfo> way)
+    private static Func<Component, object> CompileGetter(IReadOnlyList<PropertyInfo> chain)
     {
         var component = Expression.Parameter(typeof(Component));
-        var lane = way.Aggregate((Expression)component, (owner, property) =>
+        var lane = chain.Aggregate((Expression)component, (owner, property) =>
             Expression.Property(Expression.Convert(owner, property.DeclaringType!), property));
         return Expression.Lambda<Func<Component, object>>(Expression.Convert(lane, typeof(object)), component)
             .Compile();
     }
 }
 
-/// <summary>Where an input reads or a push writes.</summary>
-/// <param name="Slots">Slots to follow, the first of the component itself.</param>
-/// <param name="Port">Port of the instance reached.</param>
+/// <summary>The source of an input or the destination of a push.</summary>
+/// <param name="Slots">Chain of slots to follow. The first slot belongs to the component itself.</param>
+/// <param name="Port">Name of the port on the instance at the end of the chain.</param>
 public sealed record Route(IReadOnlyList<string> Slots, string Port)
 {
-    /// <summary>True where not all who may be in the slot have the port: the others are read as if their slot were left
-    /// out.</summary>
+    /// <summary>
+    /// True if the instances in the slot need not have the port. An instance without it is treated as if the slot were
+    /// not set.
+    /// </summary>
     public bool IsOptional { get; init; }
 
-    /// <summary>Reads "slot.port" or "slot/slot.port", and "slot.port?" of a port that not all have.</summary>
-    /// <exception cref="FormatException">The text is neither.</exception>
+    /// <summary>Parses "slot.port" or "slot/slot.port". A trailing question mark makes the port optional.</summary>
+    /// <exception cref="FormatException">The text has neither form.</exception>
     public static Route Parse(string text)
     {
         var dot = text.LastIndexOf('.');
         return dot > 0 && dot < text.Length - 1
             ? new Route(text[..dot].Split('/'), text[(dot + 1)..].TrimEnd('?')) { IsOptional = text[^1] == '?' }
-            : throw new FormatException($"'{text}' is no route; write slot.port or slot/slot.port");
+            : throw new FormatException($"'{text}' is not a valid route; write slot.port or slot/slot.port");
     }
 
     public override string ToString() => $"{string.Join('/', Slots)}.{Port}";
 }
 
-/// <summary>A slot of a kind: a key of the campaign file that names another instance, or a list of them.</summary>
+/// <summary>
+/// Metadata of a slot. A slot is a key in the campaign file that names another instance, or a list of instances.
+/// </summary>
 public sealed record SlotInfo(string Name, bool IsList, bool Required, IReadOnlyList<PortInfo> Ports);

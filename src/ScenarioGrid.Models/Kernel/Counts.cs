@@ -2,21 +2,33 @@ using System.Runtime.CompilerServices;
 
 namespace ScenarioGrid.Models.Kernel;
 
-/// <summary>Counts by inversion of their distribution function: one uniform, one count.</summary>
+/// <summary>
+/// Inverse transform sampling of Poisson and binomial counts. Each count uses exactly one uniform variate.
+/// </summary>
 public static class Counts
 {
-    /// <summary>Largest mean for which counts are found by adding up probabilities.</summary>
+    /// <summary>Largest mean for which a count is found by summing probabilities.</summary>
     public const double MeanMax = 128;
 
-    /// <summary>The least k with P(X &lt;= k) at least <paramref name="uniform"/>, X Poisson.</summary>
-    /// <param name="mean">Expected count, at least 0 and finite; else NaN.</param>
-    /// <param name="uniform">In (0, 1); else NaN.</param>
+    /// <summary>
+    /// Returns the Poisson quantile, which is the smallest k with P(X &lt;= k) at least <paramref name="uniform"/>.
+    /// </summary>
+    /// <param name="mean">Expected count. The result is NaN unless it is finite and non-negative.</param>
+    /// <param name="uniform">Uniform variate. The result is NaN unless it is in (0, 1).</param>
     /// <remarks>
-    /// Up to a mean of <see cref="MeanMax"/> the probabilities are added from 0 upwards (the sum is right to 1e-14, so
-    /// a uniform that close to a step may fall on its other side; the search ends where terms no longer count). Above
-    /// it the quantile is the floor of the Cornish-Fisher expansion to order 1/variance with lattice correction: Giles,
-    /// "Algorithm 955: approximation of the inverse Poisson cumulative distribution function", ACM TOMS 42 (2016),
-    /// equation for Q_N2; off by one for about one uniform in 10,000.
+    /// <para>
+    /// Up to a mean of <see cref="MeanMax"/>, the probabilities are summed from 0 upwards until further terms no longer
+    /// change the sum. The sum is accurate to 1e-14, so a variate that close to a step of the distribution function can
+    /// fall on the wrong side of it.
+    /// </para>
+    /// <para>
+    /// For larger means, the quantile is the floor of the Cornish-Fisher expansion to order 1/variance with a lattice
+    /// correction. It is off by one for about one variate in 10,000.
+    /// </para>
+    /// <para>
+    /// Source: Giles, "Algorithm 955: approximation of the inverse Poisson cumulative distribution function", ACM TOMS
+    /// 42 (2016), equation for Q_N2.
+    /// </para>
     /// </remarks>
     public static Vec Poisson(Vec mean, Vec uniform)
     {
@@ -33,8 +45,10 @@ public static class Counts
         return k;
     }
 
-    /// <summary>Two counts, each that of <see cref="Poisson(Vec, Vec)"/>, in little more than the time of one: a search
-    /// mostly waits for its last step.</summary>
+    /// <summary>
+    /// Returns two Poisson quantiles, each equal to that of <see cref="Poisson(Vec, Vec)"/>. This takes little longer
+    /// than one, because each step of a search mostly waits for the result of the previous step.
+    /// </summary>
     public static (Vec One, Vec Other) Poisson(Vec mean, Vec uniform, Vec otherMean, Vec otherUniform) =>
         (HasQuantile(mean, MeanMax, uniform) & HasQuantile(otherMean, MeanMax, otherUniform)).All
             ? PoissonByAddition(mean, uniform, LaneMath.Exp(-mean), otherMean, otherUniform, LaneMath.Exp(-otherMean))
@@ -43,14 +57,17 @@ public static class Counts
     /// <inheritdoc cref="Poisson(Vec, Vec)"/>
     public static double Poisson(double mean, double uniform) => Poisson(new Vec(mean), new Vec(uniform))[0];
 
-    /// <summary>The least k with P(X &lt;= k) at least <paramref name="uniform"/>, X the successes in n
-    /// trials.</summary>
-    /// <param name="n">Trials, a whole number from 0 to 2^52; else NaN.</param>
-    /// <param name="p">Chance of success of each, in [0, 1]; else NaN.</param>
-    /// <param name="uniform">In (0, 1); else NaN.</param>
+    /// <summary>
+    /// Returns the binomial quantile, which is the smallest k with P(X &lt;= k) at least <paramref name="uniform"/>,
+    /// where X is the number of successes in n trials.
+    /// </summary>
+    /// <param name="n">Number of trials. The result is NaN unless it is an integer from 0 to 2^52.</param>
+    /// <param name="p">Success probability of each trial. The result is NaN unless it is in [0, 1].</param>
+    /// <param name="uniform">Uniform variate. The result is NaN unless it is in (0, 1).</param>
     /// <remarks>
-    /// Counts successes for p up to 1/2 and failures above. Up to <see cref="MeanMax"/> expected ones the
-    /// probabilities are added from 0 upwards (right to 1e-13), above it as for <see cref="Poisson(Vec, Vec)"/>.
+    /// The search counts successes if p is at most 1/2, and failures otherwise. Up to an expected count of
+    /// <see cref="MeanMax"/>, the probabilities are summed from 0 upwards, with an accuracy of 1e-13. Larger counts use
+    /// the same expansion as <see cref="Poisson(Vec, Vec)"/>.
     /// </remarks>
     public static Vec Binomial(Vec n, Vec p, Vec uniform)
     {
@@ -84,11 +101,14 @@ public static class Counts
     public static double Binomial(double n, double p, double uniform) =>
         Binomial(new Vec(n), new Vec(p), new Vec(uniform))[0];
 
-    /// <summary>A method without calls: beside one, the compiler keeps the count in memory.</summary>
+    /// <summary>
+    /// Finds a Poisson quantile by sequential search. This method must contain no calls, because the JIT compiler would
+    /// then keep the count in memory instead of a register.
+    /// </summary>
     [MethodImpl(MethodImplOptions.NoInlining)]
-    private static Vec PoissonByAddition(Vec mean, Vec uniform, Mask small, Vec none)
+    private static Vec PoissonByAddition(Vec mean, Vec uniform, Mask small, Vec pZero)
     {
-        var search = new Search(Vec.Where(small, none), uniform, small);
+        var search = new Search(Vec.Where(small, pZero), uniform, small);
         for (Vec count = 1; search.Open.Any; count += 1)
         {
             search.Add(mean, uniform, count);
@@ -99,9 +119,9 @@ public static class Counts
 
     [MethodImpl(MethodImplOptions.NoInlining)]
     private static (Vec, Vec) PoissonByAddition(
-        Vec mean, Vec uniform, Vec none, Vec otherMean, Vec otherUniform, Vec otherNone)
+        Vec mean, Vec uniform, Vec pZero, Vec otherMean, Vec otherUniform, Vec otherPZero)
     {
-        Search one = new(none, uniform, !default(Mask)), other = new(otherNone, otherUniform, !default(Mask));
+        Search one = new(pZero, uniform, !default(Mask)), other = new(otherPZero, otherUniform, !default(Mask));
         for (Vec count = 1; (one.Open | other.Open).Any; count += 1)
         {
             one.Add(mean, uniform, count);
@@ -111,8 +131,8 @@ public static class Counts
         return (one.Count, other.Count);
     }
 
-    private static Mask HasQuantile(Vec mean, double most, Vec uniform) =>
-        (mean >= 0.0) & (mean <= most) & (uniform > 0.0) & (uniform < 1.0);
+    private static Mask HasQuantile(Vec mean, double maxMean, Vec uniform) =>
+        (mean >= 0.0) & (mean <= maxMean) & (uniform > 0.0) & (uniform < 1.0);
 
     private static Vec BinomialByAddition(Vec n, Vec rare, Vec uniform, Mask failures, Mask small)
     {
@@ -122,51 +142,60 @@ public static class Counts
         var j = Vec.Zero;
         var term = Vec.Where(small, LaneMath.Exp(n * LaneMath.Log1p(-rare)));
         var sum = term;
-        var open = small & (j < n) & ((sum < target) | (failures & Vec.Equal(sum, target)));
+        var unfinished = small & (j < n) & ((sum < target) | (failures & Vec.Equal(sum, target)));
         var mean = n * rare;
         var count = Vec.Zero;
-        while (open.Any)
+        while (unfinished.Any)
         {
-            // Every open path has come this far, so one count serves all.
-            var left = n - count;
+            // All unfinished paths have reached the same count, so they share one counter.
+            var remaining = n - count;
             count += 1.0;
-            j += open.AsOne();
-            term *= left / count * odds;
+            j += unfinished.AsOne();
+            term *= remaining / count * odds;
             var next = sum + term;
             var below = (next < target) | (failures & Vec.Equal(next, target));
-            open &= (count < n) & below & ((count < mean) | (next > sum));
+            unfinished &= (count < n) & below & ((count < mean) | (next > sum));
             sum = next;
         }
 
         return Vec.Select(failures, n - j, j);
     }
 
-    /// <summary>Quantile of a count plus 1/2, before the floor, at the normal quantile z.</summary>
+    /// <summary>
+    /// Returns the quantile of a count plus 1/2 at the normal quantile z. The caller takes the floor.
+    /// </summary>
     /// <remarks>
-    /// Third, fourth and fifth cumulants come divided by the variance (all 1 for Poisson). Cornish and Fisher (1938) as
-    /// in Abramowitz and Stegun 26.2.49, on the count spread over its unit cell (Sheppard: variance less 1/12).
+    /// <para>
+    /// The third, fourth and fifth cumulants are passed divided by the variance, so all three are 1 for a Poisson
+    /// distribution. The count is spread over a unit interval, and Sheppard's correction reduces the variance by 1/12.
+    /// </para>
+    /// <para>Source: Cornish and Fisher (1938), as given in Abramowitz and Stegun 26.2.49.</para>
     /// </remarks>
     private static Vec CornishFisher(Vec mean, Vec variance, Vec third, Vec fourth, Vec fifth, Vec z)
     {
         var z2 = z * z;
-        var deviation = Vec.Sqrt(variance);
+        var stdDev = Vec.Sqrt(variance);
         var zero = third * (z2 - 1.0) / 6.0 + 0.5;
         var first = z * (fourth * (z2 - 3.0) / 24.0 - third * third * (2.0 * z2 - 5.0) / 36.0 - 1.0 / 24.0);
         var second = fifth * ((z2 - 6.0) * z2 + 3.0) / 120.0
             - third * fourth * ((z2 - 5.0) * z2 + 2.0) / 24.0
             + third * third * third * ((12.0 * z2 - 53.0) * z2 + 17.0) / 324.0
             + third * (z2 - 1.0) / 72.0;
-        return mean + deviation * z + zero + first / deviation + second / variance;
+        return mean + stdDev * z + zero + first / stdDev + second / variance;
     }
 
-    /// <summary>Poisson probabilities, added up from that of none until they reach a uniform.</summary>
-    private struct Search(Vec none, Vec target, Mask wanted)
+    /// <summary>
+    /// A sequential search that sums Poisson probabilities from P(X = 0) until they reach a uniform variate.
+    /// </summary>
+    private struct Search(Vec pZero, Vec target, Mask active)
     {
-        public Mask Open = wanted & (none < target);
+        public Mask Open = active & (pZero < target);
         public Vec Count;
-        private Vec _term = none, _sum = none;
+        private Vec _term = pZero, _sum = pZero;
 
-        /// <summary>Every open path has come this far, so one count serves all.</summary>
+        /// <summary>
+        /// Adds the next probability. All unfinished paths have reached the same count, so they share one counter.
+        /// </summary>
         [MethodImpl(MethodImplOptions.AggressiveInlining)]
         public void Add(Vec mean, Vec uniform, Vec count)
         {

@@ -4,37 +4,49 @@ using Lanes = System.Numerics.Vector<double>;
 
 namespace ScenarioGrid.Models.Kernel;
 
-/// <summary>The standard normal distribution function and its inverse, a vector at a time.</summary>
+/// <summary>Vectorised standard normal distribution function, its inverse and its density.</summary>
 public static class Gaussian
 {
     internal const double DensityAtZero = 0.3989422804014327;
 
-    /// <summary>Below this probability, or above 1 minus it, the inverse leaves its central polynomial.</summary>
+    /// <summary>
+    /// Tail probability below which the inverse uses a tail approximation instead of the central polynomial.
+    /// </summary>
     private const double TailProbability = 0.0016873338452767833;
 
-    /// <summary>R(5) 6, the constant term of the polynomial in <see cref="Cdf(Vec)"/>, in two parts.</summary>
+    /// <summary>
+    /// Constant term 6 R(5) of the polynomial in <see cref="Cdf(Vec)"/>, split into a rounded value and its remainder.
+    /// </summary>
     private const double MillsConstant = 0.46151582985003775, MillsConstantRest = 2.4845887367862178e-17;
 
-    /// <summary>P(Z &lt;= x) for a standard normal Z. All x; error below 1.5 ulp, also deep in the lower
-    /// tail.</summary>
+    /// <summary>
+    /// Returns P(Z &lt;= x) for a standard normal Z. The error is below 1.5 ulp for all x, including the far lower
+    /// tail.
+    /// </summary>
     /// <remarks>
-    /// exp(-x^2/2), with the square exact, times R(|x|) = P(Z &gt; |x|) exp(x^2/2). R(a) (a + 1) is a polynomial in
-    /// (a - 5)/(a + 5) on [0, 39] (own fit; the transformation after Shepherd and Laframboise, "Chebyshev approximation
-    /// of (1 + 2x) exp(x^2) erfc x", Mathematics of Computation 36 (1981)). Zero below -38.6.
+    /// <para>
+    /// The tail probability is exp(-x^2/2) R(|x|), where R(a) = P(Z &gt; a) exp(a^2/2) and the square is computed
+    /// exactly. On [0, 39], R(a) (a + 1) is approximated by a polynomial in (a - 5)/(a + 5) that was fitted for this
+    /// library. The result is zero below -38.6.
+    /// </para>
+    /// <para>
+    /// Source of the transformation: Shepherd and Laframboise, "Chebyshev approximation of (1 + 2x) exp(x^2) erfc x",
+    /// Mathematics of Computation 36 (1981).
+    /// </para>
     /// </remarks>
     [MethodImpl(MethodImplOptions.AggressiveInlining)]
     public static Vec Cdf(Vec x)
     {
-        // NaN takes the limit here and the edge below.
-        var size = Abs(x.Value);
-        var a = ConditionalSelect(LessThan<double>(size, Create(39.0)), size, Create(39.0));
+        // NaN is replaced by 39 here, which sends it to the edge-case branch below.
+        var magnitude = Abs(x.Value);
+        var a = ConditionalSelect(LessThan<double>(magnitude, Create(39.0)), magnitude, Create(39.0));
         var mills = Mills(a, out var millsRest);
 
         // Every factor is a pair of doubles, so that only the last operation rounds.
         var square = a * a;
-        var n = LaneMath.ExpPairReduced(square * -0.5, FusedMultiplyAdd(a, a, -square) * -0.5, out var above);
-        var exponential = Create(1.0) + above;
-        var exponentialRest = Create(1.0) - exponential + above;
+        var n = LaneMath.ExpPairReduced(square * -0.5, FusedMultiplyAdd(a, a, -square) * -0.5, out var expm1);
+        var exponential = Create(1.0) + expm1;
+        var exponentialRest = Create(1.0) - exponential + expm1;
         var rest = FusedMultiplyAdd(exponential, millsRest, exponentialRest * mills);
         var reduced = FusedMultiplyAdd(exponential, mills, rest);
         if (LaneMath.All(LessThanOrEqual<double>(a, Create(37.0))))
@@ -49,13 +61,18 @@ public static class Gaussian
     /// <inheritdoc cref="Cdf(Vec)"/>
     public static double Cdf(double x) => Cdf(new Vec(x))[0];
 
-    /// <summary>The x with P(Z &lt;= x) = p for a standard normal Z; relative error below 1e-15 for 0 &lt; p &lt;
-    /// 1.</summary>
+    /// <summary>
+    /// Returns the x with P(Z &lt;= x) = p for a standard normal Z. The relative error is below 1e-15 for 0 &lt; p &lt;
+    /// 1.
+    /// </summary>
     /// <remarks>
-    /// <para>Centre (both tails above 0.00168, 99.7 % of uniforms): (p - 1/2) times a polynomial in -ln(4 p (1 - p)),
-    /// after Giles, "Approximating the erfinv function", GPU Computing Gems 2 (2011), with an own fit. Tails: Wichura,
-    /// "Algorithm AS 241", Applied Statistics 37 (1988), PPND16.</para>
-    /// <para>0 gives minus infinity, 1 infinity, anything outside [0, 1] NaN.</para>
+    /// <para>
+    /// In the central region, where both tail probabilities exceed 0.00168 (99.7 % of uniform variates), the result is
+    /// (p - 1/2) times a polynomial in -ln(4 p (1 - p)). The form follows Giles, "Approximating the erfinv function",
+    /// GPU Computing Gems 2 (2011), with coefficients fitted for this library. The tails use PPND16 from Wichura,
+    /// "Algorithm AS 241", Applied Statistics 37 (1988).
+    /// </para>
+    /// <para>The result is negative infinity for p = 0, positive infinity for p = 1 and NaN outside [0, 1].</para>
     /// </remarks>
     [MethodImpl(MethodImplOptions.AggressiveInlining)]
     public static Vec Inverse(Vec p)
@@ -72,10 +89,13 @@ public static class Gaussian
     /// <inheritdoc cref="Inverse(Vec)"/>
     public static double Inverse(double p) => Inverse(new Vec(p))[0];
 
-    /// <summary>Density at z.</summary>
+    /// <summary>Returns the standard normal density at z.</summary>
     public static Vec Density(Vec z) => DensityAtZero * LaneMath.Exp(-0.5 * z * z);
 
-    /// <summary>P(Z &gt; a) over the density at a, for a from 0; above 39 that of 39.</summary>
+    /// <summary>
+    /// Returns the Mills ratio, P(Z &gt; a) divided by the density at a, for non-negative a. Arguments above 39 are
+    /// treated as 39.
+    /// </summary>
     internal static Vec Mills(Vec a)
     {
         const double RootOfTwoPi = 2.5066282746310002;
@@ -83,7 +103,7 @@ public static class Gaussian
             * RootOfTwoPi;
     }
 
-    /// <summary>R(a) = P(Z &gt; a) exp(a^2/2) for a in [0, 39], as an unevaluated sum.</summary>
+    /// <summary>Returns R(a) = P(Z &gt; a) exp(a^2/2) for a in [0, 39], as an unevaluated sum of two doubles.</summary>
     [MethodImpl(MethodImplOptions.AggressiveInlining)]
     private static Lanes Mills(Lanes a, out Lanes rest)
     {
@@ -92,7 +112,7 @@ public static class Gaussian
         var c = a + Create(5.0);
         var cRest = a - (c - Create(5.0));
 
-        // One division serves both 1/b and 1/c; the error of either is kept. (a - 5)/c is 1 - 10/c.
+        // One division yields both 1/b and 1/c, and the rounding error of each is kept. (a - 5)/c equals 1 - 10/c.
         var both = Create(1.0) / (b * c);
         var inverse = both * c;
         var inverseRest = FusedMultiplyAdd(-inverse, bRest, FusedMultiplyAdd(-inverse, b, Create(1.0)));
@@ -132,45 +152,49 @@ public static class Gaussian
         return Vec.Select(smaller < TailProbability, signed, central);
     }
 
-    /// <summary>AS 241, coefficients c and d, for r = sqrt(-ln p) from 1.6 to 5; t = r - 1.6.</summary>
+    /// <summary>
+    /// Evaluates AS 241 with coefficients c and d, for r = sqrt(-ln p) from 1.6 to 5 and t = r - 1.6.
+    /// </summary>
     private static Lanes NearTail(Lanes t)
     {
-        var top = FusedMultiplyAdd(Create(7.74545014278341407640e-4), t, Create(2.27238449892691845833e-2));
-        top = FusedMultiplyAdd(top, t, Create(2.41780725177450611770e-1));
-        top = FusedMultiplyAdd(top, t, Create(1.27045825245236838258));
-        top = FusedMultiplyAdd(top, t, Create(3.64784832476320460504));
-        top = FusedMultiplyAdd(top, t, Create(5.76949722146069140550));
-        top = FusedMultiplyAdd(top, t, Create(4.63033784615654529590));
-        top = FusedMultiplyAdd(top, t, Create(1.42343711074968357734));
-        var bottom = FusedMultiplyAdd(Create(1.05075007164441684324e-9), t, Create(5.47593808499534494600e-4));
-        bottom = FusedMultiplyAdd(bottom, t, Create(1.51986665636164571966e-2));
-        bottom = FusedMultiplyAdd(bottom, t, Create(1.48103976427480074590e-1));
-        bottom = FusedMultiplyAdd(bottom, t, Create(6.89767334985100004550e-1));
-        bottom = FusedMultiplyAdd(bottom, t, Create(1.67638483018380384940));
-        bottom = FusedMultiplyAdd(bottom, t, Create(2.05319162663775882187));
-        return top / FusedMultiplyAdd(bottom, t, Create(1.0));
+        var numerator = FusedMultiplyAdd(Create(7.74545014278341407640e-4), t, Create(2.27238449892691845833e-2));
+        numerator = FusedMultiplyAdd(numerator, t, Create(2.41780725177450611770e-1));
+        numerator = FusedMultiplyAdd(numerator, t, Create(1.27045825245236838258));
+        numerator = FusedMultiplyAdd(numerator, t, Create(3.64784832476320460504));
+        numerator = FusedMultiplyAdd(numerator, t, Create(5.76949722146069140550));
+        numerator = FusedMultiplyAdd(numerator, t, Create(4.63033784615654529590));
+        numerator = FusedMultiplyAdd(numerator, t, Create(1.42343711074968357734));
+        var denominator = FusedMultiplyAdd(Create(1.05075007164441684324e-9), t, Create(5.47593808499534494600e-4));
+        denominator = FusedMultiplyAdd(denominator, t, Create(1.51986665636164571966e-2));
+        denominator = FusedMultiplyAdd(denominator, t, Create(1.48103976427480074590e-1));
+        denominator = FusedMultiplyAdd(denominator, t, Create(6.89767334985100004550e-1));
+        denominator = FusedMultiplyAdd(denominator, t, Create(1.67638483018380384940));
+        denominator = FusedMultiplyAdd(denominator, t, Create(2.05319162663775882187));
+        return numerator / FusedMultiplyAdd(denominator, t, Create(1.0));
     }
 
-    /// <summary>AS 241, coefficients e and f, for r above 5; t = r - 5.</summary>
+    /// <summary>Evaluates AS 241 with coefficients e and f, for r above 5 and t = r - 5.</summary>
     private static Lanes FarTail(Lanes t)
     {
-        var top = FusedMultiplyAdd(Create(2.01033439929228813265e-7), t, Create(2.71155556874348757815e-5));
-        top = FusedMultiplyAdd(top, t, Create(1.24266094738807843860e-3));
-        top = FusedMultiplyAdd(top, t, Create(2.65321895265761230930e-2));
-        top = FusedMultiplyAdd(top, t, Create(2.96560571828504891230e-1));
-        top = FusedMultiplyAdd(top, t, Create(1.78482653991729133580));
-        top = FusedMultiplyAdd(top, t, Create(5.46378491116411436990));
-        top = FusedMultiplyAdd(top, t, Create(6.65790464350110377720));
-        var bottom = FusedMultiplyAdd(Create(2.04426310338993978564e-15), t, Create(1.42151175831644588870e-7));
-        bottom = FusedMultiplyAdd(bottom, t, Create(1.84631831751005468180e-5));
-        bottom = FusedMultiplyAdd(bottom, t, Create(7.86869131145613259100e-4));
-        bottom = FusedMultiplyAdd(bottom, t, Create(1.48753612908506148525e-2));
-        bottom = FusedMultiplyAdd(bottom, t, Create(1.36929880922735805310e-1));
-        bottom = FusedMultiplyAdd(bottom, t, Create(5.99832206555887937690e-1));
-        return top / FusedMultiplyAdd(bottom, t, Create(1.0));
+        var numerator = FusedMultiplyAdd(Create(2.01033439929228813265e-7), t, Create(2.71155556874348757815e-5));
+        numerator = FusedMultiplyAdd(numerator, t, Create(1.24266094738807843860e-3));
+        numerator = FusedMultiplyAdd(numerator, t, Create(2.65321895265761230930e-2));
+        numerator = FusedMultiplyAdd(numerator, t, Create(2.96560571828504891230e-1));
+        numerator = FusedMultiplyAdd(numerator, t, Create(1.78482653991729133580));
+        numerator = FusedMultiplyAdd(numerator, t, Create(5.46378491116411436990));
+        numerator = FusedMultiplyAdd(numerator, t, Create(6.65790464350110377720));
+        var denominator = FusedMultiplyAdd(Create(2.04426310338993978564e-15), t, Create(1.42151175831644588870e-7));
+        denominator = FusedMultiplyAdd(denominator, t, Create(1.84631831751005468180e-5));
+        denominator = FusedMultiplyAdd(denominator, t, Create(7.86869131145613259100e-4));
+        denominator = FusedMultiplyAdd(denominator, t, Create(1.48753612908506148525e-2));
+        denominator = FusedMultiplyAdd(denominator, t, Create(1.36929880922735805310e-1));
+        denominator = FusedMultiplyAdd(denominator, t, Create(5.99832206555887937690e-1));
+        return numerator / FusedMultiplyAdd(denominator, t, Create(1.0));
     }
 
-    /// <summary>x / (p - 1/2) for t = -ln(4 p (1 - p)) - 2.5 in [-2.5, 2.5]; 9e-17.</summary>
+    /// <summary>
+    /// Approximates x / (p - 1/2) for t = -ln(4 p (1 - p)) - 2.5 in [-2.5, 2.5]. The error of the fit is 9e-17.
+    /// </summary>
     [MethodImpl(MethodImplOptions.AggressiveInlining)]
     private static Lanes CentralPolynomial(Lanes t)
     {
@@ -197,7 +221,10 @@ public static class Gaussian
         return FusedMultiplyAdd(odd, t, even);
     }
 
-    /// <summary>R(a) (a + 1) less its middle value, for t = (a - 5)/(a + 5), a in [0, 39]; 1e-17.</summary>
+    /// <summary>
+    /// Approximates R(a) (a + 1) minus its value at a = 5, for t = (a - 5)/(a + 5) and a in [0, 39]. The error of the
+    /// fit is 1e-17.
+    /// </summary>
     [MethodImpl(MethodImplOptions.AggressiveInlining)]
     private static Lanes MillsPolynomial(Lanes t)
     {

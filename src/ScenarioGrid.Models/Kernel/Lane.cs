@@ -4,42 +4,43 @@ using System.Runtime.InteropServices;
 
 namespace ScenarioGrid.Models.Kernel;
 
-/// <summary>What a lane is to its component.</summary>
+/// <summary>The role of a lane in its component.</summary>
 public enum LaneKind
 {
-    /// <summary>Read from an output of the instance that a slot names.</summary>
+    /// <summary>A value read from an output of the instance that a slot names.</summary>
     Input,
 
-    /// <summary>Kept from tick to tick, seen by nobody else.</summary>
+    /// <summary>A value that persists between ticks and is private to the component.</summary>
     State,
 
-    /// <summary>Kept from tick to tick and seen by others.</summary>
+    /// <summary>A value that persists between ticks and can be read by other instances.</summary>
     Output,
 
     /// <summary>An output that is added to an inbox of the instance that a slot names.</summary>
     Push,
 
-    /// <summary>The sum of everything pushed here since the last step.</summary>
+    /// <summary>The sum of all values pushed to this lane since the previous step.</summary>
     Inbox,
 
-    /// <summary>Turned by shocks; at its neutral value without them.</summary>
+    /// <summary>A value that shocks change. It stays at its neutral value if no shock applies.</summary>
     Dial,
 
-    /// <summary>A standard normal a tick, correlated with the factors of other instances as the scenario
-    /// says.</summary>
+    /// <summary>
+    /// One standard normal variate per tick, correlated with the factors of other instances as the scenario specifies.
+    /// </summary>
     Factor,
 }
 
-/// <summary>How a port over time becomes one number per path.</summary>
+/// <summary>The method that reduces the values of a port over time to one number per path.</summary>
 public enum Over
 {
-    /// <summary>Not a measure.</summary>
+    /// <summary>The port is not a measure.</summary>
     None,
 
-    /// <summary>Value at the end.</summary>
+    /// <summary>Value at the end of the path.</summary>
     Final,
 
-    /// <summary>Mean over the ticks, or over the things that <see cref="MeanOverAttribute"/> names.</summary>
+    /// <summary>Mean over the ticks, or over the items that <see cref="MeanOverAttribute"/> names.</summary>
     Mean,
 
     /// <summary>Largest value of any tick.</summary>
@@ -52,25 +53,28 @@ public enum Over
     Total,
 }
 
-/// <summary>One double per path of the block (times <see cref="Rows"/>): an input, a state or an output of a
-/// component.</summary>
+/// <summary>
+/// A variable of a component, such as an input, a state or an output. It stores <see cref="Rows"/> doubles for each
+/// path of a block.
+/// </summary>
 public abstract class Lane
 {
-    /// <summary>Rows of a table that is not wired: of a component by itself.</summary>
-    private const int RowsAlone = 4;
+    /// <summary>Row count of a table that is not connected, as in a component that runs in isolation.</summary>
+    private const int UnconnectedTableRows = 4;
 
     private unsafe Vec* _first;
     private int _vectors;
     private LaneMemory? _memory;
     private int _rows;
-    private Lane? _like;
+    private Lane? _rowSource;
 
     private protected Lane(LaneKind kind, double initial, int rows, string? route, double? absent, Over over)
     {
         ArgumentOutOfRangeException.ThrowIfLessThan(rows, 1);
         if (rows > 1 && over != Over.None)
         {
-            throw new ArgumentException($"a lane of {rows} rows has no one value per path to measure", nameof(over));
+            throw new ArgumentException(
+                $"a lane with {rows} rows cannot be a measure, which needs one value per path", nameof(over));
         }
 
         Kind = kind;
@@ -81,27 +85,33 @@ public abstract class Lane
         Over = over;
     }
 
+    /// <summary>Role of the lane in its component.</summary>
     public LaneKind Kind { get; }
 
     /// <summary>Value of every path before <see cref="Component.Start(in Tick)"/>.</summary>
     public double Initial { get; }
 
-    /// <summary>Number of values per path: 1, or the number of cohorts, buckets, samples.</summary>
-    public int Rows => _like?.Rows ?? _rows;
+    /// <summary>
+    /// Number of values per path. It is 1 unless the lane holds one value per cohort, bucket or sample.
+    /// </summary>
+    public int Rows => _rowSource?.Rows ?? _rows;
 
-    /// <summary>True for an input or push that has as many rows as the port at its other end.</summary>
+    /// <summary>True for an input or push that takes its row count from the port that it is connected to.</summary>
     public bool IsTable { get; private init; }
 
-    /// <summary>Where an input reads or a push writes: "slot.port", or "slot/slot.port" through another instance's
-    /// slot.</summary>
+    /// <summary>
+    /// Source of an input or destination of a push. The form is "slot.port", or "slot/slot.port" to follow a slot of
+    /// another instance.
+    /// </summary>
     public string? Route { get; }
 
-    /// <summary>Value of an input whose slot is left out; null when the slot is required.</summary>
+    /// <summary>Value of an input whose slot is not set, or null if the slot is required.</summary>
     public double? Absent { get; }
 
-    /// <summary>How the port is measured over time.</summary>
+    /// <summary>Aggregation over time that turns the port into a measure.</summary>
     public Over Over { get; }
 
+    /// <summary>Unit of the values.</summary>
     public abstract UnitInfo Unit { get; }
 
     /// <summary>Number of paths.</summary>
@@ -110,21 +120,23 @@ public abstract class Lane
     /// <summary>Number of <see cref="Vec"/>s in a row.</summary>
     public int Vectors => _vectors;
 
-    /// <summary>True when the memory is another lane's: this lane only reads it.</summary>
+    /// <summary>True if this lane is a read-only view of another lane's memory.</summary>
     public bool IsBorrowed { get; private set; }
 
-    /// <summary>The first row, [paths].</summary>
+    /// <summary>Values of the first row, one per path.</summary>
     public unsafe Span<double> Span => new(_first, Paths);
 
-    /// <summary>All rows, row after row, [rows * paths].</summary>
+    /// <summary>Values of all rows, in row-major order.</summary>
     public unsafe Span<double> AllRows => new(_first, Paths * Rows);
 
-    /// <summary>One row, [paths].</summary>
+    /// <summary>Returns the values of one row, one per path.</summary>
     public Span<double> Row(int row) => AllRows.Slice(row * Paths, Paths);
 
-    /// <summary>A vector of paths, to read and to write: <c>Locked[i] += paid</c>. No bounds check in release
-    /// builds.</summary>
-    /// <param name="i">From 0 to <see cref="Tick.Vectors"/>.</param>
+    /// <summary>
+    /// Returns a writable reference to a vector of paths, as in <c>Locked[i] += paid</c>. Release builds do not check
+    /// the bounds.
+    /// </summary>
+    /// <param name="i">Index of the vector, from 0 to <see cref="Tick.Vectors"/> - 1.</param>
     public unsafe ref Vec this[int i]
     {
         [MethodImpl(MethodImplOptions.AggressiveInlining)]
@@ -135,7 +147,7 @@ public abstract class Lane
         }
     }
 
-    /// <summary>A vector of paths of a row.</summary>
+    /// <summary>Returns a writable reference to a vector of paths in the given row.</summary>
     public unsafe ref Vec this[int row, int i]
     {
         [MethodImpl(MethodImplOptions.AggressiveInlining)]
@@ -146,10 +158,14 @@ public abstract class Lane
         }
     }
 
-    /// <summary>Gives the lane as many rows as another has, before either has memory.</summary>
-    public void TakeRowsOf(Lane other) => _like = other;
+    /// <summary>
+    /// Makes this lane use the row count of another lane. Call it before either lane is attached to memory.
+    /// </summary>
+    public void TakeRowsOf(Lane other) => _rowSource = other;
 
-    /// <summary>Puts the lane on its memory: rows of <paramref name="paths"/> doubles from <paramref name="offset"/>.
+    /// <summary>
+    /// Attaches the lane to existing memory. Each row takes <paramref name="paths"/> doubles, and the first starts at
+    /// <paramref name="offset"/>.
     /// </summary>
     public unsafe void Attach(LaneMemory memory, int offset, int paths)
     {
@@ -159,54 +175,66 @@ public abstract class Lane
         (_memory, _vectors, IsBorrowed) = (memory, paths / Vec.Width, false);
     }
 
-    /// <summary>Gives the lane memory of its own, at its initial value.</summary>
+    /// <summary>Allocates memory for the lane and fills it with the initial value.</summary>
     public void Attach(int paths)
     {
         Attach(new LaneMemory(paths * Rows), 0, paths);
         AllRows.Fill(Initial);
     }
 
-    /// <summary>Reads the memory of another lane: how an input sees an output without a copy.</summary>
-    /// <exception cref="ArgumentException">The other lane has another number of rows.</exception>
+    /// <summary>
+    /// Attaches the lane to the memory of another lane, so that an input can read an output without copying it.
+    /// </summary>
+    /// <exception cref="ArgumentException">The two lanes have different row counts.</exception>
     public unsafe void Attach(Lane source)
     {
         ArgumentNullException.ThrowIfNull(source);
         if (source.Rows != Rows)
         {
-            throw new ArgumentException($"a lane of {Rows} rows cannot read one of {source.Rows}", nameof(source));
+            throw new ArgumentException(
+                $"a lane with {Rows} rows cannot read a lane with {source.Rows} rows", nameof(source));
         }
 
         _first = source._first;
         (_memory, _vectors, IsBorrowed) = (source._memory, source._vectors, true);
     }
 
-    /// <summary>An input; every instance that its route reaches must have the port.</summary>
-    /// <param name="route">"slot.port", or "slot/slot.port" through a slot of the instance named.</param>
-    /// <param name="absent">What is read where a slot of the route is left out; null when each is required.</param>
-    /// <param name="rows">Values per path, as many as the port has.</param>
+    /// <summary>Declares an input. Every instance that the route can reach must have the port.</summary>
+    /// <param name="route">"slot.port", or "slot/slot.port" to follow a slot of the named instance.</param>
+    /// <param name="absent">Value to read if a slot on the route is not set, or null if every slot is required.</param>
+    /// <param name="rows">Number of values per path. It must match the source port.</param>
     public static Lane<TUnit> Input<TUnit>(string route, double? absent = null, int rows = 1)
         where TUnit : IUnit => new(LaneKind.Input, absent ?? 0, rows, route, absent, Over.None);
 
-    /// <summary>One input for each instance that a list slot names.</summary>
-    /// <param name="route">"slot.port", or "slot/slot.port" through a slot of each instance named; "slot.port?" where
-    /// not all have the port.</param>
-    /// <param name="absent">What is read where an instance leaves the further slot out, or has no such port; null when
-    /// each must have it.</param>
-    /// <param name="rows">Values per path, as many as the port has.</param>
+    /// <summary>Declares one input for each instance in a list slot.</summary>
+    /// <param name="route">
+    /// "slot.port", or "slot/slot.port" to follow a slot of each named instance. Write "slot.port?" if the port is
+    /// optional.
+    /// </param>
+    /// <param name="absent">
+    /// Value to read if an instance does not set the second slot or lacks the port, or null if both are required.
+    /// </param>
+    /// <param name="rows">Number of values per path. It must match the source port.</param>
     public static LaneList<TUnit> Inputs<TUnit>(string route, double? absent = null, int rows = 1)
         where TUnit : IUnit => new(LaneKind.Input, absent ?? 0, route, absent, rows);
 
-    /// <summary>An input of as many rows as its port has: the contracts that an exchange lists.</summary>
-    /// <param name="route">"slot.port".</param>
+    /// <summary>
+    /// Declares an input that takes its row count from the source port, such as one row for each contract that an
+    /// exchange lists.
+    /// </summary>
+    /// <param name="route">Source port, as "slot.port".</param>
     public static Lane<TUnit> InputTable<TUnit>(string route)
-        where TUnit : IUnit => new(LaneKind.Input, 0, RowsAlone, route, null, Over.None) { IsTable = true };
+        where TUnit : IUnit => new(LaneKind.Input, 0, UnconnectedTableRows, route, null, Over.None) { IsTable = true };
 
-    /// <summary>A push of as many rows as its inbox has: orders in each of those contracts.</summary>
-    /// <param name="route">"slot.port", the inbox.</param>
+    /// <summary>
+    /// Declares a push that takes its row count from the destination inbox, such as one order for each contract that an
+    /// exchange lists.
+    /// </summary>
+    /// <param name="route">Destination inbox, as "slot.port".</param>
     public static Lane<TUnit> PushTable<TUnit>(string route)
-        where TUnit : IUnit => new(LaneKind.Push, 0, RowsAlone, route, null, Over.None) { IsTable = true };
+        where TUnit : IUnit => new(LaneKind.Push, 0, UnconnectedTableRows, route, null, Over.None) { IsTable = true };
 
-    /// <summary>A state of as many rows as an input of the same component.</summary>
+    /// <summary>Declares a state with the same row count as an input of the same component.</summary>
     public static Lane<TUnit> StateLike<TUnit>(Lane input)
         where TUnit : IUnit
     {
@@ -215,40 +243,61 @@ public abstract class Lane
         return state;
     }
 
+    /// <summary>Declares a state, which persists between ticks and is private to the component.</summary>
+    /// <param name="initial">Value at the start of every path.</param>
+    /// <param name="rows">Number of values per path.</param>
     public static Lane<TUnit> State<TUnit>(double initial = 0, int rows = 1)
         where TUnit : IUnit => new(LaneKind.State, initial, rows, null, null, Over.None);
 
+    /// <summary>Declares an output, which persists between ticks and can be read by other instances.</summary>
+    /// <param name="initial">Value at the start of every path.</param>
+    /// <param name="over">Aggregation over time that turns the output into a measure.</param>
+    /// <param name="rows">Number of values per path. A measure must have exactly one.</param>
     public static Lane<TUnit> Output<TUnit>(double initial = 0, Over over = Over.None, int rows = 1)
         where TUnit : IUnit => new(LaneKind.Output, initial, rows, null, null, over);
 
-    /// <summary>What is added to an inbox of another, or turns its dial after the shocks of the tick.</summary>
-    /// <param name="route">"slot.port", the inbox or dial.</param>
-    /// <param name="over">How it is measured.</param>
-    /// <param name="neutral">What changes nothing there: 1 for a dial that is multiplied.</param>
+    /// <summary>
+    /// Declares a push. Its value is added to an inbox of another instance, or applied to a stress input after the
+    /// shocks of the tick.
+    /// </summary>
+    /// <param name="route">Destination inbox or stress input, as "slot.port".</param>
+    /// <param name="over">Aggregation over time that turns the push into a measure.</param>
+    /// <param name="neutral">
+    /// Value that has no effect on the destination. Use 1 for a multiplicative stress input.
+    /// </param>
     public static Lane<TUnit> Push<TUnit>(string route, Over over = Over.None, double neutral = 0)
         where TUnit : IUnit => new(LaneKind.Push, neutral, 1, route, null, over);
 
-    /// <summary>One push for each instance that a list slot names.</summary>
-    /// <param name="route">"slot.port", the inbox or dial.</param>
-    /// <param name="neutral">What changes nothing there: 1 for a dial that is multiplied.</param>
+    /// <summary>Declares one push for each instance in a list slot.</summary>
+    /// <param name="route">Destination inbox or stress input, as "slot.port".</param>
+    /// <param name="neutral">
+    /// Value that has no effect on the destination. Use 1 for a multiplicative stress input.
+    /// </param>
     public static LaneList<TUnit> Pushes<TUnit>(string route, double neutral = 0)
         where TUnit : IUnit => new(LaneKind.Push, neutral, route, null, 1);
 
-    /// <summary>One output for each instance that a list slot names: what is told of each of them.</summary>
-    /// <param name="slot">The list slot.</param>
-    /// <param name="over">How it is measured.</param>
+    /// <summary>Declares one output for each instance in a list slot, to report a figure per instance.</summary>
+    /// <param name="slot">Name of the list slot.</param>
+    /// <param name="over">Aggregation over time that turns each output into a measure.</param>
     public static LaneList<TUnit> Outputs<TUnit>(string slot, Over over)
         where TUnit : IUnit => new(LaneKind.Output, 0, slot, null, 1, over);
 
+    /// <summary>Declares an inbox, which holds the sum of the values pushed to it since the previous step.</summary>
+    /// <param name="rows">Number of values per path.</param>
     public static Lane<TUnit> Inbox<TUnit>(int rows = 1)
         where TUnit : IUnit => new(LaneKind.Inbox, 0, rows, null, null, Over.None);
 
-    /// <summary>A value that shocks turn: multiplied when neutral is 1, added to when neutral is 0.</summary>
+    /// <summary>Declares a stress input, which is a value that shocks can change.</summary>
+    /// <param name="neutral">
+    /// Value without shocks. Shocks multiply the input if this is 1, and add to it if this is 0.
+    /// </param>
     public static Lane<TUnit> Dial<TUnit>(double neutral)
         where TUnit : IUnit => new(LaneKind.Dial, neutral, 1, null, null, Over.None);
 
-    /// <summary>Standard normals of a tick, one a row; each row by itself has the correlations of the
-    /// scenario.</summary>
+    /// <summary>
+    /// Declares a risk factor with one standard normal variate per row and tick. The correlations of the scenario apply
+    /// to each row separately.
+    /// </summary>
     public static Lane<Number> Factor(int rows = 1) => new(LaneKind.Factor, 0, rows, null, null, Over.None);
 }
 
@@ -264,7 +313,7 @@ public sealed class Lane<TUnit> : Lane
     public override UnitInfo Unit => TUnit.Info;
 }
 
-/// <summary>Lanes to or from every instance that a list slot names, in the order of the campaign file.</summary>
+/// <summary>A list with one lane for each instance in a list slot, in the order of the campaign file.</summary>
 public abstract class LaneList
 {
     private protected LaneList(LaneKind kind, double initial, string route, double? absent, int rows, Over over)
@@ -277,35 +326,43 @@ public abstract class LaneList
         Over = over;
     }
 
+    /// <summary>Role of the lanes in their component.</summary>
     public LaneKind Kind { get; }
 
     /// <summary>Value of every lane before the start.</summary>
     public double Initial { get; }
 
-    /// <summary>Where inputs read or pushes write; of outputs the slot.</summary>
+    /// <summary>Source of the inputs or destination of the pushes. For outputs, it is the name of the slot.</summary>
     public string Route { get; }
 
-    /// <summary>How each lane is measured over time.</summary>
+    /// <summary>Aggregation over time that turns each lane into a measure.</summary>
     public Over Over { get; }
 
-    /// <summary>Value of a lane whose further slot is left out; null when it is required.</summary>
+    /// <summary>
+    /// Value of a lane whose instance does not set the next slot on the route, or null if that slot is required.
+    /// </summary>
     public double? Absent { get; }
 
-    /// <summary>Number of values per path of each lane.</summary>
+    /// <summary>Number of values per path in each lane.</summary>
     public int Rows { get; }
 
+    /// <summary>Unit of the values.</summary>
     public abstract UnitInfo Unit { get; }
 
-    /// <summary>Number of lanes, known after wiring.</summary>
+    /// <summary>Number of lanes. It is known once the instances have been connected.</summary>
     public abstract int Count { get; }
 
-    /// <summary>Makes one lane per named instance; called by the wiring before memory is attached.</summary>
+    /// <summary>
+    /// Creates one lane for each named instance. The engine calls this method before it attaches memory.
+    /// </summary>
     public abstract void Resize(int count);
 
-    /// <summary>A lane of the list, without its unit.</summary>
+    /// <summary>Returns the lane at an index, without its unit type.</summary>
     public abstract Lane At(int index);
 
-    /// <summary>Sets a vector of paths of every lane, each to its own value.</summary>
+    /// <summary>
+    /// Sets vector <paramref name="i"/> of each lane to the corresponding element of <paramref name="values"/>.
+    /// </summary>
     public void Set(int i, ReadOnlySpan<Vec> values)
     {
         for (var item = 0; item < values.Length; item++)
@@ -331,6 +388,7 @@ public sealed class LaneList<TUnit> : LaneList
 
     public override int Count => _lanes.Length;
 
+    /// <summary>Returns the lane at an index.</summary>
     public Lane<TUnit> this[int index] => _lanes[index];
 
     public override void Resize(int count)

@@ -5,46 +5,64 @@ using Lanes = System.Numerics.Vector<double>;
 
 namespace ScenarioGrid.Models.Kernel;
 
-/// <summary>Elementary functions of some paths at once, with the same bits on every processor.</summary>
+/// <summary>Vectorised elementary functions whose results are bit-for-bit reproducible on every processor.</summary>
 /// <remarks>
-/// <para>Built from + - * / sqrt, fused multiply-add and integer operations on the bits only. Each path is computed by
-/// itself: a branch taken because of one path never changes the value of another. The overloads on a single double
-/// give exactly the bits of the vector form.</para>
-/// <para>Errors are in units in the last place of the exact result. NaN in, NaN out; its sign and payload are not
-/// specified. Results below 2^-1022 lose bits gradually, as IEEE 754 has it.</para>
-/// <para>The kernels work on the bare hardware vector: the compiler inlines only so many calls into one method, and
-/// every operator of <see cref="Vec"/> is one, those of the hardware vector are none.</para>
-/// <para>Sources: argument reductions after Cody and Waite, "Software Manual for the Elementary Functions" (1980), with
-/// fused multiply-adds; logarithm kernel after fdlibm e_log.c (Sun Microsystems, 1993); the other polynomials are own
-/// weighted Chebyshev fits in 50-digit arithmetic.</para>
+/// <para>
+/// The functions use only + - * / sqrt, fused multiply-add and integer bit operations. Paths are independent, so a
+/// branch that is taken because of one path never changes the value of another. The scalar overloads return exactly the
+/// same bits as the vector overloads.
+/// </para>
+/// <para>
+/// Errors are given in units in the last place (ulp) of the exact result. A NaN argument returns a NaN whose sign and
+/// payload are unspecified. Results below 2^-1022 underflow gradually, as IEEE 754 specifies.
+/// </para>
+/// <para>
+/// The inner routines use the hardware vector type directly. The JIT compiler limits how many calls it inlines into one
+/// method. Every operator of <see cref="Vec"/> counts towards that limit, but hardware vector operators do not.
+/// </para>
+/// <para>
+/// Sources: the argument reductions follow Cody and Waite, "Software Manual for the Elementary Functions" (1980), with
+/// fused multiply-adds. The logarithm kernel follows fdlibm e_log.c (Sun Microsystems, 1993). The other polynomials are
+/// weighted Chebyshev fits, computed for this library in 50-digit arithmetic.
+/// </para>
 /// </remarks>
 public static class LaneMath
 {
-    /// <summary>1.5 * 2^52: adding it leaves the nearest whole number in the low bits of the sum.</summary>
+    /// <summary>
+    /// The constant 1.5 * 2^52. Adding it to a number leaves the nearest integer in the low bits of the sum.
+    /// </summary>
     internal const double Magic = 6755399441055744.0;
 
-    private const double NormalMin = 2.2250738585072014e-308;
+    private const double MinNormal = 2.2250738585072014e-308;
     private const double TwoTo54 = 18014398509481984.0;
     private const double Log2E = 1.4426950408889634;
 
-    /// <summary>ln 2 rounded, and the rest: for reductions, where a fused multiply-add makes the first step
-    /// exact.</summary>
+    /// <summary>
+    /// Rounded ln 2 and its remainder, for argument reductions in which a fused multiply-add makes the first step
+    /// exact.
+    /// </summary>
     private const double Ln2 = 0.6931471805599453, Ln2Rest = 2.3190468138462996e-17;
 
-    /// <summary>ln 2 with 32 trailing zero bits, and the rest: an exponent times the first is exact.</summary>
+    /// <summary>
+    /// ln 2 with 32 trailing zero bits, and its remainder. The product of an exponent and the first constant is exact.
+    /// </summary>
     private const double Ln2Short = 6.93147180369123816490e-01, Ln2ShortRest = 1.9082149292705877e-10;
 
-    /// <summary>Exponents outside these limits take the slow, exact scaling.</summary>
-    private const double ExpFastMin = -708, ExpFastMax = 709;
+    /// <summary>
+    /// Range of arguments for the fast branch of the exponential. Other arguments use slower, exact scaling.
+    /// </summary>
+    private const double MinFastExp = -708, MaxFastExp = 709;
 
-    /// <summary>e^x. All x; error below 0.9 ulp, where the result is subnormal 1.1. Overflows to infinity above
-    /// 709.78, underflows gradually below -708.39.</summary>
+    /// <summary>
+    /// Returns e^x. The error is below 0.9 ulp, or 1.1 ulp for subnormal results. The result overflows to infinity
+    /// above 709.78 and underflows gradually below -708.39.
+    /// </summary>
     [MethodImpl(MethodImplOptions.AggressiveInlining)]
     public static Vec Exp(Vec x)
     {
-        var usual = GreaterThanOrEqual<double>(x.Value, Create(ExpFastMin))
-            & LessThanOrEqual<double>(x.Value, Create(ExpFastMax));
-        if (All(usual))
+        var inRange = GreaterThanOrEqual<double>(x.Value, Create(MinFastExp))
+            & LessThanOrEqual<double>(x.Value, Create(MaxFastExp));
+        if (All(inRange))
         {
             var n = ExpReduced(x.Value, out var reduced);
             return new Vec(AddExponent(reduced, n));
@@ -56,47 +74,52 @@ public static class LaneMath
     /// <inheritdoc cref="Exp(Vec)"/>
     public static double Exp(double x) => Exp(new Vec(x))[0];
 
-    /// <summary>ln x. All x; error below 1 ulp. Zero gives minus infinity, a negative number NaN.</summary>
+    /// <summary>
+    /// Returns ln x with an error below 1 ulp. The result is negative infinity for 0 and NaN for negative x.
+    /// </summary>
     [MethodImpl(MethodImplOptions.AggressiveInlining)]
     public static Vec Log(Vec x) => All(IsNormal(x.Value)) ? new Vec(LogNormal(x.Value)) : LogEdge(x);
 
     /// <inheritdoc cref="Log(Vec)"/>
     public static double Log(double x) => Log(new Vec(x))[0];
 
-    /// <summary>ln(1 + x). All x; error below 1 ulp, also near 0. -1 gives minus infinity, less gives NaN.</summary>
+    /// <summary>
+    /// Returns ln(1 + x) with an error below 1 ulp, even near 0. The result is negative infinity for -1 and NaN below
+    /// -1.
+    /// </summary>
     [MethodImpl(MethodImplOptions.AggressiveInlining)]
     public static Vec Log1p(Vec x)
     {
         var v = x.Value;
         var u = v + Create(1.0);
 
-        // The rounding error of u, exactly (Knuth's two-sum), enters as its share of u.
+        // Knuth's two-sum gives the exact rounding error of u, which is added as a relative correction.
         var moved = u - Create(1.0);
         var rest = Create(1.0) - (u - moved) + (v - moved);
         var exponent = Split(u, out var m);
         var y = LogParts(exponent, m - Create(1.0), FusedMultiplyAdd(exponent, Create(Ln2ShortRest), rest / u));
         y = ConditionalSelect(Vector.Equals<double>(v, Lanes.Zero), v, y);
-        var usual = GreaterThan<double>(v, Create(-1.0)) & LessThanOrEqual<double>(v, Create(double.MaxValue));
-        return All(usual) ? new Vec(y) : Log1pEdge(x, new Mask(usual), new Vec(y));
+        var inRange = GreaterThan<double>(v, Create(-1.0)) & LessThanOrEqual<double>(v, Create(double.MaxValue));
+        return All(inRange) ? new Vec(y) : Log1pEdge(x, new Mask(inRange), new Vec(y));
     }
 
     /// <inheritdoc cref="Log1p(Vec)"/>
     public static double Log1p(double x) => Log1p(new Vec(x))[0];
 
-    /// <summary>e^x - 1. All x; error below 1.5 ulp, also near 0.</summary>
+    /// <summary>Returns e^x - 1 with an error below 1.5 ulp for all x, even near 0.</summary>
     [MethodImpl(MethodImplOptions.AggressiveInlining)]
     public static Vec Expm1(Vec x)
     {
         var v = x.Value;
-        var usual = GreaterThanOrEqual<double>(v, Create(-50.0)) & LessThanOrEqual<double>(v, Create(50.0));
-        var near = usual & v;
+        var inRange = GreaterThanOrEqual<double>(v, Create(-50.0)) & LessThanOrEqual<double>(v, Create(50.0));
+        var near = inRange & v;
         var n = FusedMultiplyAdd(near, Create(Log2E), Create(Magic)) - Create(Magic);
         var r = FusedMultiplyAdd(n, Create(-Ln2), near);
         var rest = n * -Ln2Rest;
         var sum = r + rest;
         var tail = FusedMultiplyAdd(sum * sum, ExpTail(sum), rest);
 
-        // 2^n (r + tail) + (2^n - 1); the larger two terms are added with their rounding error.
+        // Compute 2^n (r + tail) + (2^n - 1), keeping the rounding error of the sum of the two larger terms.
         var power = PowerOfTwo(n);
         var a = power * r;
         var b = power - Create(1.0);
@@ -105,13 +128,16 @@ public static class LaneMath
         var low = a - (high - moved) + (b - moved);
         var y = high + FusedMultiplyAdd(power, tail, low);
         y = ConditionalSelect(LessThan<double>(Abs(v), Create(1e-17)), v, y);
-        return All(usual) ? new Vec(y) : Expm1Edge(x, new Mask(usual), new Vec(y));
+        return All(inRange) ? new Vec(y) : Expm1Edge(x, new Mask(inRange), new Vec(y));
     }
 
     /// <inheritdoc cref="Expm1(Vec)"/>
     public static double Expm1(double x) => Expm1(new Vec(x))[0];
 
-    /// <summary>x = n ln 2 + r with |r| at most ln(2)/2: returns n plus <see cref="Magic"/>, and e^r.</summary>
+    /// <summary>
+    /// Reduces x to n ln 2 + r with |r| at most ln(2)/2. Returns n plus <see cref="Magic"/>, and sets
+    /// <paramref name="reduced"/> to e^r.
+    /// </summary>
     [MethodImpl(MethodImplOptions.AggressiveInlining)]
     private static Lanes ExpReduced(Lanes x, out Lanes reduced)
     {
@@ -122,7 +148,9 @@ public static class LaneMath
         return shifted;
     }
 
-    /// <summary>(e^r - 1 - r) / r^2 for |r| at most ln(2)/2; 1.3e-17 of e^r.</summary>
+    /// <summary>
+    /// Approximates (e^r - 1 - r) / r^2 for |r| at most ln(2)/2. The error of the fit is 1.3e-17 relative to e^r.
+    /// </summary>
     [MethodImpl(MethodImplOptions.AggressiveInlining)]
     private static Lanes ExpTail(Lanes r)
     {
@@ -138,16 +166,18 @@ public static class LaneMath
         return FusedMultiplyAdd(odd, r, even);
     }
 
-    /// <summary>y 2^n where the result is normal; n comes as n + <see cref="Magic"/>.</summary>
+    /// <summary>
+    /// Returns y 2^n, which must be a normal number. The exponent is passed as n + <see cref="Magic"/>.
+    /// </summary>
     [MethodImpl(MethodImplOptions.AggressiveInlining)]
     internal static Lanes AddExponent(Lanes y, Lanes shifted) =>
         (y.As<double, long>() + (shifted.As<double, long>() << 52)).As<long, double>();
 
-    /// <summary>2^n for whole n from -1022 to 1023.</summary>
+    /// <summary>Returns 2^n for an integer n from -1022 to 1023.</summary>
     [MethodImpl(MethodImplOptions.AggressiveInlining)]
     private static Lanes PowerOfTwo(Lanes n) => AddExponent(Create(1.0), n + Create(Magic));
 
-    /// <summary>y 2^n, rounded once, for whole n from -2044 to 2046 and y near 1.</summary>
+    /// <summary>Returns y 2^n with a single rounding, for y near 1 and an integer n from -2044 to 2046.</summary>
     internal static Lanes Scale(Lanes y, Lanes n)
     {
         var half = Floor(n * 0.5);
@@ -162,17 +192,17 @@ public static class LaneMath
     }
 
     [MethodImpl(MethodImplOptions.NoInlining)]
-    private static Vec Expm1Edge(Vec x, Mask usual, Vec y)
+    private static Vec Expm1Edge(Vec x, Mask inRange, Vec y)
     {
-        // Above 50 the 1 is less than half a unit in the last place; below -50 all of e^x is.
-        return Vec.Select(usual, y, Vec.Select(x < -50.0, -1.0, Exp(x)));
+        // Above 50, subtracting 1 changes e^x by less than half an ulp. Below -50, e^x is less than half an ulp of -1.
+        return Vec.Select(inRange, y, Vec.Select(x < -50.0, -1.0, Exp(x)));
     }
 
     [MethodImpl(MethodImplOptions.NoInlining)]
-    private static Vec Log1pEdge(Vec x, Mask usual, Vec y)
+    private static Vec Log1pEdge(Vec x, Mask inRange, Vec y)
     {
         var edge = Vec.Select(Vec.Equal(x, -1.0), double.NegativeInfinity, double.NaN);
-        return Vec.Select(usual, y, Vec.Select(Vec.Equal(x, double.PositiveInfinity), x, edge));
+        return Vec.Select(inRange, y, Vec.Select(Vec.Equal(x, double.PositiveInfinity), x, edge));
     }
 
     [MethodImpl(MethodImplOptions.AggressiveInlining)]
@@ -180,9 +210,9 @@ public static class LaneMath
 
     [MethodImpl(MethodImplOptions.AggressiveInlining)]
     private static Lanes IsNormal(Lanes x) =>
-        GreaterThanOrEqual<double>(x, Create(NormalMin)) & LessThanOrEqual<double>(x, Create(double.MaxValue));
+        GreaterThanOrEqual<double>(x, Create(MinNormal)) & LessThanOrEqual<double>(x, Create(double.MaxValue));
 
-    /// <summary>ln x for normal positive x.</summary>
+    /// <summary>Returns ln x for a positive x that is a normal floating-point number.</summary>
     [MethodImpl(MethodImplOptions.AggressiveInlining)]
     internal static Lanes LogNormal(Lanes x)
     {
@@ -190,7 +220,9 @@ public static class LaneMath
         return LogParts(exponent, m - Create(1.0), exponent * Ln2ShortRest);
     }
 
-    /// <summary>x = 2^exponent m with m in [sqrt(1/2), sqrt(2)), for normal positive x.</summary>
+    /// <summary>
+    /// Splits a positive normal x into 2^exponent m with m in [sqrt(1/2), sqrt(2)), and returns the exponent.
+    /// </summary>
     [MethodImpl(MethodImplOptions.AggressiveInlining)]
     private static Lanes Split(Lanes x, out Lanes m)
     {
@@ -198,12 +230,12 @@ public static class LaneMath
         var bits = x.As<double, long>() + Create(One - RootHalf);
         m = ((bits & Create(Fraction)) + Create(RootHalf)).As<long, double>();
 
-        // The biased exponent in the low bits of 2^52 is the number 2^52 + exponent + 1023.
+        // Placing the biased exponent in the low bits of 2^52 gives the number 2^52 + exponent + 1023.
         var shifted = ((bits >>> 52) | Create(0x4330000000000000L)).As<long, double>();
         return shifted - Create(4503599627370496.0 + 1023);
     }
 
-    /// <summary>exponent ln 2 + ln(1 + f) + rest, where rest holds the low part of the first term.</summary>
+    /// <summary>Returns exponent ln 2 + ln(1 + f) + rest, where rest includes the low part of the first term.</summary>
     [MethodImpl(MethodImplOptions.AggressiveInlining)]
     private static Lanes LogParts(Lanes exponent, Lanes f, Lanes rest)
     {
@@ -224,7 +256,7 @@ public static class LaneMath
     [MethodImpl(MethodImplOptions.NoInlining)]
     private static Vec LogEdge(Vec x)
     {
-        var small = x < NormalMin;
+        var small = x < MinNormal;
         var exponent = Split(Vec.Select(small, x * TwoTo54, x).Value, out var m);
         exponent -= Vec.Where(small, 54.0).Value;
         Vec y = LogParts(exponent, m - Create(1.0), exponent * Ln2ShortRest);
@@ -233,10 +265,12 @@ public static class LaneMath
         return Vec.Select(x >= 0.0, positive, double.NaN);
     }
 
-    /// <summary>x^y for x at least 0. Error below 1.5 ulp, also where the result is huge or tiny.</summary>
+    /// <summary>
+    /// Returns x^y for non-negative x. The error is below 1.5 ulp, even for very large or very small results.
+    /// </summary>
     /// <remarks>
-    /// x^0 and 1^y are 1, as IEEE 754-2019 section 9.2.1 has it; 0^y is 0 for y &gt; 0 and infinite for y &lt; 0;
-    /// a negative x gives NaN (-0 counts as 0); all other NaN in, NaN out.
+    /// Following IEEE 754-2019 section 9.2.1, x^0 and 1^y are 1. 0^y is 0 for y &gt; 0 and infinite for y &lt; 0. In
+    /// all other cases a negative x or a NaN argument returns NaN. Negative zero counts as 0.
     /// </remarks>
     [MethodImpl(MethodImplOptions.AggressiveInlining)]
     public static Vec Pow(Vec x, Vec y)
@@ -247,8 +281,8 @@ public static class LaneMath
         var rest = FusedMultiplyAdd(y.Value, log, -product) + y.Value * logRest;
         if (All(IsNormal(x.Value) & LessThanOrEqual<double>(Abs(product), Create(708.0))))
         {
-            var n = ExpPairReduced(product, rest, out var above);
-            return new Vec(AddExponent(Create(1.0) + above, n));
+            var n = ExpPairReduced(product, rest, out var expm1);
+            return new Vec(AddExponent(Create(1.0) + expm1, n));
         }
 
         return PowEdge(x, y);
@@ -260,18 +294,18 @@ public static class LaneMath
     [MethodImpl(MethodImplOptions.NoInlining)]
     private static Vec PowEdge(Vec x, Vec y)
     {
-        var small = x < NormalMin;
+        var small = x < MinNormal;
         var exponent = Split(Vec.Select(small, x * TwoTo54, x).Value, out var m) - Vec.Where(small, 54.0).Value;
         var log = LogPair(exponent, m, out var logRest);
         var product = y * log;
         var rest = Vec.Fma(y, log, -product) + y * logRest;
 
-        // Beyond these limits the result is 0 or infinite, and the rest of the product may be no number.
+        // Beyond these limits the result is 0 or infinite, and the remainder of the product may be NaN.
         var inside = Vec.Abs(product) <= 746.0;
         product = Vec.Select(inside, product, Vec.Select(product > 0.0, 710.0, -746.0));
         rest = Vec.Where(inside, rest);
-        var n = ExpPairReduced(product.Value, rest.Value, out var above) - Create(Magic);
-        Vec power = Scale(Create(1.0) + above, n);
+        var n = ExpPairReduced(product.Value, rest.Value, out var expm1) - Create(Magic);
+        Vec power = Scale(Create(1.0) + expm1, n);
 
         var zeroOrInfinite = Vec.Equal(x, 0.0) | Vec.Equal(x, double.PositiveInfinity);
         var grows = (Vec.Equal(x, 0.0) & (y < 0.0)) | (Vec.Equal(x, double.PositiveInfinity) & (y > 0.0));
@@ -280,11 +314,13 @@ public static class LaneMath
         return Vec.Select(Vec.Equal(y, 0.0) | Vec.Equal(x, 1.0), 1.0, power);
     }
 
-    /// <summary>exponent ln 2 + ln m as an unevaluated sum of two doubles, to 2^-67 of itself.</summary>
+    /// <summary>
+    /// Returns exponent ln 2 + ln m as an unevaluated sum of two doubles, with a relative error of 2^-67.
+    /// </summary>
     [MethodImpl(MethodImplOptions.AggressiveInlining)]
     private static Lanes LogPair(Lanes exponent, Lanes m, out Lanes rest)
     {
-        // s = (m - 1) / (m + 1) with its rest; ln m = 2 s (1 + s^2 (1/3 + s^2 Q(s^2))).
+        // With s = (m - 1) / (m + 1), kept as a value and a remainder, ln m = 2 s (1 + s^2 (1/3 + s^2 Q(s^2))).
         var f = m - Create(1.0);
         var d = m + Create(1.0);
         var dRest = m - (d - Create(1.0));
@@ -308,14 +344,16 @@ public static class LaneMath
         log += log;
         logRest += logRest;
 
-        // The exponent's part is exact and, unless 0, larger than ln m.
+        // The exponent term is exact. Unless it is 0, it is larger in magnitude than ln m.
         var large = exponent * Ln2Short;
         var sum = large + log;
         rest = large - sum + log + FusedMultiplyAdd(exponent, Create(Ln2ShortRest), logRest);
         return sum;
     }
 
-    /// <summary>(atanh(s)/s - 1 - z/3) / z^2 for z = s^2 at most 0.0295; 4.6e-18.</summary>
+    /// <summary>
+    /// Approximates (atanh(s)/s - 1 - z/3) / z^2 for z = s^2 at most 0.0295. The error of the fit is 4.6e-18.
+    /// </summary>
     [MethodImpl(MethodImplOptions.AggressiveInlining)]
     private static Lanes AtanhTail(Lanes z)
     {
@@ -329,16 +367,18 @@ public static class LaneMath
         return FusedMultiplyAdd(odd, z, even);
     }
 
-    /// <summary>As <see cref="ExpReduced"/> for an argument x + rest; gives e^r - 1.</summary>
+    /// <summary>
+    /// Reduces the argument x + rest as <see cref="ExpReduced"/> does, and sets <paramref name="expm1"/> to e^r - 1.
+    /// </summary>
     [MethodImpl(MethodImplOptions.AggressiveInlining)]
-    internal static Lanes ExpPairReduced(Lanes x, Lanes rest, out Lanes above)
+    internal static Lanes ExpPairReduced(Lanes x, Lanes rest, out Lanes expm1)
     {
         var shifted = FusedMultiplyAdd(x, Create(Log2E), Create(Magic));
         var n = shifted - Create(Magic);
         var r = FusedMultiplyAdd(n, Create(-Ln2), x);
         var low = FusedMultiplyAdd(n, Create(-Ln2Rest), rest);
         var sum = r + low;
-        above = r + FusedMultiplyAdd(sum * sum, ExpTail(sum), low);
+        expm1 = r + FusedMultiplyAdd(sum * sum, ExpTail(sum), low);
         return shifted;
     }
 }

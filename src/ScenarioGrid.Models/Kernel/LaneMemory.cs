@@ -3,8 +3,10 @@ using System.Runtime.InteropServices;
 
 namespace ScenarioGrid.Models.Kernel;
 
-/// <summary>Memory of lanes. It is pinned and aligned to vectors: a lane keeps a pointer into it, which a plain array
-/// that the collector moves would make one into nowhere.</summary>
+/// <summary>
+/// Vector-aligned storage for lanes. It is pinned because lanes keep pointers into it, which would dangle if the
+/// garbage collector moved the array.
+/// </summary>
 public sealed class LaneMemory
 {
     private const int Alignment = Vec.Widest * sizeof(double);
@@ -12,7 +14,8 @@ public sealed class LaneMemory
     private readonly double[] _pinned;
     private readonly int _start;
 
-    /// <param name="length">Doubles, all 0.</param>
+    /// <summary>Allocates zero-filled storage.</summary>
+    /// <param name="length">Number of doubles.</param>
     public unsafe LaneMemory(int length)
     {
         Length = length;
@@ -24,6 +27,6 @@ public sealed class LaneMemory
     /// <summary>Number of doubles.</summary>
     public int Length { get; }
 
-    /// <summary>All of it.</summary>
+    /// <summary>The entire storage.</summary>
     public Span<double> Span => _pinned.AsSpan(_start, Length);
 }

@@ -1,15 +1,18 @@
 namespace ScenarioGrid.Models.Kernel;
 
-/// <summary>Names of measures and parameters as words.</summary>
+/// <summary>Default display names of measures and parameters.</summary>
 public static class NameWords
 {
-    /// <summary>"liquidation threshold" of "liquidationThreshold".</summary>
+    /// <summary>
+    /// Splits an identifier into words, for example "liquidationThreshold" into "liquidation threshold".
+    /// </summary>
     public static string Of(string name)
     {
         ArgumentNullException.ThrowIfNull(name);
         if (name == "for")
         {
-            return "length"; // "for: 20m" reads well in a file, "the for of the halt" nowhere
+            // "for: 20m" reads well in a campaign file, but "the for of the halt" does not in a report.
+            return "length";
         }
 
         return string.Concat(name.Select(c => char.IsAsciiLetterUpper(c) ? $" {char.ToLowerInvariant(c)}" : $"{c}"))

@@ -5,8 +5,10 @@ using System.Runtime.Intrinsics.X86;
 
 namespace ScenarioGrid.Models.Kernel;
 
-/// <summary>Philox4x32-10: a counter in, four random 32-bit words out. No state, so any path, tick and draw can be
-/// named directly.</summary>
+/// <summary>
+/// The counter-based random number generator Philox4x32-10, which maps a counter to four random 32-bit words. It has no
+/// state, so the numbers for any path, tick and draw can be computed directly.
+/// </summary>
 /// <remarks>Source: Salmon, Moraes, Dror, Shaw, "Parallel random numbers: as easy as 1, 2, 3", SC 2011, section 3.3
 /// and the Random123 known-answer file.</remarks>
 public static class Philox
@@ -14,10 +16,11 @@ public static class Philox
     private const uint Multiplier0 = 0xD2511F53, Multiplier1 = 0xCD9E8D57;
     private const uint Weyl0 = 0x9E3779B9, Weyl1 = 0xBB67AE85;
 
-    /// <summary>The four words of one counter, one counter at a time: the slow obvious form that the vector form is
-    /// tested against.</summary>
-    public static (uint W0, uint W1, uint W2, uint W3) Words(
-        (uint C0, uint C1, uint C2, uint C3) counter, (uint K0, uint K1) key)
+    /// <summary>
+    /// Returns the four words for one counter. This is the scalar reference implementation that the vectorised one is
+    /// tested against.
+    /// </summary>
+    public static PhiloxBlock Words((uint C0, uint C1, uint C2, uint C3) counter, (uint K0, uint K1) key)
     {
         var (c0, c1, c2, c3) = counter;
         var (k0, k1) = key;
@@ -33,16 +36,17 @@ public static class Philox
             }
         }
 
-        return (c0, c1, c2, c3);
+        return new PhiloxBlock(c0, c1, c2, c3);
     }
 
-    /// <summary>The words of counters that differ in their first word only; each 64-bit element holds one 32-bit
-    /// word.</summary>
+    /// <summary>
+    /// Returns the words for a vector of counters that differ only in their first word. Each 64-bit element holds one
+    /// 32-bit word.
+    /// </summary>
     [MethodImpl(MethodImplOptions.AggressiveInlining)]
     internal static Words4 Words(Vector<ulong> c0, ulong counter1, ulong counter2, ulong counter3, PhiloxKey key)
     {
-        // Only the low half of an element counts: the product reads no more, so the high halves are cleared once, at
-        // the end.
+        // The multiplication reads only the low half of each element, so the high halves are cleared once, at the end.
         var c1 = Vector.Create(counter1);
         var c2 = Vector.Create(counter2);
         var c3 = Vector.Create(counter3);
@@ -66,22 +70,37 @@ public static class Philox
         return new Words4(c0 & low, c1 & low, c2 & low, c3 & low);
     }
 
-    /// <summary>64-bit product of the low 32 bits of each element with a 32-bit constant.</summary>
+    /// <summary>Returns the 64-bit product of the low 32 bits of each element and a 32-bit constant.</summary>
     [MethodImpl(MethodImplOptions.AggressiveInlining)]
-    private static Vector<ulong> Multiply(Vector<ulong> a, uint b) =>
-        Avx512F.IsSupported && Vector<ulong>.Count == 8
-            ? Avx512F.Multiply(a.AsVector512().AsUInt32(), Vector512.Create(b)).AsVector()
-        : Avx2.IsSupported && Vector<ulong>.Count == 4
-            ? Avx2.Multiply(a.AsVector256().AsUInt32(), Vector256.Create(b)).AsVector()
-        : (a & Vector.Create(0xFFFFFFFFul)) * Vector.Create((ulong)b);
+    private static Vector<ulong> Multiply(Vector<ulong> a, uint b)
+    {
+        if (Avx512F.IsSupported && Vector<ulong>.Count == 8)
+        {
+            return Avx512F.Multiply(a.AsVector512().AsUInt32(), Vector512.Create(b)).AsVector();
+        }
+
+        if (Avx2.IsSupported && Vector<ulong>.Count == 4)
+        {
+            return Avx2.Multiply(a.AsVector256().AsUInt32(), Vector256.Create(b)).AsVector();
+        }
+
+        return (a & Vector.Create(0xFFFFFFFFul)) * Vector.Create((ulong)b);
+    }
 }
+
+/// <summary>The four random 32-bit words that Philox generates for one counter.</summary>
+public readonly record struct PhiloxBlock(uint W0, uint W1, uint W2, uint W3);
 
 /// <summary>The key of one stream of random numbers.</summary>
 public readonly record struct PhiloxKey(uint K0, uint K1)
 {
-    /// <summary>The key of an instance in a campaign: every instance name is its own stream, the same in every
-    /// cell.</summary>
-    /// <remarks>FNV-1a over the name, then two rounds of the SplitMix64 finaliser over name and seed.</remarks>
+    /// <summary>
+    /// Derives the key of an instance from the campaign seed and the instance name. Each instance has a separate
+    /// stream, which is the same in every configuration.
+    /// </summary>
+    /// <remarks>
+    /// The name is hashed with FNV-1a and combined with the seed in two rounds of the SplitMix64 finaliser.
+    /// </remarks>
     public static PhiloxKey Of(ulong seed, string name)
     {
         unchecked
@@ -108,7 +127,9 @@ public readonly record struct PhiloxKey(uint K0, uint K1)
     }
 }
 
-/// <summary>The four words of one Philox block for some paths, and the uniforms made of them.</summary>
+/// <summary>
+/// The four words of one Philox block for a vector of paths, and the uniform variates derived from them.
+/// </summary>
 public readonly struct Words4
 {
     private readonly Vector<ulong> _w0, _w1, _w2, _w3;
@@ -122,22 +143,24 @@ public readonly struct Words4
         _w3 = w3;
     }
 
-    /// <summary>First fine uniform, in (0, 1), on a grid of 2^-52: (k + 1/2) 2^-52.</summary>
+    /// <summary>First 52-bit uniform variate in (0, 1). Its values are (k + 1/2) 2^-52 for integer k.</summary>
     public Vec Uniform0
     {
         [MethodImpl(MethodImplOptions.AggressiveInlining)]
         get => Fine(_w0, _w1);
     }
 
-    /// <summary>Second fine uniform of the same block, independent of the first.</summary>
+    /// <summary>Second 52-bit uniform variate of the block, independent of the first.</summary>
     public Vec Uniform1
     {
         [MethodImpl(MethodImplOptions.AggressiveInlining)]
         get => Fine(_w2, _w3);
     }
 
-    /// <summary>Coarse uniforms (word + 1/2) 2^-32, four a block: for hot loops that need no probability below
-    /// 1e-6.</summary>
+    /// <summary>
+    /// One of the four 32-bit uniform variates of the block, (word + 1/2) 2^-32. Use these in hot loops that need no
+    /// probability below 1e-6.
+    /// </summary>
     public Vec Coarse0
     {
         [MethodImpl(MethodImplOptions.AggressiveInlining)]
@@ -168,7 +191,8 @@ public readonly struct Words4
     [MethodImpl(MethodImplOptions.AggressiveInlining)]
     private static Vec Fine(Vector<ulong> high, Vector<ulong> low)
     {
-        // 52 random bits become the fraction of a double in [1, 2); minus 1, plus half a grid step: never 0, never 1.
+        // The 52 random bits become the mantissa of a double in [1, 2). Subtracting 1 and adding half a grid step gives
+        // a value strictly between 0 and 1.
         var fraction = (high << 20) | (low >>> 12);
         var oneToTwo = (fraction | Vector.Create(0x3FF0000000000000ul)).As<ulong, double>();
         return new Vec(oneToTwo - Vector.Create(1.0 - 1.1102230246251565e-16));
@@ -177,7 +201,7 @@ public readonly struct Words4
     [MethodImpl(MethodImplOptions.AggressiveInlining)]
     private static Vec Coarse(Vector<ulong> word)
     {
-        // The word in the low bits of 2^20 is the number 2^20 + word 2^-32, exactly.
+        // Placing the word in the low bits of 2^20 gives exactly 2^20 + word 2^-32.
         var shifted = (word | Vector.Create(0x4130000000000000ul)).As<ulong, double>();
         return new Vec(shifted - Vector.Create(1048576.0 - 1.1641532182693481e-10));
     }

@@ -1,30 +1,38 @@
 namespace ScenarioGrid.Models.Kernel;
 
-/// <summary>Recorded prices in bars of equal length, as logs of the price over the close of the bar before.</summary>
-/// <remarks>A bar stands for itself: where it is put after another one, it moves the price from there.</remarks>
+/// <summary>One bar of a price series, in logs relative to the previous close.</summary>
+/// <param name="Return">ln(close / previous close).</param>
+/// <param name="High">ln(high / previous close).</param>
+/// <param name="Low">ln(low / previous close).</param>
+public readonly record struct PriceBar(double Return, double High, double Low);
+
+/// <summary>Historical prices in bars of equal length, stored as log returns relative to the previous close.</summary>
+/// <remarks>Bars hold only relative moves, so they can be resampled and joined in any order.</remarks>
 public sealed class PriceSeries
 {
     private const int MaxCachedScales = 1024;
 
     private readonly Lazy<VolatilityOrder> _order;
 
-    // Every block of paths asks for the growth, and computing it takes one pass over all bars.
+    // Every block of paths needs the log growth, and computing it takes one pass over all bars.
     private readonly Dictionary<double, double> _logGrowthByScale = [];
 
-    /// <summary>A series.</summary>
+    /// <summary>Creates a series from log returns.</summary>
     /// <param name="barSeconds">Length of a bar in seconds.</param>
-    /// <param name="returns">Log of the close over the close before, [bars].</param>
-    /// <param name="highs">Log of the highest price over the close before, [bars], or null when only closes are known.
-    /// </param>
-    /// <param name="lows">Log of the lowest price over the close before, [bars], or null.</param>
-    /// <exception cref="ArgumentException">There is no bar, the lengths differ, or a bar lies outside of its own range.
+    /// <param name="returns">ln(close / previous close) for each bar.</param>
+    /// <param name="highs">ln(high / previous close) for each bar, or null if only closes are known.</param>
+    /// <param name="lows">ln(low / previous close) for each bar, or null if only closes are known.</param>
+    /// <exception cref="ArgumentException">
+    /// The series is empty, the bar length is not positive, only one of highs and lows is given, or a bar opens or
+    /// closes outside its high-low range.
     /// </exception>
     public PriceSeries(double barSeconds, double[] returns, double[]? highs, double[]? lows)
     {
         ArgumentNullException.ThrowIfNull(returns);
         if (returns.Length == 0 || barSeconds <= 0 || (highs is null) != (lows is null))
         {
-            throw new ArgumentException("a series has at least one bar of positive length, and both ends or none");
+            throw new ArgumentException(
+                "a series needs at least one bar, a positive bar length, and either both highs and lows or neither");
         }
 
         (BarSeconds, Returns, HasRange) = (barSeconds, returns, highs is not null);
@@ -33,7 +41,7 @@ public sealed class PriceSeries
         {
             if (Highs[bar] < Math.Max(0, returns[bar]) || Lows[bar] > Math.Min(0, returns[bar]))
             {
-                throw new ArgumentException($"bar {bar} lies outside of its own range");
+                throw new ArgumentException($"bar {bar} opens or closes outside its high-low range");
             }
         }
 
@@ -61,13 +69,13 @@ public sealed class PriceSeries
     /// <summary>True when the highest and lowest price of each bar are known.</summary>
     public bool HasRange { get; }
 
-    /// <summary>Log of the close over the close before.</summary>
+    /// <summary>ln(close / previous close) for each bar.</summary>
     internal double[] Returns { get; }
 
-    /// <summary>Log of the highest price over the close before.</summary>
+    /// <summary>ln(high / previous close) for each bar.</summary>
     internal double[] Highs { get; }
 
-    /// <summary>Log of the lowest price over the close before.</summary>
+    /// <summary>ln(low / previous close) for each bar.</summary>
     internal double[] Lows { get; }
 
     /// <summary>Mean of the returns.</summary>
@@ -76,29 +84,31 @@ public sealed class PriceSeries
     /// <summary>Mean of the squared returns.</summary>
     public double MeanSquare { get; }
 
-    /// <summary>Its bars in the order of the volatility before them.</summary>
+    /// <summary>Ranking of the bars by trailing volatility.</summary>
     public VolatilityOrder Order => _order.Value;
 
-    /// <summary>Series that are recorded at the same times, with one order of their bars for all of them.</summary>
-    /// <param name="series">Series with as many bars of one length.</param>
+    /// <summary>Returns copies of simultaneous series that share one volatility ranking.</summary>
+    /// <param name="series">Series with the same bar count and bar length.</param>
     public static IReadOnlyList<PriceSeries> Together(IReadOnlyList<PriceSeries> series)
     {
         var order = new Lazy<VolatilityOrder>(() => new VolatilityOrder(series));
         return [.. series.Select(s => new PriceSeries(s, order))];
     }
 
-    /// <summary>Return, highest and lowest log of a bar.</summary>
-    public (double Return, double High, double Low) this[int bar] => (Returns[bar], Highs[bar], Lows[bar]);
+    /// <summary>Returns the log return, log high and log low of a bar.</summary>
+    public PriceBar this[int bar] => new(Returns[bar], Highs[bar], Lows[bar]);
 
-    /// <summary>Log of the mean of exp(scale * return): what a bar drawn at random adds to the expected
-    /// price.</summary>
+    /// <summary>
+    /// Returns the log of the mean of exp(scale * return), which is the log growth of the expected price over one
+    /// randomly drawn bar.
+    /// </summary>
     public double LogGrowth(double scale)
     {
         lock (_logGrowthByScale)
         {
-            if (_logGrowthByScale.TryGetValue(scale, out var known))
+            if (_logGrowthByScale.TryGetValue(scale, out var cached))
             {
-                return known;
+                return cached;
             }
         }
 
@@ -128,10 +138,12 @@ public sealed class PriceSeries
     }
 }
 
-/// <summary>A component that moves by recorded prices; they are set before <see cref="Component.Start(in
-/// Tick)"/>.</summary>
+/// <summary>
+/// A component that is driven by historical prices. The engine sets the series before it calls
+/// <see cref="Component.Start(in Tick)"/>.
+/// </summary>
 public interface ISeriesReader
 {
-    /// <summary>The recorded prices.</summary>
+    /// <summary>The historical prices.</summary>
     PriceSeries Series { get; set; }
 }

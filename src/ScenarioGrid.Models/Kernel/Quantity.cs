@@ -19,17 +19,19 @@ public readonly record struct Quantity<TUnit>(double Value)
     /// <summary>True for a limit that is not set: <see cref="Quantity.None"/>.</summary>
     public bool IsNone => double.IsPositiveInfinity(Value);
 
-    /// <summary>The number in base units: equations need no <c>.Value</c>.</summary>
+    /// <summary>Converts to the number in base units, so that equations do not need <c>.Value</c>.</summary>
     public static implicit operator double(Quantity<TUnit> quantity) => quantity.Value;
 
-    /// <summary>The same number on some paths.</summary>
+    /// <summary>Converts to a vector with the same value on every path.</summary>
     public static implicit operator Vec(Quantity<TUnit> quantity) => quantity.Value;
 
     public override string ToString() => $"{Value} {TUnit.Info.Symbol}".TrimEnd();
 }
 
-/// <summary>The allowed range of a parameter or a port, written once: validation, error text, help and schema come from
-/// it.</summary>
+/// <summary>
+/// Declares the allowed range of a parameter or port. Validation, error messages, help and the schema all use this one
+/// declaration.
+/// </summary>
 [AttributeUsage(AttributeTargets.Property)]
 public sealed class BoundsAttribute(double low, double high = double.PositiveInfinity) : Attribute
 {
@@ -39,41 +41,53 @@ public sealed class BoundsAttribute(double low, double high = double.PositiveInf
     /// <summary>Largest allowed value, in base units.</summary>
     public double High { get; } = high;
 
-    /// <summary>True when only whole numbers are allowed.</summary>
+    /// <summary>True if only integers are allowed.</summary>
     public bool Whole { get; init; }
 
     /// <summary>True for a limit that also accepts <c>none</c>, which is <see cref="Quantity.None"/>.</summary>
     public bool AllowsNone { get; init; }
 }
 
-/// <summary>What an attacker has to spend or to win by: the severity of the attack multiplies it, up to its upper
-/// bound.</summary>
+/// <summary>
+/// Marks a parameter as a resource of the attacker, such as a budget. The severity of the attack multiplies it, up to
+/// its upper bound.
+/// </summary>
 [AttributeUsage(AttributeTargets.Property)]
 public sealed class MeansAttribute : Attribute;
 
-/// <summary>Which way a parameter is worse for who runs the market.</summary>
+/// <summary>The direction in which a change of a parameter harms the operator of the market.</summary>
 public enum Worse
 {
+    /// <summary>Lower values are worse.</summary>
     Lower,
+
+    /// <summary>Higher values are worse.</summary>
     Higher,
 }
 
-/// <summary>What nobody who runs the market decides. Where a campaign does not say what may come, its settings are
-/// tried in worlds in which it is worse.</summary>
-/// <param name="world">What such a world is called: parameters that share a name get worse together.</param>
-/// <param name="worse">Which way is worse.</param>
+/// <summary>
+/// Marks a parameter as an uncertainty that the operator of the market does not control. If a campaign declares no
+/// uncertainties, its configurations are evaluated in default stress cases that move such parameters in the adverse
+/// direction.
+/// </summary>
+/// <param name="stressCase">Name of the stress case. Parameters with the same name are stressed together.</param>
+/// <param name="direction">Adverse direction of the parameter.</param>
 [AttributeUsage(AttributeTargets.Property)]
-public sealed class ChanceAttribute(string world, Worse worse) : Attribute
+public sealed class ChanceAttribute(string stressCase, Worse direction) : Attribute
 {
-    public string World => world;
+    /// <summary>Name of the stress case.</summary>
+    public string World => stressCase;
 
-    public Worse Worse => worse;
+    /// <summary>Adverse direction of the parameter.</summary>
+    public Worse Worse => direction;
 }
 
-/// <summary>Parameters whose values constrain each other.</summary>
+/// <summary>A parameter record whose values constrain each other.</summary>
 public interface IChecked
 {
-    /// <summary>Every broken rule: which parameter (as in the campaign file) and what is wrong, with its
-    /// numbers.</summary>
+    /// <summary>
+    /// Returns one entry for each violated constraint, with the parameter's name in campaign files and a message that
+    /// includes the offending values.
+    /// </summary>
     IEnumerable<(string Parameter, string Message)> Check();
 }

@@ -1,7 +1,9 @@
 namespace ScenarioGrid.Models.Kernel;
 
-/// <summary>The order of a tick. An instance sees this tick's outputs of earlier stages, and last tick's of its own and
-/// later ones.</summary>
+/// <summary>
+/// The order in which instances are advanced within a tick. An instance reads the current tick's outputs from earlier
+/// stages, and the previous tick's outputs from its own and later stages.
+/// </summary>
 public enum Stage
 {
     Market,
@@ -20,7 +22,9 @@ public enum Stage
     Defence,
 }
 
-/// <summary>Families of components: the folder of the model, the grain type, and the stage of the tick.</summary>
+/// <summary>
+/// The families of components. A family determines the folder of a model, its grain type and its stage.
+/// </summary>
 public static class Families
 {
     private static readonly Dictionary<string, Stage> Stages = new(StringComparer.Ordinal)
@@ -49,10 +53,10 @@ public static class Families
     /// <summary>All family names.</summary>
     public static IReadOnlyCollection<string> Names => Stages.Keys;
 
-    /// <summary>The stage of a family.</summary>
+    /// <summary>Returns the stage of a family.</summary>
     /// <exception cref="ArgumentException">No family has that name.</exception>
     public static Stage StageOf(string family) => Stages.TryGetValue(family, out var stage)
         ? stage
         : throw new ArgumentException(
-            $"'{family}' is no family of components; known: {string.Join(", ", Stages.Keys)}");
+            $"'{family}' is not a component family; use one of: {string.Join(", ", Stages.Keys)}");
 }

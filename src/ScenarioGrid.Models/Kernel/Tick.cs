@@ -3,11 +3,13 @@ using System.Runtime.CompilerServices;
 
 namespace ScenarioGrid.Models.Kernel;
 
-/// <summary>One step of one instance over one block of paths: its time, its paths and its random numbers.</summary>
+/// <summary>
+/// The context of one step of one instance. It provides the time, the block of paths and the random numbers.
+/// </summary>
 /// <remarks>
-/// Random numbers are functions of (campaign seed, instance name, path, tick, draw): the cell is not among them, so
-/// every setting of a sweep meets the same shocks, and neither block size nor silo nor order of evaluation can change
-/// one.
+/// Each random number is a function of the campaign seed, instance name, path, tick and draw number. It does not depend
+/// on the configuration, so all configurations of a sweep use common random numbers. It also does not depend on the
+/// block size, the silo or the order of evaluation.
 /// </remarks>
 public readonly struct Tick
 {
@@ -16,20 +18,23 @@ public readonly struct Tick
 
     private readonly PhiloxKey _key;
     private readonly PhiloxKey _sharedKey;
-    private readonly ulong[]? _histories;
+    private readonly ulong[]? _ancestors;
 
-    /// <param name="index">Number of the tick.</param>
-    /// <param name="count">Ticks of the whole path.</param>
-    /// <param name="seconds">Length of the tick.</param>
-    /// <param name="firstPath">First path of the block.</param>
-    /// <param name="paths">Paths in the block.</param>
-    /// <param name="key">Random numbers of the instance.</param>
-    /// <param name="sharedKey">Random numbers that all instances see alike.</param>
-    /// <param name="histories">Of each path the one with which its history began, where histories are copied from one
-    /// path to another; else null.</param>
+    /// <summary>Creates the context of one step.</summary>
+    /// <param name="index">Zero-based index of the tick.</param>
+    /// <param name="count">Total number of ticks in a path.</param>
+    /// <param name="seconds">Length of the tick in seconds.</param>
+    /// <param name="firstPath">Index of the first path of the block.</param>
+    /// <param name="paths">Number of paths in the block.</param>
+    /// <param name="key">Key of the instance's random stream.</param>
+    /// <param name="sharedKey">Key of the random stream that all instances share.</param>
+    /// <param name="ancestors">
+    /// For each path, the index of the original path from which it was cloned. It is null unless importance splitting
+    /// is used.
+    /// </param>
     public Tick(
         int index, int count, double seconds, int firstPath, int paths, PhiloxKey key, PhiloxKey sharedKey,
-        ulong[]? histories = null)
+        ulong[]? ancestors = null)
     {
         Count = count;
         Index = index;
@@ -39,19 +44,21 @@ public readonly struct Tick
         Paths = paths;
         _key = key;
         _sharedKey = sharedKey;
-        _histories = histories;
+        _ancestors = ancestors;
     }
 
-    /// <summary>The same tick with the random numbers of this key.</summary>
-    public Tick With(PhiloxKey key) => new(Index, Count, Seconds, FirstPath, Paths, key, key, _histories);
+    /// <summary>
+    /// Returns a copy of this tick that draws all random numbers, including shared ones, from the given key.
+    /// </summary>
+    public Tick With(PhiloxKey key) => new(Index, Count, Seconds, FirstPath, Paths, key, key, _ancestors);
 
-    /// <summary>Number of this tick, from 0.</summary>
+    /// <summary>Zero-based index of this tick.</summary>
     public int Index { get; }
 
-    /// <summary>Ticks of the whole path.</summary>
+    /// <summary>Total number of ticks in a path.</summary>
     public int Count { get; }
 
-    /// <summary>True in the last tick: what is still open is marked to market.</summary>
+    /// <summary>True in the last tick, in which open positions are marked to market.</summary>
     public bool IsLast => Index == Count - 1;
 
     /// <summary>Length of the tick in seconds.</summary>
@@ -63,48 +70,64 @@ public readonly struct Tick
     /// <summary>Seconds from the start of the scenario to the start of this tick.</summary>
     public double Start => Index * Seconds;
 
-    /// <summary>Start of the tick before, as that tick had it: <see cref="Start"/> less <see cref="Seconds"/> may round
-    /// to the other side of an hour.</summary>
+    /// <summary>
+    /// Start time of the previous tick, exactly as that tick computed it. <see cref="Start"/> minus
+    /// <see cref="Seconds"/> can round differently and fall on the other side of an hour boundary.
+    /// </summary>
     public double StartBefore => (Index - 1) * Seconds;
 
-    /// <summary>True when an interval, counted from the start of the scenario, ends in this tick.</summary>
+    /// <summary>
+    /// Returns true if a multiple of <paramref name="interval"/>, counted from the start of the scenario, is reached in
+    /// this tick.
+    /// </summary>
     public bool Ends(double interval) => Math.Floor((Index + 1) * Seconds / interval) > Math.Floor(Start / interval);
 
-    /// <summary>Number of the first path of the block, a multiple of <see cref="Vec.Width"/>.</summary>
+    /// <summary>Index of the first path of the block. It is a multiple of <see cref="Vec.Width"/>.</summary>
     public int FirstPath { get; }
 
-    /// <summary>Paths in the block, a multiple of <see cref="Vec.Width"/>.</summary>
+    /// <summary>Number of paths in the block. It is a multiple of <see cref="Vec.Width"/>.</summary>
     public int Paths { get; }
 
     /// <summary>Number of <see cref="Vec"/>s in each lane of the block.</summary>
     public int Vectors => Paths / Vec.Width;
 
     /// <summary>
-    /// The random words of one draw of this instance for the paths of vector <paramref name="i"/>.
+    /// Returns the random words of one draw of this instance for the paths of vector <paramref name="i"/>.
     /// </summary>
     [MethodImpl(MethodImplOptions.AggressiveInlining)]
     public Words4 Words(int draw, int i) => Words(draw, i, _key);
 
-    /// <summary>A uniform in (0, 1) of this instance. One draw number, one uniform.</summary>
+    /// <summary>
+    /// Returns a uniform variate in (0, 1) from this instance's stream. Within a tick, the same draw number always
+    /// returns the same value.
+    /// </summary>
     [MethodImpl(MethodImplOptions.AggressiveInlining)]
     public Vec Uniform(int draw, int i) => Words(draw, i, _key).Uniform0;
 
-    /// <summary>A standard normal of this instance, by inverse distribution function from one uniform.</summary>
+    /// <summary>
+    /// Returns a standard normal variate from this instance's stream, by inverse transform of one uniform variate.
+    /// </summary>
     [MethodImpl(MethodImplOptions.AggressiveInlining)]
     public Vec Normal(int draw, int i) => Gaussian.Inverse(Words(draw, i, _key).Uniform0);
 
-    /// <summary>A uniform that every instance of the scenario sees alike: common factors and systemic events.</summary>
+    /// <summary>
+    /// Returns a uniform variate that is the same for every instance of the scenario. Use it for common factors and
+    /// systemic events.
+    /// </summary>
     [MethodImpl(MethodImplOptions.AggressiveInlining)]
     public Vec SharedUniform(int draw, int i) => Words(draw, i, _sharedKey).Uniform0;
 
-    /// <summary>A standard normal that every instance of the scenario sees alike.</summary>
+    /// <summary>Returns a standard normal variate that is the same for every instance of the scenario.</summary>
     [MethodImpl(MethodImplOptions.AggressiveInlining)]
     public Vec SharedNormal(int draw, int i) => Gaussian.Inverse(Words(draw, i, _sharedKey).Uniform0);
 
-    /// <summary>A draw made once for the whole path, not once a tick: clocks and traits fixed at the start.</summary>
+    /// <summary>
+    /// Returns a uniform variate that is the same in every tick of a path. Use it for event times and characteristics
+    /// that are fixed at the start.
+    /// </summary>
     [MethodImpl(MethodImplOptions.AggressiveInlining)]
     public Vec PathUniform(int draw, int i) =>
-        Philox.Words(_histories is null ? Counters(i) : new Vector<ulong>(_histories, i * Vec.Width),
+        Philox.Words(_ancestors is null ? Counters(i) : new Vector<ulong>(_ancestors, i * Vec.Width),
             uint.MaxValue, (uint)draw, 1, _key).Uniform0;
 
     [MethodImpl(MethodImplOptions.AggressiveInlining)]

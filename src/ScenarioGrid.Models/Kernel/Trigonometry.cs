@@ -5,19 +5,25 @@ using Lanes = System.Numerics.Vector<double>;
 
 namespace ScenarioGrid.Models.Kernel;
 
-/// <summary>Sine and cosine, a vector at a time.</summary>
+/// <summary>Vectorised sine and cosine.</summary>
 public static class Trigonometry
 {
-    /// <summary>Largest |x| of <see cref="Sin(Vec)"/> and <see cref="Cos(Vec)"/>: beyond it they give NaN.</summary>
+    /// <summary>
+    /// Largest |x| that <see cref="Sin(Vec)"/> and <see cref="Cos(Vec)"/> accept. They return NaN beyond it.
+    /// </summary>
     public const double AngleMax = 1e9;
 
-    /// <summary>Sine of x in radians, |x| at most <see cref="AngleMax"/>; error below 1 ulp.</summary>
-    /// <remarks>Kernels after fdlibm k_sin.c and k_cos.c; pi/2 in three parts of 53 bits.</remarks>
+    /// <summary>
+    /// Returns the sine of x in radians, with an error below 1 ulp for |x| up to <see cref="AngleMax"/>.
+    /// </summary>
+    /// <remarks>
+    /// The kernels follow fdlibm k_sin.c and k_cos.c. The argument reduction splits pi/2 into three parts of 53 bits.
+    /// </remarks>
     [MethodImpl(MethodImplOptions.AggressiveInlining)]
     public static Vec Sin(Vec x)
     {
         var quadrant = Reduce(x.Value, out var r, out var rest);
-        var y = Quarter(quadrant, r, rest);
+        var y = SinInQuadrant(quadrant, r, rest);
         y = ConditionalSelect(Vector.Equals<double>(x.Value, Lanes.Zero), x.Value, y);
         return Vec.Select(Vec.Abs(x) <= AngleMax, y, double.NaN);
     }
@@ -25,20 +31,22 @@ public static class Trigonometry
     /// <inheritdoc cref="Sin(Vec)"/>
     public static double Sin(double x) => Sin(new Vec(x))[0];
 
-    /// <summary>Cosine of x in radians, |x| at most <see cref="AngleMax"/>; error below 1 ulp.</summary>
+    /// <summary>
+    /// Returns the cosine of x in radians, with an error below 1 ulp for |x| up to <see cref="AngleMax"/>.
+    /// </summary>
     /// <inheritdoc cref="Sin(Vec)" path="/remarks"/>
     [MethodImpl(MethodImplOptions.AggressiveInlining)]
     public static Vec Cos(Vec x)
     {
         var quadrant = Reduce(x.Value, out var r, out var rest) + Vector<long>.One;
-        var y = Quarter(quadrant, r, rest);
+        var y = SinInQuadrant(quadrant, r, rest);
         return Vec.Select(Vec.Abs(x) <= AngleMax, y, double.NaN);
     }
 
     /// <inheritdoc cref="Cos(Vec)"/>
     public static double Cos(double x) => Cos(new Vec(x))[0];
 
-    /// <summary>x = k pi/2 + r + rest, |r| at most pi/4; returns k in the low bits.</summary>
+    /// <summary>Reduces x to k pi/2 + r + rest with |r| at most pi/4, and returns k in the low bits.</summary>
     [MethodImpl(MethodImplOptions.AggressiveInlining)]
     private static Vector<long> Reduce(Lanes x, out Lanes r, out Lanes rest)
     {
@@ -46,20 +54,20 @@ public static class Trigonometry
         var shifted = FusedMultiplyAdd(x, Create(0.6366197723675814), Create(LaneMath.Magic));
         var k = shifted - Create(LaneMath.Magic);
 
-        // The first step is exact; the second carries its own rounding error and that of its product.
+        // The first step is exact. The second keeps both its own rounding error and that of its product.
         var first = FusedMultiplyAdd(k, Create(-Part1), x);
         var product = k * Part2;
         var productRest = FusedMultiplyAdd(k, Create(Part2), -product);
         r = first - product;
         var moved = r - first;
-        var lost = first - (r - moved) - (product + moved);
-        rest = FusedMultiplyAdd(k, Create(-Part3), lost - productRest);
+        var roundingError = first - (r - moved) - (product + moved);
+        rest = FusedMultiplyAdd(k, Create(-Part3), roundingError - productRest);
         return shifted.As<double, long>();
     }
 
-    /// <summary>sin(r + rest + quadrant pi/2) for |r| at most pi/4.</summary>
+    /// <summary>Returns sin(r + rest + quadrant pi/2) for |r| at most pi/4.</summary>
     [MethodImpl(MethodImplOptions.AggressiveInlining)]
-    private static Lanes Quarter(Vector<long> quadrant, Lanes r, Lanes rest)
+    private static Lanes SinInQuadrant(Vector<long> quadrant, Lanes r, Lanes rest)
     {
         var z = r * r;
         var sineTail = FusedMultiplyAdd(Create(1.58969099521155010221e-10), z, Create(-2.50507602534068634195e-08));
@@ -76,8 +84,8 @@ public static class Trigonometry
         cosineTail = FusedMultiplyAdd(cosineTail, z, Create(-1.38888888888741095749e-03));
         cosineTail = FusedMultiplyAdd(cosineTail, z, Create(4.16666666666666019037e-02));
         var half = z * 0.5;
-        var whole = Create(1.0) - half;
-        var cosine = whole + (Create(1.0) - whole - half + FusedMultiplyAdd(z * z, cosineTail, -(r * rest)));
+        var leading = Create(1.0) - half;
+        var cosine = leading + (Create(1.0) - leading - half + FusedMultiplyAdd(z * z, cosineTail, -(r * rest)));
 
         var odd = Vector.Equals(quadrant & Vector<long>.One, Vector<long>.One).As<long, double>();
         var y = ConditionalSelect(odd, cosine, sine);

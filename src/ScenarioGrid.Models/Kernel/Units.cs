@@ -3,24 +3,26 @@ namespace ScenarioGrid.Models.Kernel;
 /// <summary>A unit of measurement, carried by the type of every parameter and port.</summary>
 public interface IUnit
 {
-    /// <summary>How the unit is called and written.</summary>
+    /// <summary>Name and notation of the unit.</summary>
     static abstract UnitInfo Info { get; }
 }
 
-/// <summary>How a unit is called and written in campaign files and reports.</summary>
-/// <param name="Name">What the quantity is, for error messages: "a duration".</param>
-/// <param name="Symbol">Symbol of the base unit, empty for pure numbers.</param>
-/// <param name="Example">A value as one writes it: "7d".</param>
-/// <param name="Accepted">Every suffix that may follow the number, with its factor to the base unit.</param>
-/// <param name="Bare">True when a number without suffix is accepted.</param>
+/// <summary>The name and notation of a unit in campaign files and reports.</summary>
+/// <param name="Name">Description of the quantity for error messages, such as "a duration".</param>
+/// <param name="Symbol">Symbol of the base unit. It is empty for dimensionless numbers.</param>
+/// <param name="Example">Example of a valid value, such as "7d".</param>
+/// <param name="Accepted">
+/// Suffixes that may follow the number, each with its conversion factor to the base unit.
+/// </param>
+/// <param name="Bare">True if a number without a suffix is accepted.</param>
 public sealed record UnitInfo(
     string Name, string Symbol, string Example, IReadOnlyList<UnitSuffix> Accepted, bool Bare = false)
 {
-    /// <summary>Two ports fit when their units are the same unit.</summary>
+    /// <summary>Returns true if both are the same unit. Only ports with the same unit can be connected.</summary>
     public bool Fits(UnitInfo other) => ReferenceEquals(this, other) || this.Name == other.Name;
 }
 
-/// <summary>A suffix and its factor to the base unit.</summary>
+/// <summary>A unit suffix and its conversion factor to the base unit.</summary>
 public readonly record struct UnitSuffix(string Suffix, double Factor);
 
 /// <summary>Duration in seconds.</summary>
@@ -57,20 +59,20 @@ public readonly struct UsdPerToken : IUnit
     public static UnitInfo Info { get; } = new("a price", "USD", "194 USD", [new("USD", 1), new("USD/token", 1)]);
 }
 
-/// <summary>Share or ratio; 1 is the whole.</summary>
+/// <summary>Share or ratio, where 1 means 100 %.</summary>
 public readonly struct Fraction : IUnit
 {
     public static UnitInfo Info { get; } = new("a fraction", "", "83 %",
         [new("%", 0.01), new("bps", 0.0001)], Bare: true);
 }
 
-/// <summary>Pure number, such as a multiple, an exponent or a log-return.</summary>
+/// <summary>Dimensionless number, such as a multiplier, an exponent or a log return.</summary>
 public readonly struct Number : IUnit
 {
     public static UnitInfo Info { get; } = new("a number", "", "10", [new("x", 1)], Bare: true);
 }
 
-/// <summary>How many; whole where the bounds say so.</summary>
+/// <summary>Number of items. The bounds of a parameter can restrict it to integers.</summary>
 public readonly struct Count : IUnit
 {
     public static UnitInfo Info { get; } = new("a count", "", "7", [], Bare: true);
@@ -109,7 +111,7 @@ public readonly struct Block : IUnit
         [new("block", 1), new("blocks", 1)]);
 }
 
-/// <summary>How many per second: requests, services, events.</summary>
+/// <summary>Rate per second, for example of requests or events.</summary>
 public readonly struct PerSecond : IUnit
 {
     public static UnitInfo Info { get; } = new("a rate per second", "1/s", "480 /s",

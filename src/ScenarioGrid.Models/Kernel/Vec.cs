@@ -4,16 +4,20 @@ using System.Runtime.Intrinsics.X86;
 
 namespace ScenarioGrid.Models.Kernel;
 
-/// <summary>A vector of doubles, one per path, with the operators of a scalar: a loop body over <see cref="Vec"/> reads
-/// like the equation.</summary>
+/// <summary>
+/// A SIMD vector with one double per path. It has the operators of a scalar, so code that uses it reads like the
+/// equation it implements.
+/// </summary>
 /// <remarks>
-/// Every operation is an IEEE 754 operation on each path by itself, so the bits do not depend on the processor.
-/// Nothing here adds, multiplies or compares across paths.
+/// Every operation is an element-wise IEEE 754 operation, so results are bit-for-bit reproducible on every processor.
+/// No operation adds, multiplies or compares across paths.
 /// </remarks>
 public readonly struct Vec
 {
-    /// <summary>Paths in the widest vector of any machine. Blocks are multiples of it, so that all silos cut a cell
-    /// alike and lay out its lanes alike.</summary>
+    /// <summary>
+    /// Number of paths in the widest vector on any machine. Block sizes are multiples of it, so that all silos divide
+    /// paths into the same blocks and use the same memory layout.
+    /// </summary>
     public const int Widest = 8;
 
     /// <summary>The hardware vector.</summary>
@@ -23,9 +27,11 @@ public readonly struct Vec
     public Vec(Vector<double> value) => Value = value;
 
     [MethodImpl(MethodImplOptions.AggressiveInlining)]
-    public Vec(double all) => Value = Vector.Create(all);
+    public Vec(double scalar) => Value = Vector.Create(scalar);
 
-    /// <summary>Paths in one <see cref="Vec"/> on this machine: 2, 4 or 8. No result may depend on it.</summary>
+    /// <summary>
+    /// Number of paths in one <see cref="Vec"/> on this machine, which is 2, 4 or 8. Results must not depend on it.
+    /// </summary>
     public static int Width
     {
         [MethodImpl(MethodImplOptions.AggressiveInlining)]
@@ -38,11 +44,13 @@ public readonly struct Vec
         get => new(Vector<double>.Zero);
     }
 
-    /// <summary>The value of one path, for tests and traces; never used inside a step.</summary>
+    /// <summary>
+    /// Returns the value of one path. It is intended for tests and traces, not for the equations of a step.
+    /// </summary>
     public double this[int path] => Value.GetElement(path);
 
     [MethodImpl(MethodImplOptions.AggressiveInlining)]
-    public static implicit operator Vec(double all) => new(all);
+    public static implicit operator Vec(double scalar) => new(scalar);
 
     [MethodImpl(MethodImplOptions.AggressiveInlining)]
     public static implicit operator Vec(Vector<double> value) => new(value);
@@ -74,49 +82,58 @@ public readonly struct Vec
     [MethodImpl(MethodImplOptions.AggressiveInlining)]
     public static Mask operator >=(Vec a, Vec b) => new(Vector.GreaterThanOrEqual<double>(a.Value, b.Value));
 
-    /// <summary>Paths on which the two are equal.</summary>
+    /// <summary>Returns the paths on which the two values are equal.</summary>
     [MethodImpl(MethodImplOptions.AggressiveInlining)]
     public static Mask Equal(Vec a, Vec b) => new(Vector.Equals<double>(a.Value, b.Value));
 
-    /// <summary>a * b + c, rounded once (software where the processor has no fused multiply-add: same bits).</summary>
+    /// <summary>
+    /// Returns a * b + c with a single rounding. Processors without fused multiply-add compute the same bits in
+    /// software.
+    /// </summary>
     [MethodImpl(MethodImplOptions.AggressiveInlining)]
     public static Vec Fma(Vec a, Vec b, Vec c) => new(Vector.FusedMultiplyAdd(a.Value, b.Value, c.Value));
 
-    /// <summary>Square root, rounded correctly.</summary>
+    /// <summary>Returns the correctly rounded square root.</summary>
     [MethodImpl(MethodImplOptions.AggressiveInlining)]
     public static Vec Sqrt(Vec a) => new(Vector.SquareRoot(a.Value));
 
-    /// <summary>Absolute value.</summary>
+    /// <summary>Returns the absolute value.</summary>
     [MethodImpl(MethodImplOptions.AggressiveInlining)]
     public static Vec Abs(Vec a) => new(Vector.Abs(a.Value));
 
-    /// <summary>Largest whole number not above <paramref name="a"/>.</summary>
+    /// <summary>Returns the largest integer that does not exceed <paramref name="a"/>.</summary>
     [MethodImpl(MethodImplOptions.AggressiveInlining)]
     public static Vec Floor(Vec a) => new(Vector.Floor(a.Value));
 
-    /// <summary>a where a &lt; b, else b.</summary>
-    /// <remarks>The one instruction of x86 does just that, with NaN and both zeros too; that of Arm does not.</remarks>
+    /// <summary>Returns a where a &lt; b, and b elsewhere.</summary>
+    /// <remarks>
+    /// The x86 minimum instruction follows this definition even for NaN and signed zeros. The Arm instruction does not,
+    /// so Arm uses a comparison.
+    /// </remarks>
     [MethodImpl(MethodImplOptions.AggressiveInlining)]
     public static Vec Min(Vec a, Vec b) =>
         Sse2.IsSupported ? new(Vector.MinNative(a.Value, b.Value)) : Select(a < b, a, b);
 
-    /// <summary>a where a &gt; b, else b.</summary>
+    /// <summary>Returns a where a &gt; b, and b elsewhere.</summary>
     [MethodImpl(MethodImplOptions.AggressiveInlining)]
     public static Vec Max(Vec a, Vec b) =>
         Sse2.IsSupported ? new(Vector.MaxNative(a.Value, b.Value)) : Select(a > b, a, b);
 
-    /// <summary>a limited to [low, high].</summary>
+    /// <summary>Clamps a to [low, high].</summary>
     [MethodImpl(MethodImplOptions.AggressiveInlining)]
     public static Vec Clamp(Vec a, Vec low, Vec high) => Min(Max(a, low), high);
 
-    /// <summary>yes where the mask is set, else no. Both are computed.</summary>
+    /// <summary>
+    /// Returns <paramref name="ifTrue"/> where the mask is set, and <paramref name="ifFalse"/> elsewhere.
+    /// Both arguments are always evaluated.
+    /// </summary>
     [MethodImpl(MethodImplOptions.AggressiveInlining)]
-    public static Vec Select(Mask mask, Vec yes, Vec no) =>
-        new(Vector.ConditionalSelect(mask.Bits, yes.Value, no.Value));
+    public static Vec Select(Mask mask, Vec ifTrue, Vec ifFalse) =>
+        new(Vector.ConditionalSelect(mask.Bits, ifTrue.Value, ifFalse.Value));
 
-    /// <summary>yes where the mask is set, else 0.</summary>
+    /// <summary>Returns <paramref name="ifTrue"/> where the mask is set, and 0 elsewhere.</summary>
     [MethodImpl(MethodImplOptions.AggressiveInlining)]
-    public static Vec Where(Mask mask, Vec yes) => new(Vector.BitwiseAnd(mask.Bits, yes.Value));
+    public static Vec Where(Mask mask, Vec ifTrue) => new(Vector.BitwiseAnd(mask.Bits, ifTrue.Value));
 
     /// <summary>Reads the paths of vector <paramref name="i"/> from a plain array.</summary>
     [MethodImpl(MethodImplOptions.AggressiveInlining)]
@@ -129,16 +146,19 @@ public readonly struct Vec
     public override string ToString() => Value.ToString();
 }
 
-/// <summary>A yes or no per path.</summary>
+/// <summary>A vector with one Boolean value per path.</summary>
 public readonly struct Mask
 {
-    /// <summary>All bits of a path set, or none.</summary>
+    /// <summary>The hardware vector. The bits of each element are either all set or all clear.</summary>
     public readonly Vector<double> Bits;
 
     [MethodImpl(MethodImplOptions.AggressiveInlining)]
     public Mask(Vector<double> bits) => Bits = bits;
 
-    /// <summary>True when at least one path is set. A shortcut only: never let it change a value.</summary>
+    /// <summary>
+    /// True if at least one path is set. Use it only to skip work, because the result on one path must not depend on
+    /// another.
+    /// </summary>
     public bool Any
     {
         [MethodImpl(MethodImplOptions.AggressiveInlining)]
@@ -168,7 +188,7 @@ public readonly struct Mask
     [MethodImpl(MethodImplOptions.AggressiveInlining)]
     public static Mask operator !(Mask a) => new(Vector.OnesComplement(a.Bits));
 
-    /// <summary>1 where set, else 0.</summary>
+    /// <summary>Returns 1 where the mask is set, and 0 elsewhere.</summary>
     [MethodImpl(MethodImplOptions.AggressiveInlining)]
     public Vec AsOne() => Vec.Where(this, 1.0);
 }

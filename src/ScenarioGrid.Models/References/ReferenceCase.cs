@@ -2,19 +2,29 @@ using System.Globalization;
 
 namespace ScenarioGrid.Models.References;
 
-/// <summary>One published or independently computed number that a model must reach, and how close it comes; a line of
-/// the tables beside this file. The tests hold it, <c>explain</c> and the model pages print it.</summary>
-/// <param name="Id">Name of the case: "A1".</param>
-/// <param name="Kinds">Component kinds that reproduce it. Empty for a case that no kind reproduces, which
-/// <c>explain</c> does not list.</param>
-/// <param name="ComputedBy">The code that computes the numbers, as "Type" or "Type.Member". It is code that the kinds
-/// run or, after the word "oracle", an independent implementation with which tests compare that code.</param>
-/// <param name="Case">What is computed, from what input.</param>
-/// <param name="Expected">The numbers, in order.</param>
-/// <param name="Tolerance">Largest error allowed, relative; absolute where the expected number is 0.</param>
-/// <param name="Error">Largest error reached, to one digit; null where the input may not be shipped, so that only who
-/// has it can tell.</param>
-/// <param name="Source">Where the numbers are from.</param>
+/// <summary>
+/// A set of published or independently computed values that a model must reproduce, with the error that it achieves.
+/// </summary>
+/// <remarks>
+/// Each case is one line of the text files in this folder. Tests verify the cases, and <c>explain</c> and the model
+/// pages print them.
+/// </remarks>
+/// <param name="Id">Identifier of the case, such as "A1".</param>
+/// <param name="Kinds">
+/// Component kinds that reproduce the case. If it is empty, <c>explain</c> does not list the case.
+/// </param>
+/// <param name="ComputedBy">
+/// Code that computes the values, as "Type" or "Type.Member". Normally the kinds run this code. The prefix "oracle"
+/// marks an independent implementation with which tests compare the code that the kinds run.
+/// </param>
+/// <param name="Case">Description of the inputs and of the computed values.</param>
+/// <param name="Expected">Expected values, in the order of the description.</param>
+/// <param name="Tolerance">Largest allowed relative error. It is an absolute error if the expected value is 0.</param>
+/// <param name="Error">
+/// Largest observed error, to one significant digit. It is null if the input data cannot be redistributed, so that the
+/// tests cannot check the case.
+/// </param>
+/// <param name="Source">Source of the expected values.</param>
 public sealed record ReferenceCase(
     string Id, IReadOnlyList<string> Kinds, string ComputedBy, string Case, IReadOnlyList<double> Expected,
     double Tolerance, double? Error, string Source)
@@ -30,10 +40,10 @@ public sealed record ReferenceCase(
     /// skipped.</summary>
     /// <exception cref="FormatException">A line does not have eight columns, or a number is invalid.</exception>
     public static IReadOnlyList<ReferenceCase> Parse(IEnumerable<string> lines) =>
-        [.. lines.Where(l => l.Trim() is { Length: > 0 } text && text[0] != '#').Select(Line)];
+        [.. lines.Where(l => l.Trim() is { Length: > 0 } text && text[0] != '#').Select(ParseLine)];
 
-    /// <summary>Largest error of the numbers against the expected ones.</summary>
-    /// <exception cref="ArgumentException">There are not as many numbers as expected.</exception>
+    /// <summary>Returns the largest error of the given values relative to the expected ones.</summary>
+    /// <exception cref="ArgumentException">The number of values differs from the number of expected values.</exception>
     public double ErrorOf(IReadOnlyList<double> actual)
     {
         ArgumentNullException.ThrowIfNull(actual);
@@ -42,18 +52,24 @@ public sealed record ReferenceCase(
             : throw new ArgumentException($"{Id} expects {Expected.Count} numbers, not {actual.Count}", nameof(actual));
     }
 
-    private static ReferenceCase Line(string line)
+    private static ReferenceCase ParseLine(string line)
     {
-        var cells = line.Split('|', StringSplitOptions.TrimEntries);
-        return cells.Length == Columns
-            ? new ReferenceCase(cells[0], Words(cells[1]), cells[2], cells[3],
-                [.. Words(cells[4]).Select(Number)], Number(cells[5]), OptionalNumber(cells[6]), cells[7])
-            : throw new FormatException($"a reference case has {Columns} columns, not {cells.Length}: {line}");
+        var fields = line.Split('|', StringSplitOptions.TrimEntries);
+        if (fields.Length != Columns)
+        {
+            throw new FormatException($"a reference case has {Columns} columns, not {fields.Length}: {line}");
+        }
+
+        var kinds = SplitWords(fields[1]);
+        IReadOnlyList<double> expected = [.. SplitWords(fields[4]).Select(ParseNumber)];
+        var tolerance = ParseNumber(fields[5]);
+        var error = ParseOptionalNumber(fields[6]);
+        return new ReferenceCase(fields[0], kinds, fields[2], fields[3], expected, tolerance, error, fields[7]);
     }
 
-    private static string[] Words(string cell) => cell == "-" ? [] : cell.Split(' ');
+    private static string[] SplitWords(string field) => field == "-" ? [] : field.Split(' ');
 
-    private static double? OptionalNumber(string cell) => cell == "-" ? null : Number(cell);
+    private static double? ParseOptionalNumber(string field) => field == "-" ? null : ParseNumber(field);
 
-    private static double Number(string text) => double.Parse(text, CultureInfo.InvariantCulture);
+    private static double ParseNumber(string text) => double.Parse(text, CultureInfo.InvariantCulture);
 }

@@ -3,19 +3,26 @@ using ScenarioGrid.Models.Parts.Credit;
 
 namespace ScenarioGrid.Models.Services;
 
-/// <summary>A contract that prices options on chain, so that an exchange can tell whether an account has margin
-/// enough: what that takes of a block limits how large an account may be.</summary>
+/// <summary>
+/// A contract that prices options on chain so that an exchange can check the margin of an account. Its gas cost limits
+/// how many positions an account can hold and still be liquidated.
+/// </summary>
 /// <remarks>
-/// <para>n positions an account, g gas a price, L the most gas of a transaction:</para>
+/// <para>An account holds n positions, one option price costs g gas, and L is the gas limit of a transaction.</para>
 /// <code>
-/// gas     G = liquidationGas + n (positionGas + scenarios g)
-/// reach     = reacting (1 - (1 - inclusion)^(blocks (1 - G/L)))     0 from G = L on: nobody can liquidate the account
-/// cost      = (G gas price + error of all prices) / value of the underlying of the account
-/// split     = sqrt(positions of a maker / n), at least 1            parts of a book do not offset each other
+/// gas G              = liquidationGas + n (positionGas + scenarios g)
+/// included share     = reacting (1 - (1 - inclusion)^(blocks (1 - G/L)))      0 if G is at least L
+/// cost share         = (G gas price + total pricing error) / notional value of the account
+/// margin multiplier  = max(1, sqrt(positions of a market maker / n))
 /// </code>
-/// <para>What fills a share of a block is included as if there were so many blocks fewer (own assumption). Margin of a
-/// split book: parts whose risks have nothing to do with each other (own derivation).</para>
-/// <para>Sources: <see cref="OnChainBlack76"/> for gas and errors; EIP-7825 for the limit of a transaction.</para>
+/// <para>
+/// A transaction that fills a share of a block is included as if there were that share fewer blocks (assumed, not
+/// calibrated). Positions in different accounts do not offset each other. The margin multiplier was derived for this
+/// model, and assumes that the risks of the accounts are independent.
+/// </para>
+/// <para>
+/// Sources: <see cref="OnChainBlack76"/> for gas costs and pricing errors, and EIP-7825 for the transaction gas limit.
+/// </para>
 /// </remarks>
 [Component("on-chain-pricer")]
 public sealed class OnChainPricer(OnChainPricer.Parameters p) : Component
@@ -29,56 +36,58 @@ public sealed class OnChainPricer(OnChainPricer.Parameters p) : Component
 
     public sealed record Parameters
     {
-        /// <summary>Who liquidates.</summary>
+        /// <summary>Parameters of the keepers that liquidate accounts.</summary>
         public Keepers.Parameters Keepers { get; init; } = new();
 
-        /// <summary>Functions that the contract prices by.</summary>
+        /// <summary>Mathematics library that the contract uses to price options.</summary>
         public OnChainLibrary Library { get; init; } = OnChainLibrary.LyraUtils;
 
-        /// <summary>Most options that an account may hold.</summary>
+        /// <summary>Maximum number of option positions in one account.</summary>
         [Bounds(1, 1000, Whole = true)] public Quantity<Count> Positions { get; init; } = new(40);
 
-        /// <summary>Scenarios by which margin is taken (Derive).</summary>
+        /// <summary>Number of scenarios in the margin calculation. The default is that of Derive.</summary>
         [Bounds(1, 1000, Whole = true)] public Quantity<Count> Scenarios { get; init; } = new(33);
 
-        /// <summary>Gas to read a position and to hand it over (own assumption: four slots of storage).</summary>
+        /// <summary>Gas to read and transfer one position. The default assumes four storage slots.</summary>
         [Bounds(0, 1e7)] public Quantity<Gas> PositionGas { get; init; } = new(20_000);
 
-        /// <summary>Most gas that a transaction may use: 2^24 on Ethereum.</summary>
+        /// <summary>Maximum gas per transaction, which is 2^24 on Ethereum.</summary>
         [Bounds(1e5, 1e11)] public Quantity<Gas> GasLimit { get; init; } = new(16_777_216);
 
-        /// <summary>Value of the underlying of a position (own assumption).</summary>
+        /// <summary>Notional value of one position (assumed, not calibrated).</summary>
         [Bounds(1, 1e9)] public Quantity<Usd> PositionValue { get; init; } = new(25_000);
 
-        /// <summary>Options that a maker holds (own assumption).</summary>
+        /// <summary>Number of option positions that a market maker holds (assumed, not calibrated).</summary>
         [Bounds(1, 10_000, Whole = true)] public Quantity<Count> MakerPositions { get; init; } = new(120);
     }
 
-    /// <summary>Who liquidates.</summary>
+    /// <summary>Keepers that liquidate accounts.</summary>
     public Keepers Keepers { get; } = new(p.Keepers, "gateway.criticalDelay");
 
-    /// <summary>Value of the underlying that was liquidated in the last tick.</summary>
+    /// <summary>Notional value that the exchange liquidated in the previous tick.</summary>
     public Lane<Usd> Liquidated { get; } = Lane.Input<Usd>("exchange.liquidated", absent: 0);
 
-    /// <summary>Gas for the liquidation of an account.</summary>
+    /// <summary>Gas needed to liquidate one account.</summary>
     [Bounds(0)] public Lane<Gas> AccountGas { get; } = Lane.Output<Gas>(0, Over.Final);
 
-    /// <summary>Most that the prices of an account are off, all in the same direction.</summary>
+    /// <summary>Worst-case pricing error of an account, with all prices wrong in the same direction.</summary>
     [Bounds(0)] public Lane<Usd> PriceError { get; } = Lane.Output<Usd>(0, Over.Final);
 
-    /// <summary>Gas bill of a liquidation.</summary>
+    /// <summary>Gas cost of one liquidation.</summary>
     [Bounds(0)] public Lane<Usd> LiquidationCost { get; } = Lane.Output<Usd>(0, Over.Max);
 
-    /// <summary>1 where the liquidation of an account fits into a transaction.</summary>
+    /// <summary>1 if the liquidation of an account fits within the transaction gas limit, otherwise 0.</summary>
     [Bounds(0, 1)] public Lane<Fraction> Fits { get; } = Lane.Output<Fraction>(1, Over.Final);
 
-    /// <summary>Share of liquidations that reach the chain in a tick.</summary>
+    /// <summary>Share of liquidations that are included on chain within a tick.</summary>
     [Reserve] [Bounds(0, 1)] public Lane<Fraction> Reach { get; } = Lane.Output<Fraction>(1, Over.Min);
 
-    /// <summary>What gas and a wrong price cost who liquidates, over the value of the underlying.</summary>
+    /// <summary>Cost of gas and pricing error to the liquidator, as a share of the account's notional value.</summary>
     [Bounds(0)] public Lane<Fraction> CostShare { get; } = Lane.Output<Fraction>();
 
-    /// <summary>Margin of a maker who must split his book over several accounts, over that of one.</summary>
+    /// <summary>
+    /// Margin of a market maker's book split across several accounts, as a multiple of its margin in a single account.
+    /// </summary>
     [Bounds(1, 100)] public Lane<Number> SplitCost { get; } =
         Lane.Output<Number>(Math.Sqrt(Math.Max(p.MakerPositions / Math.Max(p.Positions, 1), 1)), Over.Final);
 
@@ -86,12 +95,12 @@ public sealed class OnChainPricer(OnChainPricer.Parameters p) : Component
 
     protected override void Step(in Tick tick, int i)
     {
-        var room = 1 - _accountGas / p.GasLimit;
+        var headroom = 1 - _accountGas / p.GasLimit;
         AccountGas[i] = _accountGas;
         PriceError[i] = _error;
-        Fits[i] = room > 0 ? 1 : 0;
+        Fits[i] = headroom > 0 ? 1 : 0;
         Reach[i] = Vec.Where(Keepers.IsOpen(i), Keepers.Reacting(tick.Seconds, i)
-            * Keepers.Included(Keepers.Blocks[i] * Math.Max(room, 0), i));
+            * Keepers.Included(Keepers.Blocks[i] * Math.Max(headroom, 0), i));
         LiquidationCost[i] = Keepers.GasBill.Of(i, _accountGas);
         CostShare[i] = (LiquidationCost[i] + _error) / _accountValue;
         Keepers.GasUsed[i] = Liquidated[i] / _accountValue * _accountGas;

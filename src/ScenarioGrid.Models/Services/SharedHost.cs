@@ -2,25 +2,33 @@ using ScenarioGrid.Models.Parts.Time;
 
 namespace ScenarioGrid.Models.Services;
 
-/// <summary>Cloud region, node provider or data source that several systems rest on: it fails for all of them at once,
-/// and somebody who takes it over can lie to them.</summary>
+/// <summary>
+/// A cloud region, node provider or data source on which several systems depend. An outage affects all of them at once,
+/// and an attacker who compromises the host can feed them false data.
+/// </summary>
 /// <remarks>
 /// <code>
-/// out         at rate outageRate, for an exponential time of mean outageTime
-/// false       at rate takeoverRate, until somebody notices after noticeTime: prices are told with the error
-/// priceError,
-///             and transfers that never were
+/// outage      starts at rate outageRate and lasts an exponential time with mean outageTime
+/// compromise  starts at rate takeoverRate and lasts an exponential time with mean noticeTime
 /// </code>
-/// <para>Oracles, bridges and sequencers name it as their <c>host</c>, and may name a <c>secondHost</c>: they go on
-/// while one of the two works, and stop where the two tell different things. The same host named twice is one.</para>
-/// <para>Shapes: every lane is [paths]. It does not lie and fail at once.</para>
-/// <para>Sources: outages of us-east-1 in December 2021 and October 2025 (seven and fifteen hours); takeovers: own
-/// assumption.</para>
+/// <para>
+/// A compromised host reports prices with the log error priceError, and reports transfers that never happened. It
+/// reports nothing during an outage.
+/// </para>
+/// <para>
+/// Oracles, bridges and sequencers name the host in their <c>host</c> slot, and may also name a <c>secondHost</c>. They
+/// keep running while either host is up, and stop if the two disagree. Naming the same host twice is the same as naming
+/// it once.
+/// </para>
+/// <para>
+/// Sources: the outages of us-east-1 in December 2021 and October 2025, which lasted seven and fifteen hours. The
+/// compromise parameters are assumed, not calibrated.
+/// </para>
 /// </remarks>
 [Component("shared-host")]
 public sealed class SharedHost(SharedHost.Parameters p) : Component
 {
-    private const int ClockDraw = 0, MarkDraw = 1, EventsMost = 8;
+    private const int ClockDraw = 0, IdDraw = 1, MaxEvents = 8;
 
     public sealed record Parameters
     {
@@ -31,87 +39,93 @@ public sealed class SharedHost(SharedHost.Parameters p) : Component
         /// <summary>Mean length of an outage.</summary>
         [Bounds(1, 31_536_000)] public Quantity<Second> OutageTime { get; init; } = new(28_800);
 
-        /// <summary>Times per year that somebody takes it over and lies (own assumption).</summary>
+        /// <summary>Number of times per year that an attacker compromises the host (assumed, not calibrated).</summary>
         [Bounds(0, 10_000), Chance("more takeovers", Worse.Higher)]
         public Quantity<PerYear> TakeoverRate { get; init; } = new(0.02);
 
-        /// <summary>Mean time until that is noticed and ended (own assumption).</summary>
+        /// <summary>Mean time until a compromise is detected and ended (assumed, not calibrated).</summary>
         [Bounds(1, 31_536_000)] public Quantity<Second> NoticeTime { get; init; } = new(7200);
 
-        /// <summary>Error of the prices that it tells then, in ln; above 0 lenders lend too much (own
-        /// assumption).</summary>
+        /// <summary>
+        /// Log error of the prices that a compromised host reports (assumed, not calibrated). A positive error makes
+        /// lending markets lend too much.
+        /// </summary>
         [Bounds(-10, 10)] public Quantity<Number> PriceError { get; init; } = new(1);
 
-        /// <summary>What each system pays for it: 100,000 USD a year (own assumption).</summary>
+        /// <summary>
+        /// Fee that each dependent system pays for the host. The default is 100,000 USD a year (assumed, not
+        /// calibrated).
+        /// </summary>
         [Bounds(0, 100)] public Quantity<UsdPerSecond> Fee { get; init; } = new(1e5 / Tick.YearSeconds);
     }
 
-    /// <summary>Outages, takeovers and their ends.</summary>
+    /// <summary>Clock for the starts and ends of outages and compromises.</summary>
     public HazardClock Clock { get; } = new();
 
-    /// <summary>From 0.5 on it is out.</summary>
+    /// <summary>Stress input that takes the host down while it is at least 0.5.</summary>
     public Lane<Fraction> Halted { get; } = Lane.Dial<Fraction>(0);
 
-    /// <summary>From 0.5 on somebody has taken it over.</summary>
+    /// <summary>Stress input that compromises the host while it is at least 0.5.</summary>
     public Lane<Fraction> Overtaken { get; } = Lane.Dial<Fraction>(0);
 
-    /// <summary>1 while it is out by itself.</summary>
+    /// <summary>1 during a random outage, as opposed to one caused by a shock.</summary>
     public Lane<Fraction> IsOut { get; } = Lane.State<Fraction>();
 
-    /// <summary>1 while somebody has taken it over by himself.</summary>
+    /// <summary>1 during a random compromise, as opposed to one caused by a shock.</summary>
     public Lane<Fraction> IsTaken { get; } = Lane.State<Fraction>();
 
-    /// <summary>A number by which it is told from others.</summary>
+    /// <summary>Random identifier that distinguishes this host from other hosts.</summary>
     public Lane<Number> Mark { get; } = Lane.Output<Number>();
 
-    /// <summary>1 while it answers.</summary>
+    /// <summary>1 while the host is up.</summary>
     [Called("share of time up")] [Bounds(0, 1)]
     public Lane<Fraction> IsUp { get; } = Lane.Output<Fraction>(1, Over.Mean);
 
-    /// <summary>1 while what it tells is false.</summary>
+    /// <summary>1 while the host reports false data.</summary>
     [Called("share of time with false data")] [Bounds(0, 1)]
     public Lane<Fraction> IsFalse { get; } = Lane.Output<Fraction>(0, Over.Mean);
 
-    /// <summary>1 while a shock of the scenario has taken it over.</summary>
+    /// <summary>1 while the host is up and compromised by a shock of the scenario.</summary>
     [Bounds(0, 1)] public Lane<Fraction> IsAttacked { get; } = Lane.Output<Fraction>();
 
-    /// <summary>Error of the prices that it tells, in ln.</summary>
+    /// <summary>Log error of the prices that the host reports.</summary>
     public Lane<Number> PriceError { get; } = Lane.Output<Number>();
 
-    /// <summary>Takeovers per year.</summary>
+    /// <summary>Expected number of compromises per year.</summary>
     public Lane<PerYear> Takeovers { get; } = Lane.Output<PerYear>(p.TakeoverRate);
 
-    /// <summary>Share of time in which it is expected to lie.</summary>
+    /// <summary>Expected share of time in which the host reports false data.</summary>
     [Bounds(0, 1)] public Lane<Fraction> FalseShare { get; } =
         Lane.Output<Fraction>(p.TakeoverRate * p.NoticeTime / (Tick.YearSeconds + p.TakeoverRate * p.NoticeTime));
 
-    /// <summary>What a system pays for it in a tick.</summary>
+    /// <summary>Fee that each dependent system pays in one tick.</summary>
     public Lane<Usd> Price { get; } = Lane.Output<Usd>();
 
     protected override void Start(in Tick tick, int i)
     {
         Clock.Start(tick, i, ClockDraw);
-        Mark[i] = tick.PathUniform(MarkDraw, i);
+        Mark[i] = tick.PathUniform(IdDraw, i);
     }
 
     protected override void Step(in Tick tick, int i)
     {
-        Vec left = tick.Years;
-        for (var draw = 0; draw < EventsMost; draw++)
+        Vec remaining = tick.Years;
+        for (var draw = 0; draw < MaxEvents; draw++)
         {
-            // One state at a time: sound, out or taken over.
-            var ends = IsOut[i] * (Tick.YearSeconds / p.OutageTime) + IsTaken[i] * (Tick.YearSeconds / p.NoticeTime);
-            var isSound = ends <= 0;
-            var hazard = Vec.Select(isSound, p.OutageRate + p.TakeoverRate, ends);
-            var fires = Clock.Next(tick, i, draw, hazard, ref left, out var what);
+            // The host is in exactly one of three states: healthy, down or compromised.
+            var recoveryRate = IsOut[i] * (Tick.YearSeconds / p.OutageTime)
+                + IsTaken[i] * (Tick.YearSeconds / p.NoticeTime);
+            var isHealthy = recoveryRate <= 0;
+            var hazard = Vec.Select(isHealthy, p.OutageRate + p.TakeoverRate, recoveryRate);
+            var fires = Clock.Next(tick, i, draw, hazard, ref remaining, out var selector);
             if (fires.None)
             {
                 break;
             }
 
-            var isOutage = what * hazard < p.OutageRate;
-            IsOut[i] = Vec.Select(fires, (isSound & isOutage).AsOne(), IsOut[i]);
-            IsTaken[i] = Vec.Select(fires, (isSound & !isOutage).AsOne(), IsTaken[i]);
+            var isOutage = selector * hazard < p.OutageRate;
+            IsOut[i] = Vec.Select(fires, (isHealthy & isOutage).AsOne(), IsOut[i]);
+            IsTaken[i] = Vec.Select(fires, (isHealthy & !isOutage).AsOne(), IsTaken[i]);
         }
 
         IsUp[i] = ((IsOut[i] <= 0) & (Halted[i] < 0.5)).AsOne();

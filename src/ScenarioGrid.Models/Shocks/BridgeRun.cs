@@ -2,12 +2,13 @@ using ScenarioGrid.Models.Parts.Time;
 
 namespace ScenarioGrid.Models.Shocks;
 
-/// <summary>A run on a bridge: many want to leave over it at once.</summary>
+/// <summary>A run on a bridge, in which many users try to withdraw at once.</summary>
 /// <remarks>
 /// <code>
-/// multiple(t) = multiple^severity until for, then 1
+/// multiple(t) = multiple^severity while t &lt; for, then 1
 /// </code>
-/// <para>It multiplies what asks to leave; whether it is paid is up to the bridge. Source: own assumption.</para>
+/// <para>The shock multiplies the requested withdrawals. The bridge determines how much of them is paid.</para>
+/// <para>Source: assumed, not calibrated.</para>
 /// </remarks>
 [Shock("bridge-run", "bridge", "outflowMultiple")]
 public sealed class BridgeRun(BridgeRun.Parameters p) : Shock
@@ -16,10 +17,10 @@ public sealed class BridgeRun(BridgeRun.Parameters p) : Shock
 
     public sealed record Parameters
     {
-        /// <summary>Value that asks to leave over the ordinary one (own assumption).</summary>
+        /// <summary>Requested withdrawals as a multiple of their normal level (assumed, not calibrated).</summary>
         [Bounds(0.01, 10_000)] public Quantity<Number> Multiple { get; init; } = new(10);
 
-        /// <summary>How long it lasts.</summary>
+        /// <summary>Duration of the run.</summary>
         [Bounds(0, 31_536_000)] public Quantity<Second> For { get; init; } = new(86_400);
     }
 

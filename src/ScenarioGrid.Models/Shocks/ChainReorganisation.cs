@@ -1,19 +1,24 @@
 namespace ScenarioGrid.Models.Shocks;
 
-/// <summary>A chain that undoes its last blocks.</summary>
+/// <summary>A chain reorganisation, which replaces the most recent blocks.</summary>
 /// <remarks>
 /// <code>
-/// reorg(t) = severity blocks                 held; the chain undoes what it rises by, once
+/// reorg(t) = severity blocks
 /// </code>
-/// <para>Source: Bitcoin, March 2013: 24 blocks (BIP 50), the default; Beacon chain, May 2022: 7; Ethereum Classic,
-/// August 2020: 3,693.</para>
+/// <para>
+/// The chain reorganises by each increase of this value, so the shock causes one reorganisation at its onset.
+/// </para>
+/// <para>
+/// Source: Bitcoin reorganised 24 blocks in March 2013 (BIP 50, the default), the Beacon Chain 7 blocks in May 2022,
+/// and Ethereum Classic 3,693 blocks in August 2020.
+/// </para>
 /// </remarks>
 [Shock("chain-reorganisation", "chain", "reorg")]
 public sealed class ChainReorganisation(ChainReorganisation.Parameters p) : Shock
 {
     public sealed record Parameters
     {
-        /// <summary>Blocks undone at severity 1.</summary>
+        /// <summary>Depth of the reorganisation at severity 1.</summary>
         [Bounds(1, 100_000)] public Quantity<Block> Blocks { get; init; } = new(24);
     }
 

@@ -2,24 +2,28 @@ using ScenarioGrid.Models.Parts.Time;
 
 namespace ScenarioGrid.Models.Shocks;
 
-/// <summary>A time in which markets move together: their correlation goes towards one.</summary>
+/// <summary>A period in which the correlation between markets moves towards 1.</summary>
 /// <remarks>
 /// <code>
-/// correlation = (1 - w) rho + w,   w = min(1, severity weight) until for, then 0
+/// correlation = (1 - w) rho + w,   w = min(1, severity weight) while t &lt; for, then 0
 /// </code>
-/// <para>A pair moves together by the weight that the two have in common, so strike every market of the pair. Source of
-/// the default: ETH and BTC hourly, 2020-2023: 0.837 on all days, 0.865 on the 5 % worst days of BTC, which is a weight
-/// of 0.17.</para>
+/// <para>
+/// A pair of markets is affected only by the weight that both have in common, so apply the shock to both markets.
+/// </para>
+/// <para>
+/// Source of the default: in 2020-2023, the correlation of hourly ETH and BTC returns was 0.837 over all days and 0.865
+/// on BTC's worst 5 % of days. This corresponds to a weight of 0.17.
+/// </para>
 /// </remarks>
 [Shock("correlation", "market", "correlationStress")]
 public sealed class CorrelationStress(CorrelationStress.Parameters p) : Shock
 {
     public sealed record Parameters
     {
-        /// <summary>Weight of full correlation.</summary>
+        /// <summary>Weight of perfect correlation in the blend with the normal correlation.</summary>
         [Bounds(0, 1)] public Quantity<Fraction> Weight { get; init; } = new(0.17);
 
-        /// <summary>How long it lasts.</summary>
+        /// <summary>Duration of the increased correlation.</summary>
         [Bounds(0, 31_536_000)] public Quantity<Second> For { get; init; } = new(259_200);
     }
 

@@ -1,12 +1,19 @@
 namespace ScenarioGrid.Models.Shocks;
 
-/// <summary>Somebody finds a faster way to forge the proofs of a system, until it is replaced.</summary>
+/// <summary>
+/// A cryptanalytic advance or bug that makes proofs cheaper to forge until the proof system is replaced.
+/// </summary>
 /// <remarks>
 /// <code>
-/// bits lost(t) = severity * bits until for, then 0
+/// bits lost(t) = severity * bits while t &lt; for, then 0
 /// </code>
-/// <para>A bug in a verifier takes all bits at once: 256 do for every system. Source: the verifier of ZKsync Era that
-/// accepted false blocks (2023); bits and time own assumption.</para>
+/// <para>
+/// A bug in a verifier removes all security at once. A loss of 256 bits represents this for every proof system.
+/// </para>
+/// <para>
+/// Source: the verifier of ZKsync Era that accepted invalid blocks (2023). The number of bits and the duration are
+/// assumed, not calibrated.
+/// </para>
 /// </remarks>
 [Shock("cryptanalysis", "prover", "bitsLost")]
 public sealed class Cryptanalysis(Cryptanalysis.Parameters p) : Shock
@@ -16,7 +23,7 @@ public sealed class Cryptanalysis(Cryptanalysis.Parameters p) : Shock
         /// <summary>Bits of security lost at severity 1.</summary>
         [Bounds(0, 256)] public Quantity<Number> Bits { get; init; } = new(256);
 
-        /// <summary>Time until a mended verifier is ready.</summary>
+        /// <summary>Time until a fixed verifier is ready.</summary>
         [Bounds(0, 31_536_000)] public Quantity<Second> For { get; init; } = new(86_400);
     }
 

@@ -2,17 +2,21 @@ using ScenarioGrid.Models.Parts.Time;
 
 namespace ScenarioGrid.Models.Shocks;
 
-/// <summary>A rush on block space.</summary>
+/// <summary>A surge in demand for block space.</summary>
 /// <remarks>
 /// <code>
-/// multiple(t) = multiple^(severity min(1, t/ramp)) until for, then 1
+/// multiple(t) = multiple^(severity min(1, t/ramp)) while t &lt; for, then 1
 /// </code>
-/// <para>It multiplies demand, not the price: the base fee goes to multiple^(1/elasticity), so at the elasticity 1/2 a
-/// multiple of 2.45 makes gas six times as dear, and a multiple of 10 a hundred times.</para>
-/// <para>Source of the default: average gas price 12.9 gwei before, 77.9 on 12 and 84.8 on 13 March 2020 (Etherscan),
-/// six times; Glassnode reports the same factor. Others, as multiples at the elasticity 1/2: 19 May 2021 88 to 299
-/// gwei, 1.84; Otherside sale of 30 April 2022 above 800 gwei on average for a day, about 4 to 7 for three
-/// hours.</para>
+/// <para>
+/// The shock multiplies demand, not the gas price. The base fee rises by the factor multiple^(1/elasticity). At an
+/// elasticity of 1/2, a multiple of 2.45 raises the gas price sixfold, and a multiple of 10 raises it a hundredfold.
+/// </para>
+/// <para>
+/// Source of the default: the average gas price rose sixfold, from 12.9 gwei to 77.9 on 12 March and 84.8 on 13 March
+/// 2020 (Etherscan). Glassnode reports the same factor. At an elasticity of 1/2, the rise from 88 to 299 gwei on 19 May
+/// 2021 is a multiple of 1.84. The Otherside sale of 30 April 2022, with a daily average above 800 gwei, is a multiple
+/// of about 4 to 7 for three hours.
+/// </para>
 /// </remarks>
 [Shock("gas-demand", "chain", "demandMultiple")]
 public sealed class GasDemand(GasDemand.Parameters p) : Shock
@@ -21,13 +25,13 @@ public sealed class GasDemand(GasDemand.Parameters p) : Shock
 
     public sealed record Parameters
     {
-        /// <summary>Demand for gas over the ordinary one.</summary>
+        /// <summary>Demand for gas as a multiple of its normal level.</summary>
         [Bounds(0.01, 1000)] public Quantity<Number> Multiple { get; init; } = new(2.45);
 
-        /// <summary>How long it lasts, the rise included.</summary>
+        /// <summary>Duration of the surge, including the ramp-up.</summary>
         [Bounds(0, 31_536_000)] public Quantity<Second> For { get; init; } = new(172_800);
 
-        /// <summary>Time of the rise, straight in the log; 0 rises at once.</summary>
+        /// <summary>Duration of the log-linear ramp-up. 0 means an immediate rise.</summary>
         [Bounds(0, 31_536_000)] public Quantity<Second> Ramp { get; init; } = new(3600);
     }
 

@@ -1,18 +1,19 @@
 namespace ScenarioGrid.Models.Shocks;
 
-/// <summary>Somebody takes over a shared host and lies to all who believe it.</summary>
+/// <summary>A compromise of a shared host, which then reports false data to all systems that depend on it.</summary>
 /// <remarks>
 /// <code>
-/// overtaken(t) = 1 until severity * for, then 0
+/// compromised(t) = 1 while t &lt; severity * for, then 0
 /// </code>
-/// <para>Severity stretches the time until somebody notices. Source: own assumption.</para>
+/// <para>Severity scales the time until the compromise is detected.</para>
+/// <para>Source: assumed, not calibrated.</para>
 /// </remarks>
 [Shock("host-takeover", "host", "overtaken")]
 public sealed class HostTakeover(HostTakeover.Parameters p) : Shock
 {
     public sealed record Parameters
     {
-        /// <summary>How long nobody notices at severity 1, 2 hours (own assumption).</summary>
+        /// <summary>Time until the compromise is detected at severity 1 (assumed, not calibrated).</summary>
         [Bounds(0, 31_536_000)] public Quantity<Second> For { get; init; } = new(7200);
     }
 

@@ -2,15 +2,20 @@ using ScenarioGrid.Models.Parts.Time;
 
 namespace ScenarioGrid.Models.Shocks;
 
-/// <summary>A rush on one app of a sharded chain.</summary>
+/// <summary>A surge in demand for one application on a sharded chain.</summary>
 /// <remarks>
 /// <code>
-/// multiple(t) = multiple^(severity min(1, t/ramp)) until for, then 1
+/// multiple(t) = multiple^(severity min(1, t/ramp)) while t &lt; for, then 1
 /// </code>
-/// <para>It multiplies the demand for the hot app alone. An app with a seventh of the traffic that is asked for thirty
-/// times as much brings five times the demand of the whole chain.</para>
-/// <para>Source of the default: the Otherside sale of 30 April 2022, one contract with about 4 to 7 times the usual
-/// demand of all Ethereum for three hours (gas above 800 gwei on average at the elasticity 1/2).</para>
+/// <para>
+/// The shock multiplies only the demand for the hot application. If that application normally has a seventh of the
+/// traffic, a multiple of 30 raises the demand of the whole chain about fivefold.
+/// </para>
+/// <para>
+/// Source of the default: in the Otherside sale of 30 April 2022, one contract drew about 4 to 7 times the normal
+/// demand of all of Ethereum for three hours. This is inferred from an average gas price above 800 gwei at an
+/// elasticity of 1/2.
+/// </para>
 /// </remarks>
 [Shock("hot-app", "chain", "hotAppMultiple")]
 public sealed class HotApp(HotApp.Parameters p) : Shock
@@ -19,13 +24,13 @@ public sealed class HotApp(HotApp.Parameters p) : Shock
 
     public sealed record Parameters
     {
-        /// <summary>Demand for the app over the ordinary one.</summary>
+        /// <summary>Demand for the application as a multiple of its normal level.</summary>
         [Bounds(0.01, 10_000)] public Quantity<Number> Multiple { get; init; } = new(30);
 
-        /// <summary>How long it lasts, the rise included.</summary>
+        /// <summary>Duration of the surge, including the ramp-up.</summary>
         [Bounds(0, 31_536_000)] public Quantity<Second> For { get; init; } = new(10_800);
 
-        /// <summary>Time of the rise, straight in the log; 0 rises at once.</summary>
+        /// <summary>Duration of the log-linear ramp-up. 0 means an immediate rise.</summary>
         [Bounds(0, 31_536_000)] public Quantity<Second> Ramp { get; init; } = new(300);
     }
 

@@ -2,15 +2,18 @@ using ScenarioGrid.Models.Parts.Time;
 
 namespace ScenarioGrid.Models.Shocks;
 
-/// <summary>Liquidity that leaves a venue and comes back slowly.</summary>
+/// <summary>A withdrawal of liquidity from a venue, followed by a slow recovery.</summary>
 /// <remarks>
 /// <code>
-/// multiple(t) = (1 - fraction)^(severity (1 - 2^(-t/halfLife)) left(t))
-/// left(t)     = 1 until for, then 2^(-(t - for)/recovery); 1 for good when recovery is 0
+/// multiple(t)  = (1 - fraction)^(severity (1 - 2^(-t/halfLife)) remaining(t))
+/// remaining(t) = 1 while t &lt; for, then 2^(-(t - for)/recovery)      always 1 if recovery is 0
 /// </code>
-/// <para>Source: depth within 2 % at the fall of FTX, November 2022: Kraken -57 %, Binance -25 %, Coinbase -18 %; BTC
-/// depth still -40 % three months later (Kaiko). Curve ETH/stETH pool May to 17 June 2022: -86.5 %. 10 October 2025,
-/// worst moment: -98 %. Depth 0.43 recovering to 0.60 in 90 days is a half-life of 124 days.</para>
+/// <para>
+/// Source: when FTX collapsed in November 2022, depth within 2 % of the price fell by 57 % on Kraken, 25 % on Binance
+/// and 18 % on Coinbase. BTC depth was still 40 % lower three months later (Kaiko). A recovery from 0.43 to 0.60 of
+/// normal depth in 90 days is a half-life of 124 days. The Curve ETH/stETH pool lost 86.5 % from May to 17 June 2022.
+/// At the worst moment of 10 October 2025, depth was 98 % lower.
+/// </para>
 /// </remarks>
 [Shock("liquidity-flight", "venue", "liquidityMultiple")]
 public sealed class LiquidityFlight(LiquidityFlight.Parameters p) : Shock
@@ -19,23 +22,23 @@ public sealed class LiquidityFlight(LiquidityFlight.Parameters p) : Shock
 
     public sealed record Parameters
     {
-        /// <summary>Share of the liquidity that leaves in the end.</summary>
+        /// <summary>Share of the liquidity that is eventually withdrawn.</summary>
         [Bounds(0, 0.999)] public Quantity<Fraction> Fraction { get; init; } = new(0.57);
 
-        /// <summary>Time in which half of the log of the change has happened; 0 is at once.</summary>
+        /// <summary>Half-life of the withdrawal, in log terms. 0 means an immediate withdrawal.</summary>
         [Bounds(0, 31_536_000)] public Quantity<Second> HalfLife { get; init; } = new(43_200);
 
-        /// <summary>Time from the onset until liquidity begins to come back.</summary>
+        /// <summary>Time from the onset until liquidity starts to return.</summary>
         [Bounds(0, 315_360_000)] public Quantity<Second> For { get; init; } = new(259_200);
 
-        /// <summary>Time in which half of the log of the change comes back; 0 holds it for good.</summary>
+        /// <summary>Half-life of the recovery, in log terms. 0 makes the withdrawal permanent.</summary>
         [Bounds(0, 315_360_000)] public Quantity<Second> Recovery { get; init; } = new(10_713_600);
     }
 
     public override double At(double seconds, double severity)
     {
-        var gone = 1 - Decay.Left(seconds, p.HalfLife);
-        var left = Decay.Held(seconds - p.For, p.Recovery);
-        return LaneMath.Exp(severity * _log * gone * left);
+        var withdrawn = 1 - Decay.Left(seconds, p.HalfLife);
+        var remaining = Decay.Held(seconds - p.For, p.Recovery);
+        return LaneMath.Exp(severity * _log * withdrawn * remaining);
     }
 }

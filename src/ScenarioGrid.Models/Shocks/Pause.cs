@@ -1,18 +1,21 @@
 namespace ScenarioGrid.Models.Shocks;
 
-/// <summary>Whatever can be halted stands still for a while: a lending market, a venue, an oracle, a bridge.</summary>
+/// <summary>
+/// A temporary halt of any component that can be paused, such as a lending market, a venue, an oracle or a bridge.
+/// </summary>
 /// <remarks>
 /// <code>
-/// halted(t) = 1 until severity * for, then 0
+/// halted(t) = 1 while t &lt; severity * for, then 0
 /// </code>
-/// <para>Severity stretches the pause, as there is no half one. Source: own assumption.</para>
+/// <para>Severity scales the duration, because a component cannot be partly paused.</para>
+/// <para>Source: assumed, not calibrated.</para>
 /// </remarks>
 [Shock("pause", "target", "halted")]
 public sealed class Pause(Pause.Parameters p) : Shock
 {
     public sealed record Parameters
     {
-        /// <summary>How long it stands still at severity 1, 4 hours (own assumption).</summary>
+        /// <summary>Duration of the pause at severity 1 (assumed, not calibrated).</summary>
         [Bounds(0, 31_536_000)] public Quantity<Second> For { get; init; } = new(14_400);
     }
 

@@ -3,21 +3,28 @@ using ScenarioGrid.Models.Records;
 
 namespace ScenarioGrid.Models.Shocks;
 
-/// <summary>The recorded fall of a named crisis, laid over the price that the market makes by itself.</summary>
+/// <summary>The historical price path of a named crisis, superimposed on the simulated price of a market.</summary>
 /// <remarks>
 /// <code>
-/// logShift(t) = severity * straight line between the logs of the recorded closes over the price at the start
-///               after the last close: held, or its half left per half-life
+/// logShift(t) = severity * linear interpolation of ln(historical close / price at the start)
 /// </code>
-/// <para>The recorded low stands in the middle of its block. Severity scales the log: 2 squares the price ratio.</para>
-/// <para>Source: ratios recomputed from hourly closes, ETH/USD of Gemini and BTC/USD of Bitfinex. Falls from high to
-/// low in those data, ETH and BTC: 11-13 March 2020 57.3 % and 50.2 %; 18-19 May 2021 44.7 % and 34.9 %; 5-13 May 2022
-/// 42.5 % and 33.3 %; 7-18 June 2022 53.0 % and 44.3 %; 5-10 November 2022 35.6 % and 27.4 %; 8-14 March 2023 12.8 %
-/// and 12.1 %. The paths start at the dates of <see cref="CrisisShape"/>, after part of some of these falls.</para>
-/// <para>A path carries the level, not the roughness: between its points it is straight, so of the worst hour of 13
-/// March 2020 (ETH -21.4 %) it shows a third, and of the volatility of those days (497 %) less than half. Strike the
-/// market with whipsaw as well where speed matters: chains and makers answer to its volatility, and the price still
-/// passes through the record.</para>
+/// <para>
+/// After the last close, the shift decays with releaseHalfLife, or is permanent if that is 0. The historical low is
+/// placed in the middle of its interval. Severity scales the log price, so a severity of 2 squares the price ratio.
+/// </para>
+/// <para>
+/// Source: the ratios were recomputed from hourly closes of ETH/USD on Gemini and BTC/USD on Bitfinex. In those data,
+/// the peak-to-trough falls of ETH and BTC were 57.3 % and 50.2 % (11-13 March 2020), 44.7 % and 34.9 % (18-19 May
+/// 2021), 42.5 % and 33.3 % (5-13 May 2022), 53.0 % and 44.3 % (7-18 June 2022), 35.6 % and 27.4 % (5-10 November
+/// 2022), and 12.8 % and 12.1 % (8-14 March 2023). The paths start at the dates given in <see cref="CrisisShape"/>, by
+/// which time some of these falls had already begun.
+/// </para>
+/// <para>
+/// The path reproduces the price level but not the short-term volatility, because it is linear between its points. It
+/// shows a third of the worst hourly move of 13 March 2020 (ETH -21.4 %), and less than half of the volatility of those
+/// days (497 %). If the speed of price moves matters, also apply a whipsaw shock to the market. Chains and market
+/// makers react to its volatility, and the price still follows the historical path.
+/// </para>
 /// </remarks>
 [Shock("price-path", "market", "logShift")]
 public sealed class PricePath(PricePath.Parameters p) : Shock
@@ -26,14 +33,15 @@ public sealed class PricePath(PricePath.Parameters p) : Shock
 
     public sealed record Parameters : IChecked
     {
-        /// <summary>The crisis.</summary>
+        /// <summary>Historical crisis to replay.</summary>
         public CrisisShape Shape { get; init; }
 
-        /// <summary>Whose price of that time.</summary>
+        /// <summary>Asset whose historical prices are replayed.</summary>
         public CrisisAsset Asset { get; init; }
 
-        /// <summary>Time in which half of the log-shift left at the end of the record is taken back; 0 holds it for
-        /// good.</summary>
+        /// <summary>
+        /// Half-life with which the log price shift decays after the historical path ends. 0 makes the shift permanent.
+        /// </summary>
         [Bounds(0, 315_360_000)] public Quantity<Second> ReleaseHalfLife { get; init; } = new(0);
 
         public IEnumerable<(string Parameter, string Message)> Check()

@@ -2,27 +2,29 @@ using ScenarioGrid.Models.Parts.Time;
 
 namespace ScenarioGrid.Models.Shocks;
 
-/// <summary>A jump of the yield that principal tokens are priced by.</summary>
+/// <summary>A jump in the yield at which principal tokens are priced.</summary>
 /// <remarks>
 /// <code>
-/// rateShift(t) = severity rise t/climb                      until the top
-/// rateShift(t) = severity rise 2^(-(t - climb)/halfLife)    after it; held where halfLife is 0
+/// rateShift(t) = severity rise t/climb                      while t &lt; climb
+/// rateShift(t) = severity rise 2^(-(t - climb)/halfLife)    afterwards (permanent if halfLife is 0)
 /// </code>
-/// <para>Source of the defaults: own assumption, after implied yields of stablecoins that earn funding, which went from
-/// about 10 to above 30 %/yr within days in 2024 (unverified).</para>
+/// <para>
+/// Source of the defaults: assumed, not calibrated. They resemble the implied yields of stablecoins that earn funding,
+/// which rose from about 10 to above 30 %/yr within days in 2024 (unverified).
+/// </para>
 /// </remarks>
 [Shock("rate-jump", "market", "rateShift")]
 public sealed class RateJump(RateJump.Parameters p) : Shock
 {
     public sealed record Parameters
     {
-        /// <summary>What is added to the yield at the top.</summary>
+        /// <summary>Increase of the yield at the peak.</summary>
         [Bounds(-2, 10)] public Quantity<PerYear> Rise { get; init; } = new(0.2);
 
-        /// <summary>Time from the onset to the top; 0 is a jump.</summary>
+        /// <summary>Time from the onset to the peak. 0 means an instantaneous jump.</summary>
         [Bounds(0, 31_536_000)] public Quantity<Second> Climb { get; init; } = new(86_400);
 
-        /// <summary>Time in which half of it is taken back; 0 holds it for good.</summary>
+        /// <summary>Half-life with which the increase decays after the peak. 0 makes it permanent.</summary>
         [Bounds(0, 315_360_000)] public Quantity<Second> HalfLife { get; init; } = new(1_209_600);
     }
 

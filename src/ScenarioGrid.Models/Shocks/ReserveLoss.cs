@@ -2,23 +2,25 @@ using ScenarioGrid.Models.Parts.Time;
 
 namespace ScenarioGrid.Models.Shocks;
 
-/// <summary>Part of the reserve of a stablecoin cannot be reached, for good or until somebody makes it whole.</summary>
+/// <summary>A loss of access to part of a stablecoin's reserve, which lasts until the reserve is restored.</summary>
 /// <remarks>
 /// <code>
-/// reserve that counts = reserve (1 - min(1, severity fraction)) until for, then all of it
+/// available reserve = reserve (1 - min(1, severity fraction)) while t &lt; for, then the full reserve
 /// </code>
-/// <para>Source of the defaults: USDC, 10 to 13 March 2023: 3.3 of some 40 billion dollars lay at a failed bank, for
-/// about 60 hours until deposits were guaranteed.</para>
+/// <para>
+/// Source of the defaults: from 10 to 13 March 2023, 3.3 billion of USDC's reserve of about 40 billion dollars was held
+/// at a failed bank. The deposits were guaranteed after about 60 hours.
+/// </para>
 /// </remarks>
 [Shock("reserve-loss", "market", "reserveLoss")]
 public sealed class ReserveLoss(ReserveLoss.Parameters p) : Shock
 {
     public sealed record Parameters
     {
-        /// <summary>Share of the reserve.</summary>
+        /// <summary>Share of the reserve that is unavailable.</summary>
         [Bounds(0, 1)] public Quantity<Fraction> Fraction { get; init; } = new(0.0825);
 
-        /// <summary>How long it lasts.</summary>
+        /// <summary>Time until the reserve is restored.</summary>
         [Bounds(0, 31_536_000)] public Quantity<Second> For { get; init; } = new(216_000);
     }
 

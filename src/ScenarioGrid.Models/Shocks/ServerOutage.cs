@@ -2,23 +2,30 @@ using ScenarioGrid.Models.Parts.Time;
 
 namespace ScenarioGrid.Models.Shocks;
 
-/// <summary>Part of the servers of a service falls out at once: a region, a provider, a bad release.</summary>
+/// <summary>
+/// A simultaneous outage of some servers of a service, caused for example by a region, a provider or a faulty release.
+/// </summary>
 /// <remarks>
 /// <code>
-/// down(t) = min(1, severity fraction) until for, then 0
+/// down(t) = min(1, severity fraction) while t &lt; for, then 0
 /// </code>
-/// <para>The first servers in the order of the pool are struck, so with regions it is whole regions that go. Source:
-/// the sequencer of Arbitrum, 14 September 2021, 45 minutes; 15 December 2023: 78 minutes.</para>
+/// <para>
+/// The shock takes down the first servers of the pool. In a pool with several regions, it therefore takes down one
+/// region after another.
+/// </para>
+/// <para>
+/// Source: the Arbitrum sequencer was down for 45 minutes on 14 September 2021 and for 78 minutes on 15 December 2023.
+/// </para>
 /// </remarks>
 [Shock("server-outage", "service", "serversDown")]
 public sealed class ServerOutage(ServerOutage.Parameters p) : Shock
 {
     public sealed record Parameters
     {
-        /// <summary>Share of the servers that is down.</summary>
+        /// <summary>Share of the servers that are down.</summary>
         [Bounds(0, 1)] public Quantity<Fraction> Fraction { get; init; } = new(0.5);
 
-        /// <summary>How long they are down.</summary>
+        /// <summary>Duration of the outage.</summary>
         [Bounds(0, 31_536_000)] public Quantity<Second> For { get; init; } = new(2700);
     }
 

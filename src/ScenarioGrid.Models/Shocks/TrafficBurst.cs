@@ -2,13 +2,13 @@ using ScenarioGrid.Models.Parts.Time;
 
 namespace ScenarioGrid.Models.Shocks;
 
-/// <summary>A rush of requests on a service.</summary>
+/// <summary>A surge of requests to a service.</summary>
 /// <remarks>
 /// <code>
-/// multiple(t) = multiple^(severity min(1, t/ramp)) until for, then 1
+/// multiple(t) = multiple^(severity min(1, t/ramp)) while t &lt; for, then 1
 /// </code>
-/// <para>It multiplies fresh requests; what clients try again comes on top. Source: crashes multiply the traffic of
-/// gateways 5 to 50 times (unverified).</para>
+/// <para>The shock multiplies new requests. Retries add further load.</para>
+/// <para>Source: market crashes multiply the traffic of gateways by 5 to 50 (unverified).</para>
 /// </remarks>
 [Shock("traffic-burst", "service", "loadMultiple")]
 public sealed class TrafficBurst(TrafficBurst.Parameters p) : Shock
@@ -17,13 +17,13 @@ public sealed class TrafficBurst(TrafficBurst.Parameters p) : Shock
 
     public sealed record Parameters
     {
-        /// <summary>Fresh requests over the ordinary ones.</summary>
+        /// <summary>Rate of new requests as a multiple of its normal level.</summary>
         [Bounds(0.01, 1000)] public Quantity<Number> Multiple { get; init; } = new(5);
 
-        /// <summary>How long it lasts, the rise included.</summary>
+        /// <summary>Duration of the surge, including the ramp-up.</summary>
         [Bounds(0, 31_536_000)] public Quantity<Second> For { get; init; } = new(600);
 
-        /// <summary>Time of the rise, straight in the log; 0 rises at once.</summary>
+        /// <summary>Duration of the log-linear ramp-up. 0 means an immediate rise.</summary>
         [Bounds(0, 31_536_000)] public Quantity<Second> Ramp { get; init; } = new(30);
     }
 

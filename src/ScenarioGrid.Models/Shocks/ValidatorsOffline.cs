@@ -2,23 +2,27 @@ using ScenarioGrid.Models.Parts.Time;
 
 namespace ScenarioGrid.Models.Shocks;
 
-/// <summary>Validators who are offline for a while: an error of their software, or of those who host them.</summary>
+/// <summary>
+/// A temporary outage of validators, caused by a bug in their client software or a failure of their hosting provider.
+/// </summary>
 /// <remarks>
 /// <code>
-/// offline(t) = severity share until for, then 0
+/// offline(t) = min(1, severity share) while t &lt; for, then 0
 /// </code>
-/// <para>Source: Ethereum, 11 and 12 May 2023: about 60 % of the votes were missing, for 25 minutes and for about an
-/// hour.</para>
+/// <para>
+/// Source: on 11 and 12 May 2023, about 60 % of Ethereum's attestations were missing, first for 25 minutes and then for
+/// about an hour.
+/// </para>
 /// </remarks>
 [Shock("validators-offline", "stake", "offline")]
 public sealed class ValidatorsOffline(ValidatorsOffline.Parameters p) : Shock
 {
     public sealed record Parameters
     {
-        /// <summary>Share of the stake.</summary>
+        /// <summary>Share of the stake that is offline.</summary>
         [Bounds(0, 1)] public Quantity<Fraction> Share { get; init; } = new(0.6);
 
-        /// <summary>How long it lasts.</summary>
+        /// <summary>Duration of the outage.</summary>
         [Bounds(0, 31_536_000)] public Quantity<Second> For { get; init; } = new(3600);
     }
 

@@ -2,16 +2,18 @@ using ScenarioGrid.Models.Parts.Time;
 
 namespace ScenarioGrid.Models.Shocks;
 
-/// <summary>A time of high volatility that then fades.</summary>
+/// <summary>A period of high volatility, followed by a decay to the normal level.</summary>
 /// <remarks>
 /// <code>
-/// multiple(t) = multiple^severity                                  until for
-/// multiple(t) = multiple^(severity 2^(-(t - for)/halfLife))        after it; 1 when the half-life is 0
+/// multiple(t) = multiple^severity                                  while t &lt; for
+/// multiple(t) = multiple^(severity 2^(-(t - for)/halfLife))        afterwards (1 if halfLife is 0)
 /// </code>
-/// <para>Source of the defaults: ETH 11-13 March 2020, annualised 497 % against 93 % in 2020-2023 (5.3 times, three
-/// days); other crises: 18-19 May 2021 376 %, 5-13 May 2022 160 %, 7-18 June 2022 159 %, 5-10 November 2022 161 %. The
-/// half-life is ln 2 times the mean stay of 6.4 hours in the stormy state of a three-state fit to hourly ETH
-/// returns.</para>
+/// <para>
+/// Source of the defaults: the annualised volatility of ETH was 497 % on the three days of 11-13 March 2020, which is
+/// 5.3 times its 93 % in 2020-2023. In other crises it was 376 % (18-19 May 2021), 160 % (5-13 May 2022), 159 % (7-18
+/// June 2022) and 161 % (5-10 November 2022). The half-life is ln 2 times 6.4 hours, the mean duration of the turbulent
+/// regime in a three-regime fit to hourly ETH returns.
+/// </para>
 /// </remarks>
 [Shock("volatility", "market", "volatilityMultiple")]
 public sealed class VolatilityShock(VolatilityShock.Parameters p) : Shock
@@ -20,13 +22,15 @@ public sealed class VolatilityShock(VolatilityShock.Parameters p) : Shock
 
     public sealed record Parameters
     {
-        /// <summary>Volatility over the ordinary one.</summary>
+        /// <summary>Volatility as a multiple of its normal level.</summary>
         [Bounds(0.01, 100)] public Quantity<Number> Multiple { get; init; } = new(5.3);
 
-        /// <summary>How long the multiple lasts in full.</summary>
+        /// <summary>Time for which the full multiple applies.</summary>
         [Bounds(0, 31_536_000)] public Quantity<Second> For { get; init; } = new(259_200);
 
-        /// <summary>Time in which half of the log of the multiple fades afterwards; 0 ends it at once.</summary>
+        /// <summary>
+        /// Half-life with which the log of the multiple decays afterwards. 0 ends the shock immediately.
+        /// </summary>
         [Bounds(0, 31_536_000)] public Quantity<Second> HalfLife { get; init; } = new(16_000);
     }
 

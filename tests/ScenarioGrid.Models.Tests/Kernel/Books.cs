@@ -2,49 +2,51 @@ using ScenarioGrid.Models.Kernel;
 
 namespace ScenarioGrid.Models.Tests.Kernel;
 
-/// <summary>Double-entry check of a component under test: after each tick, change of what it holds = in less
-/// out.</summary>
+/// <summary>
+/// A conservation check for a component under test. In each tick, the change of its balance must equal its inflows
+/// minus its outflows.
+/// </summary>
 public sealed class Books
 {
-    private readonly Lane[] _holds;
-    private readonly Lane[] _enters;
-    private readonly Lane[] _leaves;
+    private readonly Lane[] _balances;
+    private readonly Lane[] _inflows;
+    private readonly Lane[] _outflows;
     private readonly double[] _before;
 
     public Books(Component component, string asset, int paths)
     {
         var ports = ComponentCatalog.Default.Components.Values.Single(k => k.Type == component.GetType()).Ports;
-        _holds = LanesOf(p => p.Holds);
-        _enters = LanesOf(p => p.Enters);
-        _leaves = LanesOf(p => p.Leaves);
+        _balances = LanesOf(p => p.Holds);
+        _inflows = LanesOf(p => p.Enters);
+        _outflows = LanesOf(p => p.Leaves);
         _before = new double[paths];
-        Assert.NotEmpty(_holds);
+        Assert.NotEmpty(_balances);
         Open();
 
         Lane[] LanesOf(Func<PortInfo, string?> assetOf) =>
             [.. ports.Where(p => assetOf(p) == asset).Select(p => (Lane)p.Read(component))];
     }
 
-    /// <summary>Takes the holdings as they are.</summary>
+    /// <summary>Records the current balances as the opening balances.</summary>
     public void Open()
     {
         for (var path = 0; path < _before.Length; path++)
         {
-            _before[path] = Total(_holds, path);
+            _before[path] = Total(_balances, path);
         }
     }
 
-    /// <summary>Checks the tick just made and opens the next.</summary>
+    /// <summary>Checks the tick that has just run, and records the opening balances of the next.</summary>
     public void Check()
     {
         for (var path = 0; path < _before.Length; path++)
         {
-            double now = Total(_holds, path), enters = Total(_enters, path), leaves = Total(_leaves, path);
-            var residual = Math.Abs(now - _before[path] - (enters - leaves));
-            var allowed = 1e-9 * (Math.Abs(enters) + Math.Abs(leaves))
+            double now = Total(_balances, path), inflow = Total(_inflows, path), outflow = Total(_outflows, path);
+            var residual = Math.Abs(now - _before[path] - (inflow - outflow));
+            var allowed = 1e-9 * (Math.Abs(inflow) + Math.Abs(outflow))
                 + 1e-12 * (Math.Abs(now) + Math.Abs(_before[path]));
             Assert.True(residual <= allowed,
-                $"path {path}: held {_before[path]:R}, then {now:R}, but {enters:R} entered and {leaves:R} left");
+                $"path {path}: balance went from {_before[path]:R} to {now:R}, inflow {inflow:R}, outflow {outflow:R}");
         }
 
         Open();

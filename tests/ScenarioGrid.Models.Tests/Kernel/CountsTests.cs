@@ -3,7 +3,9 @@ using ScenarioGrid.Models.Kernel;
 
 namespace ScenarioGrid.Models.Tests.Kernel;
 
-/// <summary>Counts by inversion against adding up exact probabilities in 400-bit fixed point.</summary>
+/// <summary>
+/// Compares the sampled counts with quantiles from exact probabilities in 400-bit fixed-point arithmetic.
+/// </summary>
 public class CountsTests
 {
     private const int Bits = 400;
@@ -11,11 +13,11 @@ public class CountsTests
     private static readonly Gen<double> Uniforms = Gen.Double[1e-12, 1 - 1e-12];
 
     [Fact]
-    public void Poisson_finds_the_quantile() => Gen.Select(Gen.Double[0, 128], Uniforms).Sample((mean, u) =>
+    public void Poisson_returns_the_quantile() => Gen.Select(Gen.Double[0, 128], Uniforms).Sample((mean, u) =>
         AssertQuantile(PoissonWeights(mean), u, Counts.Poisson(mean, u), 1e-14), iter: 1_000);
 
     [Fact]
-    public void Two_counts_at_once_are_those_of_each_alone()
+    public void Sampling_two_counts_together_matches_sampling_them_separately()
     {
         var means = Gen.Double[-10, 160];
         Gen.Select(means, Uniforms, means, Uniforms).Sample((mean, u, otherMean, otherU) =>
@@ -26,12 +28,12 @@ public class CountsTests
     }
 
     [Fact]
-    public void Binomial_finds_the_quantile() =>
+    public void Binomial_returns_the_quantile() =>
         Gen.Select(Gen.Int[0, 256], Gen.Double[1e-6, 1 - 1e-6], Uniforms).Sample((n, p, u) =>
             AssertQuantile(BinomialWeights(n, p), u, Counts.Binomial(n, p, u), 1e-13), iter: 1_000);
 
     [Fact]
-    public void Rare_successes_in_a_million_trials_find_the_quantile() =>
+    public void Binomial_returns_the_quantile_for_rare_successes_in_a_million_trials() =>
         Gen.Select(Gen.Double[1e-6, 1e-4], Uniforms).Sample((p, u) => AssertQuantile(
             BinomialWeights(1_000_000, p), u, Counts.Binomial(1_000_000, p, u), 1e-13), iter: 30);
 
@@ -52,8 +54,8 @@ public class CountsTests
     [Fact]
     public void Counts_follow_the_Poisson_distribution()
     {
-        // Chi-square of 40,000 draws of mean 3.5 over the counts 0..9 and more: 10 degrees of freedom, 99.9 % below
-        // 29.6.
+        // Chi-square test of 40,000 draws with mean 3.5, in bins 0 to 9 and one bin for larger counts. With 10 degrees
+        // of freedom, the 99.9th percentile is 29.6.
         const int Draws = 40_000;
         var tick = new Tick(0, 1, 600, 0, Draws, PhiloxKey.Of(1, "a"), PhiloxKey.Of(1, ""));
         var observed = new double[11];
@@ -85,7 +87,7 @@ public class CountsTests
     [InlineData(double.PositiveInfinity, 0.3, double.NaN)]
     [InlineData(3, 0, double.NaN)]
     [InlineData(3, 1, double.NaN)]
-    public void Poisson_has_documented_edges(double mean, double uniform, double expected) =>
+    public void Poisson_handles_edge_cases_as_documented(double mean, double uniform, double expected) =>
         Assert.Equal(expected, Counts.Poisson(mean, uniform));
 
     [Theory]
@@ -97,7 +99,7 @@ public class CountsTests
     [InlineData(2.5, 0.5, 0.5, double.NaN)]
     [InlineData(10, 1.5, 0.5, double.NaN)]
     [InlineData(10, 0.5, 1, double.NaN)]
-    public void Binomial_has_documented_edges(double n, double p, double uniform, double expected) =>
+    public void Binomial_handles_edge_cases_as_documented(double n, double p, double uniform, double expected) =>
         Assert.Equal(expected, Counts.Binomial(n, p, uniform));
 
     private static void AssertRarelyOff(List<BigInteger> weights, Func<double, double> count)
@@ -122,8 +124,10 @@ public class CountsTests
         Assert.True(off <= Points / 2_000, $"{off} of {Points} quantiles off by one");
     }
 
-    /// <summary>A uniform that is as close to a step as the sum of probabilities is right may fall on its other
-    /// side.</summary>
+    /// <summary>
+    /// Asserts that a count is the quantile of u. If u is within the summation error of a step of the distribution
+    /// function, both sides of the step are accepted.
+    /// </summary>
     private static void AssertQuantile(List<BigInteger> weights, double u, double count, double error) =>
         Assert.InRange(count, Quantile(weights, Math.Max(u - error, 0)), Quantile(weights, Math.Min(u + error, 1)));
 
@@ -145,8 +149,9 @@ public class CountsTests
     private static List<BigInteger> BinomialWeights(int n, double p) =>
         Weights(n, k => (Scaled(p) * (n - k), ((BigInteger.One << Bits) - Scaled(p)) * (k + 1)));
 
-    /// <summary>Probabilities up to a common factor, from the ratio of each to the one before, until they
-    /// vanish.</summary>
+    /// <summary>
+    /// Returns unnormalised probabilities from the ratio of consecutive terms, until they underflow to zero.
+    /// </summary>
     private static List<BigInteger> Weights(int last, Func<int, (BigInteger Top, BigInteger Bottom)> ratio)
     {
         List<BigInteger> weights = [BigInteger.One << (2 * Bits)];
@@ -159,6 +164,6 @@ public class CountsTests
         return weights;
     }
 
-    /// <summary>x 2^400: exact for x of at least 2^-300.</summary>
+    /// <summary>Returns x 2^400 as an integer. The result is exact for x of at least 2^-300.</summary>
     private static BigInteger Scaled(double x) => (BigInteger)Math.ScaleB(x, 100) << (Bits - 100);
 }

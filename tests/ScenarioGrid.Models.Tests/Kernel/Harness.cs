@@ -3,7 +3,7 @@ using ScenarioGrid.Models.Kernel;
 
 namespace ScenarioGrid.Models.Tests.Kernel;
 
-/// <summary>Steps one component by itself: its lanes get memory, inputs are set by hand.</summary>
+/// <summary>Runs one component in isolation. The harness allocates its lanes, and the test sets its inputs.</summary>
 public sealed class Harness
 {
     private readonly Component _component;
@@ -15,12 +15,12 @@ public sealed class Harness
     private readonly int _firstPath;
 
     /// <param name="component">The component under test.</param>
-    /// <param name="paths">Paths of the block; rounded up to whole vectors.</param>
+    /// <param name="paths">Number of paths. It is rounded up to whole vectors.</param>
     /// <param name="seconds">Length of a tick.</param>
-    /// <param name="count">Ticks of the path.</param>
+    /// <param name="count">Total number of ticks in a path.</param>
     /// <param name="seed">Seed of the random numbers.</param>
-    /// <param name="lists">Number of lanes of every list port.</param>
-    /// <param name="firstPath">Number of the first path.</param>
+    /// <param name="lists">Number of lanes in every list port.</param>
+    /// <param name="firstPath">Index of the first path.</param>
     public Harness(
         Component component, int paths = 8, double seconds = 12, int count = 1_000_000, ulong seed = 1, int lists = 2,
         int firstPath = 0)
@@ -30,22 +30,22 @@ public sealed class Harness
         Paths = (paths + Vec.Widest - 1) / Vec.Widest * Vec.Widest;
         _key = PhiloxKey.Of(seed, component.GetType().Name);
         _sharedKey = PhiloxKey.Of(seed, "");
-        foreach (var (lane, isOfList) in LanesOf(component, lists))
+        foreach (var (lane, isListItem) in GetLanes(component, lists))
         {
             lane.Attach(Paths);
-            _lanes.AddRange(isOfList ? [] : [lane]);
+            _lanes.AddRange(isListItem ? [] : [lane]);
         }
     }
 
     public int Paths { get; }
 
-    /// <summary>Ticks made.</summary>
+    /// <summary>Number of ticks run so far.</summary>
     public int Ticks { get; private set; }
 
     public Tick Tick => new(Ticks, _count, _seconds, _firstPath, Paths, _key, _sharedKey);
 
-    /// <summary>Sets all paths of an input, inbox, dial or factor.</summary>
-    /// <remarks>What several parts read from one port has one value.</remarks>
+    /// <summary>Sets an input, inbox, stress input or factor on all paths.</summary>
+    /// <remarks>If several parts read the same port, all their inputs are set.</remarks>
     public Harness Set(Lane lane, double value)
     {
         foreach (var same in _lanes.Contains(lane) && lane.Kind == LaneKind.Input
@@ -57,7 +57,7 @@ public sealed class Harness
         return this;
     }
 
-    /// <summary>Couples the component to another one as a campaign does that names it in a slot.</summary>
+    /// <summary>Connects the component to another one, as if a campaign had named that one in the slot.</summary>
     public Harness Connect(string slot, Component other)
     {
         var kind = ComponentCatalog.Default.Components.Values.Single(k => k.Type == other.GetType());
@@ -71,7 +71,7 @@ public sealed class Harness
         return this;
     }
 
-    /// <summary>Sets all paths of a row.</summary>
+    /// <summary>Sets one row of a lane on all paths.</summary>
     public Harness Set(Lane lane, int row, double value)
     {
         lane.AllRows.Slice(row * Paths, Paths).Fill(value);
@@ -84,7 +84,9 @@ public sealed class Harness
         return this;
     }
 
-    /// <summary>Makes ticks; before each one <paramref name="before"/> may set inputs.</summary>
+    /// <summary>
+    /// Runs a number of ticks. <paramref name="before"/> is called before each tick and may set inputs.
+    /// </summary>
     public Harness Step(int ticks = 1, Action<int>? before = null)
     {
         for (var i = 0; i < ticks; i++)
@@ -97,18 +99,18 @@ public sealed class Harness
         return this;
     }
 
-    /// <summary>Lanes of a component or part, and of its parts.</summary>
-    private static IEnumerable<(Lane Lane, bool IsOfList)> LanesOf(object owner, int lists) => owner.GetType()
+    /// <summary>Returns the lanes of a component or part, including those of its nested parts.</summary>
+    private static IEnumerable<(Lane Lane, bool IsListItem)> GetLanes(object owner, int lists) => owner.GetType()
         .GetProperties(BindingFlags.Public | BindingFlags.Instance).Where(p => p.GetIndexParameters().Length == 0)
         .SelectMany(property => property.GetValue(owner) switch
         {
             Lane lane => [(lane, false)],
             LaneList list => Resized(list, lists),
-            Part part => LanesOf(part, lists),
+            Part part => GetLanes(part, lists),
             _ => [],
         });
 
-    private static IEnumerable<(Lane Lane, bool IsOfList)> Resized(LaneList list, int count)
+    private static IEnumerable<(Lane Lane, bool IsListItem)> Resized(LaneList list, int count)
     {
         list.Resize(count);
         return Enumerable.Range(0, count).Select(i => (list.At(i), true));

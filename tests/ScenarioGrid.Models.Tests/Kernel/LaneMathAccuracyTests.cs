@@ -3,7 +3,7 @@ using ScenarioGrid.Models.Kernel;
 
 namespace ScenarioGrid.Models.Tests.Kernel;
 
-/// <summary>LaneMath against values computed with mpmath in 60 digits (Data/generate.py).</summary>
+/// <summary>Compares LaneMath with values that Data/generate.py computed with mpmath at 60 digits.</summary>
 public class LaneMathAccuracyTests
 {
     [Fact]
@@ -43,7 +43,7 @@ public class LaneMathAccuracyTests
     }
 
     private static void Check(
-        string name, double ulpMax, Func<double, double>? f, Func<double, double, double>? g = null)
+        string name, double maxUlp, Func<double, double>? f, Func<double, double, double>? g = null)
     {
         var worst = (Ulp: 0.0, Text: "");
         foreach (var row in Rows(name))
@@ -57,11 +57,13 @@ public class LaneMathAccuracyTests
             }
         }
 
-        Assert.True(worst.Ulp <= ulpMax, $"{worst.Text}, allowed {ulpMax}");
+        Assert.True(worst.Ulp <= maxUlp, $"{worst.Text}, allowed {maxUlp}");
     }
 
-    /// <summary>|actual - (high + low)| in units of the last place of high; NaN or a wrong infinity count as
-    /// infinite.</summary>
+    /// <summary>
+    /// Returns |actual - (high + low)| in units in the last place of high. An unexpected NaN or infinity gives an
+    /// infinite error.
+    /// </summary>
     private static double UlpError(double actual, double high, double low)
     {
         if (!double.IsFinite(actual) || !double.IsFinite(high))

@@ -2,22 +2,22 @@ using System.Diagnostics;
 
 namespace ScenarioGrid.Models.Tests.Kernel;
 
-/// <summary>Runs ScenarioGrid.Bits in child processes, each with other instruction sets switched off.</summary>
+/// <summary>Runs ScenarioGrid.Bits in child processes, each with different instruction sets disabled.</summary>
 public class LaneMathBitsTests
 {
-    private static readonly TimeSpan Patience = TimeSpan.FromSeconds(60);
+    private static readonly TimeSpan ProcessTimeout = TimeSpan.FromSeconds(60);
 
     [Fact]
-    public async Task Results_have_the_same_bits_on_every_instruction_set()
+    public async Task Results_are_bit_for_bit_identical_on_every_instruction_set()
     {
-        var usual = await RunAsync(null);
-        Assert.Equal(64, usual.Hash.Length);
-        Assert.Equal(usual.Hash, (await RunAsync("DOTNET_EnableAVX512")).Hash);
-        Assert.Equal(usual.Hash, (await RunAsync("DOTNET_EnableAVX2")).Hash);
-        Assert.Equal(usual.Hash, (await RunAsync(null, "256")).Hash);
-        Assert.Equal(usual.Hash, (await RunAsync(null, "128")).Hash);
-        var plain = await RunAsync("DOTNET_EnableHWIntrinsic");
-        Assert.Equal((usual.Hash, "False"), plain);
+        var baseline = await RunAsync(null);
+        Assert.Equal(64, baseline.Hash.Length);
+        Assert.Equal(baseline.Hash, (await RunAsync("DOTNET_EnableAVX512")).Hash);
+        Assert.Equal(baseline.Hash, (await RunAsync("DOTNET_EnableAVX2")).Hash);
+        Assert.Equal(baseline.Hash, (await RunAsync(null, "256")).Hash);
+        Assert.Equal(baseline.Hash, (await RunAsync(null, "128")).Hash);
+        var software = await RunAsync("DOTNET_EnableHWIntrinsic");
+        Assert.Equal((baseline.Hash, "False"), software);
     }
 
     private static async Task<(string Hash, string Accelerated)> RunAsync(string? disabled, string bits = "512")
@@ -36,7 +36,7 @@ public class LaneMathBitsTests
         }
 
         using var child = Process.Start(start)!;
-        using var limit = new CancellationTokenSource(Patience);
+        using var limit = new CancellationTokenSource(ProcessTimeout);
         try
         {
             var lines = (await child.StandardOutput.ReadToEndAsync(limit.Token)).Split('\n');

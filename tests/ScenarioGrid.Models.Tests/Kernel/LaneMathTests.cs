@@ -16,7 +16,7 @@ public class LaneMathTests
     private static readonly Gen<Vec> Vectors = Anything.Array[Vec.Width].Select(VectorOf);
 
     [Fact]
-    public void A_path_has_the_bits_of_the_scalar_function_whatever_its_neighbours_are()
+    public void Vector_functions_match_the_scalar_functions_regardless_of_other_paths()
     {
         (string Name, Func<Vec, Vec> Vector, Func<double, double> Scalar)[] functions =
         [
@@ -33,14 +33,14 @@ public class LaneMathTests
                 var y = vector(x);
                 for (var path = 0; path < Vec.Width; path++)
                 {
-                    AssertSameBits(scalar(x[path]), y[path], $"{name}({x[path]:R}) beside {x}");
+                    AssertSameBits(scalar(x[path]), y[path], $"{name}({x[path]:R}) in the vector {x}");
                 }
             }
         }, iter: Iterations);
     }
 
     [Fact]
-    public void A_path_of_a_power_or_count_has_the_bits_of_the_scalar_function_whatever_its_neighbours_are() =>
+    public void Vector_powers_and_counts_match_the_scalar_functions_regardless_of_other_paths() =>
         Gen.Select(Vectors, Vectors, Vectors).Sample((x, y, u) =>
         {
             var pow = LaneMath.Pow(x, y);
@@ -58,24 +58,24 @@ public class LaneMathTests
         }, iter: Iterations);
 
     [Fact]
-    public void Exp_undoes_Log() => Gen.Double[1e-300, 1e300].Sample(x =>
+    public void Exp_inverts_Log() => Gen.Double[1e-300, 1e300].Sample(x =>
         AssertClose(x, LaneMath.Exp(LaneMath.Log(x)), 4e-16 * (1 + Math.Abs(LaneMath.Log(x)))), iter: Iterations);
 
     [Fact]
-    public void Log1p_undoes_Expm1() => Gen.Double[-30, 700].Where(x => x != 0).Sample(x =>
+    public void Log1p_inverts_Expm1() => Gen.Double[-30, 700].Where(x => x != 0).Sample(x =>
         AssertClose(x, LaneMath.Log1p(LaneMath.Expm1(x)), 1e-15 * Math.Max(1, Math.Abs((Math.Exp(-x) - 1) / x))),
         iter: Iterations);
 
     [Fact]
-    public void Pow_of_a_half_is_the_square_root() => Gen.Double[1e-300, 1e300].Sample(x =>
+    public void Pow_with_exponent_one_half_is_the_square_root() => Gen.Double[1e-300, 1e300].Sample(x =>
         AssertClose(Math.Sqrt(x), LaneMath.Pow(x, 0.5), 2.3e-16), iter: Iterations);
 
     [Fact]
-    public void Pow_of_two_is_the_square() => Gen.Double[1e-150, 1e150].Sample(x =>
+    public void Pow_with_exponent_two_is_the_square() => Gen.Double[1e-150, 1e150].Sample(x =>
         AssertClose(x * x, LaneMath.Pow(x, 2), 3e-16), iter: Iterations);
 
     [Fact]
-    public void Edges_are_those_of_IEEE_754()
+    public void Edge_cases_follow_IEEE_754()
     {
         const double Inf = double.PositiveInfinity;
         Assert.Equal([Inf, 0, 1, Inf, 0],
@@ -115,16 +115,16 @@ public class LaneMathTests
     [InlineData(2, -1080, 0)]
     [InlineData(2, 1e300, double.PositiveInfinity)]
     [InlineData(2, -1e300, 0)]
-    public void Pow_has_the_edges_of_IEEE_754(double x, double y, double expected) =>
+    public void Edge_cases_of_Pow_follow_IEEE_754(double x, double y, double expected) =>
         Assert.Equal(expected, LaneMath.Pow(x, y));
 
     internal static Vec VectorOf(double[] x) => Vec.Load(x, 0);
 
-    private static void AssertSameBits(double expected, double actual, string what)
+    private static void AssertSameBits(double expected, double actual, string description)
     {
         var same = BitConverter.DoubleToInt64Bits(expected) == BitConverter.DoubleToInt64Bits(actual)
             || (double.IsNaN(expected) && double.IsNaN(actual));
-        Assert.True(same, $"{what}: scalar {expected:R}, vector {actual:R}");
+        Assert.True(same, $"{description}: scalar {expected:R}, vector {actual:R}");
     }
 
     private static void AssertClose(double expected, double actual, double relative) =>

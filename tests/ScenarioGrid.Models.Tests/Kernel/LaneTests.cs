@@ -5,14 +5,14 @@ namespace ScenarioGrid.Models.Tests.Kernel;
 public class LaneTests
 {
     [Fact]
-    public void An_output_of_many_rows_is_no_measure()
+    public void An_output_with_several_rows_cannot_be_a_measure()
     {
         Assert.Equal(3, Lane.Output<Number>(rows: 3).Rows);
         Assert.Throws<ArgumentException>(() => Lane.Output<Number>(over: Over.Max, rows: 3));
     }
 
     [Fact]
-    public void A_lane_reads_another_of_as_many_rows_only()
+    public void A_lane_can_only_read_a_lane_with_the_same_row_count()
     {
         var source = Lane.Output<Number>(rows: 3);
         source.Attach(Vec.Width);
@@ -24,7 +24,7 @@ public class LaneTests
     }
 
     [Fact]
-    public void Every_lane_of_a_list_has_the_rows_of_the_list()
+    public void Every_lane_of_a_list_has_the_row_count_of_the_list()
     {
         var list = Lane.Inputs<Number>("slots.port", rows: 3);
         list.Resize(2);

@@ -8,5 +8,5 @@ public class NameWordsTests
     [InlineData("badDebt", "bad debt")]
     [InlineData("liquidationThreshold", "liquidation threshold")]
     [InlineData("window", "window")]
-    public void A_name_is_read_as_its_words(string name, string words) => Assert.Equal(words, NameWords.Of(name));
+    public void An_identifier_is_split_into_words(string name, string words) => Assert.Equal(words, NameWords.Of(name));
 }

@@ -17,24 +17,24 @@ public class ParameterBoundsTests
     [InlineData("twap-oracle", "staleAge", 90_000)]
     [InlineData("weighted-venue", "weightBase", 0.99)]
     [InlineData("service-pool", "cancelShare", 0.9)]
-    public void Settings_in_production_are_allowed(string kind, string parameter, double value)
+    public void Values_used_by_live_protocols_are_within_bounds(string kind, string parameter, double value)
     {
-        var known = ComponentCatalog.Default.Components[kind];
-        var index = known.IndexOf(parameter);
-        Assert.InRange(value, known.Parameters[index].Low, known.Parameters[index].High);
-        double[] values = [.. known.Parameters.Select(p => p.Default)];
+        var metadata = ComponentCatalog.Default.Components[kind];
+        var index = metadata.IndexOf(parameter);
+        Assert.InRange(value, metadata.Parameters[index].Low, metadata.Parameters[index].High);
+        double[] values = [.. metadata.Parameters.Select(p => p.Default)];
         values[index] = value;
-        if (known.IndexOf("liquidationBonus") is >= 0 and var bonus)
+        if (metadata.IndexOf("liquidationBonus") is >= 0 and var bonus)
         {
-            // High thresholds go with the low bonus of stablecoins.
+            // High liquidation thresholds are used for stablecoins, which have a low bonus.
             values[bonus] = 0.01;
         }
 
-        Assert.Empty(known.Check(values));
+        Assert.Empty(metadata.Check(values));
     }
 
     [Fact]
-    public void Feedback_needs_the_volume_of_its_market()
+    public void Price_feedback_requires_a_daily_volume()
     {
         var market = ComponentCatalog.Default.Components["gbm-market"];
         double[] values = [.. market.Parameters.Select(p => p.Default)];

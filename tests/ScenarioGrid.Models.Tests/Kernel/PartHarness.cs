@@ -2,10 +2,10 @@ using ScenarioGrid.Models.Kernel;
 
 namespace ScenarioGrid.Models.Tests.Kernel;
 
-/// <summary>Parts by themselves: a test calls them as their components do.</summary>
+/// <summary>Support for testing a part in isolation. The test calls the part as a component would.</summary>
 internal static class PartHarness
 {
-    /// <summary>Gives the lanes of a part memory of their own.</summary>
+    /// <summary>Creates a harness that allocates the lanes of the part.</summary>
     public static Harness Hold(this Part part, double seconds = 12) => new(new Holder(part), seconds: seconds);
 
     private sealed class Holder(Part part) : Component

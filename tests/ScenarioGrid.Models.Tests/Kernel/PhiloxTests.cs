@@ -10,12 +10,12 @@ public class PhiloxTests
     [InlineData(~0u, ~0u, ~0u, ~0u, ~0u, ~0u, 0x408f276du, 0x41c83b0eu, 0xa20bc7c6u, 0x6d5451fdu)]
     [InlineData(0x243f6a88u, 0x85a308d3u, 0x13198a2eu, 0x03707344u, 0xa4093822u, 0x299f31d0u,
         0xd16cfe09u, 0x94fdccebu, 0x5001e420u, 0x24126ea1u)]
-    public void Known_answers_are_met(
+    public void The_generator_matches_the_known_answer_vectors(
         uint c0, uint c1, uint c2, uint c3, uint k0, uint k1, uint w0, uint w1, uint w2, uint w3) =>
-        Assert.Equal((w0, w1, w2, w3), Philox.Words((c0, c1, c2, c3), (k0, k1)));
+        Assert.Equal(new PhiloxBlock(w0, w1, w2, w3), Philox.Words((c0, c1, c2, c3), (k0, k1)));
 
     [Fact]
-    public void The_vector_form_has_the_words_of_the_scalar_form() =>
+    public void The_vectorised_generator_matches_the_scalar_generator() =>
         Gen.Select(Gen.Int[0, 1 << 27], Gen.Int[0, int.MaxValue], Gen.Int[0, int.MaxValue], Gen.UInt, Gen.UInt)
             .Sample((block, index, draw, k0, k1) =>
             {
@@ -33,13 +33,13 @@ public class PhiloxTests
             });
 
     [Fact]
-    public void Streams_of_a_tick_differ_by_counter_or_key()
+    public void Instance_shared_and_path_streams_differ_by_counter_or_key()
     {
         var tick = new Tick(7, 8, 1, 16, 8, new(1, 2), new(3, 4));
-        var (own, _, _, _) = Philox.Words((16, 7, 5, 0), (1, 2));
+        var (instance, _, _, _) = Philox.Words((16, 7, 5, 0), (1, 2));
         var (shared, _, _, _) = Philox.Words((16, 7, 5, 0), (3, 4));
         var (path, _, _, _) = Philox.Words((16, uint.MaxValue, 5, 1), (1, 2));
-        Assert.Equal(Coarse(own), tick.Uniform(5, 0)[0], 2.4e-10);
+        Assert.Equal(Coarse(instance), tick.Uniform(5, 0)[0], 2.4e-10);
         Assert.Equal(Coarse(shared), tick.SharedUniform(5, 0)[0], 2.4e-10);
         Assert.Equal(Coarse(path), tick.PathUniform(5, 0)[0], 2.4e-10);
         Assert.Equal(Gaussian.Inverse(tick.Uniform(5, 0)[0]), tick.Normal(5, 0)[0]);
@@ -67,7 +67,8 @@ public class PhiloxTests
             }
         }
 
-        // Five standard errors each: sd of u is 1/sqrt(12), of (u - 1/2)^2 1/sqrt(180), of a product 1/12.
+        // Each tolerance is five standard errors. The standard deviation is 1/sqrt(12) for u, 1/sqrt(180) for (u -
+        // 1/2)^2 and 1/12 for a product.
         var root = Math.Sqrt(Paths);
         Assert.InRange(sum / root, -5 / Math.Sqrt(12), 5 / Math.Sqrt(12));
         Assert.InRange(squares / root, -5 / Math.Sqrt(180), 5 / Math.Sqrt(180));

@@ -5,7 +5,7 @@ namespace ScenarioGrid.Models.Tests.Kernel;
 public class PriceSeriesTests
 {
     [Fact]
-    public void A_bar_outside_of_its_range_is_refused()
+    public void An_invalid_series_is_rejected()
     {
         Assert.Throws<ArgumentException>(() => new PriceSeries(60, [0.1], [0.05], [0]));
         Assert.Throws<ArgumentException>(() => new PriceSeries(60, [-0.1], [0], [-0.05]));
@@ -14,7 +14,7 @@ public class PriceSeriesTests
     }
 
     [Fact]
-    public void Growth_is_the_log_of_the_mean_ratio()
+    public void LogGrowth_is_the_log_of_the_mean_price_ratio()
     {
         var series = new PriceSeries(60, [Math.Log(1.2), Math.Log(0.8)], null, null);
         Assert.Equal(0, series.LogGrowth(1), 1e-15);

@@ -3,26 +3,37 @@ using ScenarioGrid.Models.Kernel;
 
 namespace ScenarioGrid.Models.Tests.Kernel;
 
-/// <summary>Parameters as a campaign file has them: flat, whichever part they belong to.</summary>
+/// <summary>
+/// Sets parameters by their flat names, as a campaign file does, regardless of the part that declares them.
+/// </summary>
 public static class Settings
 {
-    /// <summary>The same parameters with others: <c>p.With(new { KeeperLatency = 0 })</c>.</summary>
+    /// <summary>
+    /// Returns a copy of the parameters with some values changed, as in <c>p.With(new { KeeperLatency = 0 })</c>.
+    /// </summary>
     /// <param name="parameters">Parameters of a component.</param>
-    /// <param name="changes">Names with numbers in base units, or choices.</param>
+    /// <param name="changes">Anonymous object with the new values, as numbers in base units or enum values.</param>
     public static T With<T>(this T parameters, object changes)
         where T : notnull => changes.GetType().GetProperties().Aggregate(parameters, (record, change) =>
-            (T?)Changed(record, change.Name, change.GetValue(changes)!)
+            (T?)TryChange(record, change.Name, change.GetValue(changes)!)
                 ?? throw new ArgumentException($"{typeof(T).FullName} has no {change.Name}", nameof(changes)));
 
-    private static object? Changed(object record, string name, object value)
+    private static object? TryChange(object record, string name, object value)
     {
         foreach (var property in record.GetType().GetProperties().Where(p => p.CanWrite))
         {
-            var isGroup = property.PropertyType.IsAssignableTo(typeof(PartParameters));
-            var changed = isGroup ? Changed(property.GetValue(record)!, name, value)
-                : property.Name != name ? null
-                : value is Enum ? value
-                : Activator.CreateInstance(property.PropertyType, Convert.ToDouble(value, null));
+            object? changed = null;
+            if (property.PropertyType.IsAssignableTo(typeof(PartParameters)))
+            {
+                changed = TryChange(property.GetValue(record)!, name, value);
+            }
+            else if (property.Name == name)
+            {
+                changed = value is Enum
+                    ? value
+                    : Activator.CreateInstance(property.PropertyType, Convert.ToDouble(value, null));
+            }
+
             if (changed is not null)
             {
                 var copy = record.GetType().GetMethod("<Clone>$")!.Invoke(record, null)!;

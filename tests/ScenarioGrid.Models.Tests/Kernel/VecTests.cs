@@ -8,10 +8,12 @@ public class VecTests
     private static readonly double[] Edges =
         [0.0, -0.0, 1, -1, double.Epsilon, double.PositiveInfinity, double.NegativeInfinity, double.NaN];
 
-    /// <summary>Optimised at once, and with constants: a compiler might then swap the two sides.</summary>
+    /// <summary>
+    /// The test is fully optimised and uses constants, because that is when the JIT compiler might swap the operands.
+    /// </summary>
     [Fact]
     [MethodImpl(MethodImplOptions.AggressiveOptimization)]
-    public void Least_and_largest_are_the_second_of_two_that_are_equal_or_in_no_order()
+    public void Min_and_Max_return_the_second_operand_if_the_operands_are_equal_or_unordered()
     {
         foreach (var a in Edges)
         {

@@ -5,38 +5,41 @@ namespace ScenarioGrid.Models.Tests.Kernel;
 public class VolatilityOrderTests
 {
     private static readonly PriceSeries Calm = new(86_400, [0.01, 0.02, 0.01], null, null);
-    private static readonly PriceSeries Wild = new(86_400, [3, 1, 1.5], null, null);
+    private static readonly PriceSeries Turbulent = new(86_400, [3, 1, 1.5], null, null);
 
     [Fact]
-    public void Bars_stand_in_the_order_of_the_day_that_ends_with_them()
+    public void Bars_are_ranked_by_the_variance_of_the_trailing_day()
     {
-        // Half days: squares 1, 4, 9, 16, 1; over two bars 2 (the first with the last), 5, 13, 25 and 17.
+        // The half-day bars have squared returns 1, 4, 9, 16, 1. The two-bar sums are 2 (wrapping around), 5, 13, 25
+        // and 17.
         var halfDays = new PriceSeries(43_200, [1, 2, 3, 4, 1], null, null);
         Assert.Equal([0, 1, 2, 4, 3], Ranked(halfDays.Order, 5));
     }
 
     [Fact]
-    public void Series_recorded_together_count_by_their_own_measure()
+    public void A_joint_ranking_normalises_each_series_by_its_mean_square()
     {
-        // Over the mean square: .5, 2, .5 and 9, 1, 2.25 over 4.083; in all 2.70, 2.24, 1.05.
+        // The normalised squares are 0.5, 2, 0.5 and (9, 1, 2.25) / 4.083. Their sums are 2.70, 2.24 and 1.05.
         Assert.Equal([0, 2, 1], Ranked(Calm.Order, 3));
-        Assert.Equal([1, 2, 0], Ranked(Wild.Order, 3));
-        Assert.All(PriceSeries.Together([Calm, Wild]), s => Assert.Equal([2, 1, 0], Ranked(s.Order, 3)));
+        Assert.Equal([1, 2, 0], Ranked(Turbulent.Order, 3));
+        Assert.All(PriceSeries.Together([Calm, Turbulent]), s => Assert.Equal([2, 1, 0], Ranked(s.Order, 3)));
     }
 
     [Fact]
-    public void A_record_that_never_moves_keeps_the_order_of_time() =>
+    public void A_constant_series_is_ranked_chronologically() =>
         Assert.Equal([0, 1, 2, 3], Ranked(new PriceSeries(3600, new double[4], null, null).Order, 4));
 
     [Fact]
-    public void Without_reach_a_bar_is_followed_by_the_next_one_and_the_last_by_the_first()
+    public void A_rank_distance_of_zero_gives_the_next_bar_and_wraps_around()
     {
-        Assert.Equal(1, Wild.Order.After(0.0, 0.5, 0)[0]);
-        Assert.Equal(0, Wild.Order.After(2.0, 0.5, 0)[0]);
+        Assert.Equal(1, Turbulent.Order.After(0.0, 0.5, 0)[0]);
+        Assert.Equal(0, Turbulent.Order.After(2.0, 0.5, 0)[0]);
     }
 
-    /// <summary>The bars from the calmest to the wildest: a reach of one rank is a step down or up, at the ends
-    /// none.</summary>
+    /// <summary>
+    /// Returns the bars from the lowest volatility to the highest. With a rank distance of 1, an extreme uniform
+    /// variate moves one rank down or up, and stays in place at either end.
+    /// </summary>
     private static IEnumerable<int> Ranked(VolatilityOrder order, int count)
     {
         int Next(int bar, double uniform) => ((int)order.After((double)bar, uniform, 1)[0] + count - 1) % count;

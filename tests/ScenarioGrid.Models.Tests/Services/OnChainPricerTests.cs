@@ -7,13 +7,13 @@ namespace ScenarioGrid.Models.Tests.Services;
 
 public class OnChainPricerTests
 {
-    // 33 scenarios of 20 and of 60 options at 4,800 gas a price: 3.2M and 9.5M.
+    // At 4,800 gas per price, 33 scenarios cost 3.2M gas for 20 options and 9.5M gas for 60.
     [Theory]
     [InlineData(20, 3.2e6)]
     [InlineData(60, 9.5e6)]
-    public void A_scan_takes_as_much_gas_as_the_prices_in_it(int positions, double expected)
+    public void A_margin_check_costs_the_gas_of_all_its_prices(int positions, double expected)
     {
-        var (pricer, _) = Make(new()
+        var (pricer, _) = Create(new()
         {
             Positions = new(positions), PositionGas = new(0), Keepers = new() { LiquidationGas = new(0) },
         });
@@ -25,18 +25,18 @@ public class OnChainPricerTests
     public void The_largest_account_depends_on_the_library()
     {
         int Largest(OnChainLibrary library) => Enumerable.Range(1, 300).Last(n =>
-            Make(new() { Library = library, Positions = new(n) }).Pricer.Fits.Span[0] > 0);
+            Create(new() { Library = library, Positions = new(n) }).Pricer.Fits.Span[0] > 0);
 
         Assert.Equal((93, 128, 23), (Largest(OnChainLibrary.LyraUtils), Largest(OnChainLibrary.Solady),
             Largest(OnChainLibrary.Premia)));
     }
 
     [Fact]
-    public void Nobody_reaches_an_account_that_does_not_fit()
+    public void An_account_above_the_gas_limit_cannot_be_liquidated()
     {
         double Reach(int positions, double blocks)
         {
-            var (pricer, harness) = Make(
+            var (pricer, harness) = Create(
                 new() { Positions = new(positions), Keepers = new() { KeeperLatency = new(0) } });
             harness.Set(pricer.Keepers.Inclusion, 0.5).Set(pricer.Keepers.Blocks, blocks).Step();
             return pricer.Reach.Span[0];
@@ -49,9 +49,9 @@ public class OnChainPricerTests
     }
 
     [Fact]
-    public void Gas_and_a_wrong_price_are_what_a_liquidation_costs()
+    public void The_liquidation_cost_share_includes_gas_and_pricing_error()
     {
-        var (pricer, harness) = Make(new() { Library = OnChainLibrary.Premia, Positions = new(20) });
+        var (pricer, harness) = Create(new() { Library = OnChainLibrary.Premia, Positions = new(20) });
         harness.Set(pricer.Keepers.GasBill.GasPrice, 10).Set(pricer.Keepers.GasBill.NativePrice, 3000).Step();
         var gas = 350_000 + 20 * (20_000 + 33 * 20_400);
 
@@ -63,9 +63,9 @@ public class OnChainPricerTests
 
     [Fact]
     public void A_book_in_four_accounts_needs_twice_the_margin() =>
-        Assert.Equal(2, Make(new() { Positions = new(30) }).Pricer.SplitCost.Span[0]);
+        Assert.Equal(2, Create(new() { Positions = new(30) }).Pricer.SplitCost.Span[0]);
 
-    private static (OnChainPricer Pricer, Harness Harness) Make(Parameters p)
+    private static (OnChainPricer Pricer, Harness Harness) Create(Parameters p)
     {
         var pricer = new OnChainPricer(p);
         var harness = new Harness(pricer);

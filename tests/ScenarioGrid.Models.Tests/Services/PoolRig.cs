@@ -5,10 +5,13 @@ using ScenarioGrid.Models.Tests.Kernel;
 
 namespace ScenarioGrid.Models.Tests.Services;
 
-/// <summary>Runs a pool of servers by itself.</summary>
+/// <summary>Helpers that run a service pool in isolation.</summary>
 internal static class PoolRig
 {
-    /// <summary>One server a second, steady, without failures, limits, priorities or network.</summary>
+    /// <summary>
+    /// Servers that complete one request per second under a steady load, without failures, limits, priorities or
+    /// network delay.
+    /// </summary>
     internal static readonly ServicePool.Parameters Steady = new()
     {
         Fleet = new() { Servers = new(4), Mtbf = new(3.2e9), CompromiseRate = new(0) },
@@ -22,8 +25,10 @@ internal static class PoolRig
     internal static readonly ServicePool.Parameters Gateway = Steady with
     {
         Fleet = Steady.Fleet with { Servers = new(8) },
-        Serving = Steady.Serving with { ServiceRate = new(20), QueueLimit = new(200), Priority =
-            ServiceOrder.CriticalFirst },
+        Serving = Steady.Serving with
+        {
+            ServiceRate = new(20), QueueLimit = new(200), Priority = ServiceOrder.CriticalFirst,
+        },
         Traffic = Steady.Traffic with { BaseLoad = new(96) },
         Retry = Steady.Retry with { Timeout = new(1), Retries = new(3) },
         Dispatch = Steady.Dispatch with { Policy = Dispatch.PowerOfD },
@@ -37,7 +42,9 @@ internal static class PoolRig
         return sum;
     }
 
-    /// <summary>Mean number of requests over time, and its standard error over paths.</summary>
+    /// <summary>
+    /// Returns the time average of the number of requests in the pool, and its standard error across paths.
+    /// </summary>
     internal static (double Mean, double Error) Requests(
         ServicePool.Parameters p, int paths = 64, int ticks = 600, double seconds = 20)
     {

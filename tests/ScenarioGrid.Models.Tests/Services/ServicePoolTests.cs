@@ -7,7 +7,7 @@ namespace ScenarioGrid.Models.Tests.Services;
 public class ServicePoolTests
 {
     [Fact]
-    public void Two_choices_have_a_shorter_tail_than_chance()
+    public void Power_of_two_choices_has_a_lower_tail_latency_than_random_selection()
     {
         var p = Steady with
         {
@@ -28,9 +28,12 @@ public class ServicePoolTests
         }
     }
 
-    /// <summary>Time of a single server is exponential: 4.6 and 0.69 means at 99 % and 50 %.</summary>
+    /// <summary>
+    /// The sojourn time of an M/M/1 queue is exponential. Its 99th percentile is 4.6 times the mean, and its median is
+    /// 0.69 times the mean.
+    /// </summary>
     [Fact]
-    public void Quantiles_of_a_single_server_are_exponential()
+    public void The_latency_of_a_single_server_has_exponential_quantiles()
     {
         var pool = new ServicePool(Steady with
         {
@@ -49,9 +52,9 @@ public class ServicePoolTests
         Assert.Equal(2 * Math.Log(2), p50, 0.1);
     }
 
-    /// <summary>A thousandth of the requests of a single server takes longer than ln 1000 means.</summary>
+    /// <summary>The 99.9th percentile of the sojourn time of an M/M/1 queue is ln 1000 times the mean.</summary>
     [Fact]
-    public void The_tail_may_be_that_of_a_thousandth()
+    public void The_tail_share_selects_the_reported_percentile()
     {
         var pool = new ServicePool(Steady with
         {
@@ -65,11 +68,11 @@ public class ServicePoolTests
         Assert.Equal(2 * Math.Log(1000), pool.P99.Span[0], 0.5);
     }
 
-    /// <summary>Both ways to follow queues, after an outage in the middle of a burst.</summary>
+    /// <summary>Pins the results of both queue models after an outage during a traffic burst.</summary>
     [Theory]
     [InlineData(ServicePool.Detail.Exact, 1200, 0.33963331026921162, 0.088888888888888892)]
     [InlineData(ServicePool.Detail.MeanField, 1200, 0.38186871688736873, 0.088888888888888892)]
-    public void The_same_key_gives_the_same_numbers(
+    public void The_same_seed_gives_the_same_results(
         ServicePool.Detail resolution, double waiting, double criticalP99, double cost)
     {
         var pool = new ServicePool(new()
@@ -84,11 +87,11 @@ public class ServicePoolTests
             (pool.Waiting.Span[3], pool.CriticalP99.Span[3], pool.ServerFleet.ServerCost.Span[3]));
     }
 
-    /// <summary>Half of the servers die with full queues.</summary>
+    /// <summary>Half of the servers fail while their queues are full.</summary>
     [Theory]
     [InlineData(ServicePool.Detail.Exact)]
     [InlineData(ServicePool.Detail.MeanField)]
-    public void What_is_lost_in_flight_was_not_answered(ServicePool.Detail resolution)
+    public void Requests_lost_in_flight_reduce_availability(ServicePool.Detail resolution)
     {
         var pool = new ServicePool(Gateway with
         {
@@ -108,7 +111,7 @@ public class ServicePoolTests
     }
 
     [Fact]
-    public void Requests_are_served_rejected_lost_or_wait() =>
+    public void Every_request_is_served_rejected_lost_or_queued() =>
         Gen.Select(Gen.Enum<Dispatch>(), Gen.Double[20, 600], Gen.Double[0, 1], Gen.Bool).Sample(
             (policy, load, down, exact) =>
         {
@@ -121,20 +124,20 @@ public class ServicePoolTests
                 Resolution = exact ? ServicePool.Detail.Exact : ServicePool.Detail.MeanField,
             });
             var harness = Run(pool, 8);
-            double came = 0, gone = 0;
+            double arrived = 0, departed = 0;
             for (var tick = 0; tick < 60; tick++)
             {
                 harness.Set(pool.ServerFleet.ServersDown, tick is > 20 and < 40 ? down : 0).Step();
-                came += pool.Tries.Span[3];
-                gone += pool.Served.Span[3] + pool.Rejected.Span[3] + pool.LostInFlight.Span[3];
-                Assert.True(pool.Served.Span[3] <= 160 + 5 * Math.Sqrt(160), "more served than there is capacity");
+                arrived += pool.Tries.Span[3];
+                departed += pool.Served.Span[3] + pool.Rejected.Span[3] + pool.LostInFlight.Span[3];
+                Assert.True(pool.Served.Span[3] <= 160 + 5 * Math.Sqrt(160), "served requests exceed the capacity");
             }
 
-            Assert.Equal(came, gone + pool.Waiting.Span[3], 1e-9 * came);
+            Assert.Equal(arrived, departed + pool.Waiting.Span[3], 1e-9 * arrived);
         }, iter: 60);
 
     [Fact]
-    public void More_servers_never_reject_more_on_the_same_requests()
+    public void More_servers_reject_fewer_requests_under_the_same_traffic()
     {
         double Rejected(int servers)
         {
@@ -152,7 +155,7 @@ public class ServicePoolTests
     }
 
     [Fact]
-    public void Hedging_buys_its_tail_with_capacity()
+    public void Hedging_lowers_tail_latency_at_low_load_and_raises_it_at_high_load()
     {
         double P99(double hedge, double load)
         {
@@ -177,7 +180,8 @@ public class ServicePoolTests
     [InlineData(10, 8, 0.1)]
     [InlineData(10, 8, 1)]
     [InlineData(10, 8, 20)]
-    public void Utilisation_is_load_over_capacity_at_any_tick(double servers, double load, double tick)
+    public void Utilisation_equals_load_divided_by_capacity_for_any_tick_length(
+        double servers, double load, double tick)
     {
         var pool = new ServicePool(Steady with
         {

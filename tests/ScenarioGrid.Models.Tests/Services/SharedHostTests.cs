@@ -9,9 +9,10 @@ public class SharedHostTests
     [Theory]
     [InlineData(3600)]
     [InlineData(86_400)]
-    public void Outages_and_takeovers_take_the_share_of_time_of_their_rates(double seconds)
+    public void The_time_shares_of_outages_and_compromises_match_their_rates(double seconds)
     {
-        // Sound for 1/(10 + 20) years, then out for 1/100 (one of three) or taken for 1/50 years.
+        // On average, the host is healthy for 1/(10 + 20) years. It is then down for 1/100 years with probability 1/3,
+        // or compromised for 1/50 years.
         var host = new SharedHost(new()
         {
             OutageRate = new(10), OutageTime = new(Tick.YearSeconds / 100), TakeoverRate = new(20),
@@ -20,20 +21,20 @@ public class SharedHostTests
         const int Paths = 512;
         var ticks = (int)(4 * Tick.YearSeconds / seconds / 8);
         var harness = new Harness(host, Paths, seconds).Start();
-        double down = 0, lies = 0;
+        double down = 0, compromised = 0;
         for (var tick = 0; tick < ticks; tick++)
         {
             harness.Step();
             down += 1 - host.IsUp.Mean();
-            lies += host.IsFalse.Mean();
+            compromised += host.IsFalse.Mean();
         }
 
         Assert.Equal(10 / 100.0 / (1 + 0.1 + 0.4), down / ticks, tolerance: 0.006);
-        Assert.Equal(20 / 50.0 / (1 + 0.1 + 0.4), lies / ticks, tolerance: 0.015);
+        Assert.Equal(20 / 50.0 / (1 + 0.1 + 0.4), compromised / ticks, tolerance: 0.015);
     }
 
     [Fact]
-    public void Nothing_happens_by_itself_without_rates_and_a_takeover_bends_prices()
+    public void A_host_with_zero_rates_fails_only_through_shocks()
     {
         var host = new SharedHost(new() { OutageRate = new(0), TakeoverRate = new(0), PriceError = new(-0.5) });
         var harness = new Harness(host, seconds: 3600).Start().Step(100);

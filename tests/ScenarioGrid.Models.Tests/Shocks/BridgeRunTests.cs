@@ -5,7 +5,7 @@ namespace ScenarioGrid.Models.Tests.Shocks;
 public class BridgeRunTests
 {
     [Fact]
-    public void It_multiplies_what_asks_to_leave_for_a_time()
+    public void The_shock_multiplies_withdrawals_for_its_duration()
     {
         var shock = new BridgeRun(new() { Multiple = new(9), For = new(3600) });
         Assert.Equal([9, 3, 1], new[] { shock.At(0, 1), shock.At(3599, 0.5), shock.At(3600, 1) }, (a, b) =>

@@ -5,10 +5,10 @@ namespace ScenarioGrid.Models.Tests.Shocks;
 public class ChainHaltTests
 {
     [Fact]
-    public void Laws_of_shocks_hold() => ShockLaws.Check("chain-halt");
+    public void The_shock_satisfies_the_common_invariants() => ShockLaws.Check("chain-halt");
 
     [Fact]
-    public void The_chain_stands_still_for_its_time_stretched_by_severity()
+    public void The_halt_lasts_for_its_duration_times_the_severity()
     {
         var shock = new ChainHalt(new() { For = new(600) });
 

@@ -5,10 +5,10 @@ namespace ScenarioGrid.Models.Tests.Shocks;
 public class CorrelationStressTests
 {
     [Fact]
-    public void Laws_of_shocks_hold() => ShockLaws.Check("correlation");
+    public void The_shock_satisfies_the_common_invariants() => ShockLaws.Check("correlation");
 
     [Fact]
-    public void The_weight_lasts_for_its_time_and_never_passes_one()
+    public void The_weight_applies_for_its_duration_and_is_capped_at_1()
     {
         var shock = new CorrelationStress(new() { Weight = new(0.6), For = new(100) });
 
@@ -17,9 +17,11 @@ public class CorrelationStressTests
         Assert.Equal(0, shock.At(100, 1));
     }
 
-    /// <summary>ETH-BTC hourly: 0.837 on all days and 0.8654 on the worst 5 % of days of BTC.</summary>
+    /// <summary>
+    /// The correlation of hourly ETH and BTC returns is 0.837 over all days and 0.8654 on BTC's worst 5 % of days.
+    /// </summary>
     [Fact]
-    public void The_default_takes_the_usual_correlation_to_that_of_the_worst_days()
+    public void The_default_raises_the_normal_correlation_to_that_of_the_worst_days()
     {
         var weight = new CorrelationStress(new()).At(0, 1);
 

@@ -7,10 +7,10 @@ namespace ScenarioGrid.Models.Tests.Shocks;
 public class GasDemandTests
 {
     [Fact]
-    public void Laws_of_shocks_hold() => ShockLaws.Check("gas-demand");
+    public void The_shock_satisfies_the_common_invariants() => ShockLaws.Check("gas-demand");
 
     [Fact]
-    public void Demand_rises_over_the_ramp_and_ends_at_its_time()
+    public void Demand_rises_during_the_ramp_and_returns_to_normal_after_the_duration()
     {
         var shock = new GasDemand(new() { Multiple = new(9), Ramp = new(100), For = new(1000) });
 
@@ -21,9 +21,9 @@ public class GasDemandTests
         Assert.Equal(1, shock.At(1000, 1));
     }
 
-    /// <summary>Etherscan: 12.9 gwei before, 77.9 and 84.8 gwei on 12 and 13 March 2020.</summary>
+    /// <summary>Etherscan reports 77.9 and 84.8 gwei on 12 and 13 March 2020, up from 12.9 gwei.</summary>
     [Fact]
-    public void The_default_makes_gas_six_times_as_dear_as_on_Black_Thursday()
+    public void The_default_reproduces_the_sixfold_gas_price_of_Black_Thursday()
     {
         var shock = new GasDemand(new());
         var p = new ProofOfStakeChain.Parameters

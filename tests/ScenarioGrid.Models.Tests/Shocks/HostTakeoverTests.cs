@@ -5,7 +5,7 @@ namespace ScenarioGrid.Models.Tests.Shocks;
 public class HostTakeoverTests
 {
     [Fact]
-    public void It_lasts_the_longer_the_later_it_is_noticed()
+    public void The_compromise_lasts_for_its_duration_times_the_severity()
     {
         var shock = new HostTakeover(new() { For = new(100) });
         Assert.Equal([1, 0, 1], new[] { shock.At(99, 1), shock.At(100, 1), shock.At(100, 2) });

@@ -7,10 +7,10 @@ namespace ScenarioGrid.Models.Tests.Shocks;
 public class HotAppTests
 {
     [Fact]
-    public void Laws_of_shocks_hold() => ShockLaws.Check("hot-app");
+    public void The_shock_satisfies_the_common_invariants() => ShockLaws.Check("hot-app");
 
     [Fact]
-    public void Demand_rises_over_the_ramp_and_ends_at_its_time()
+    public void Demand_rises_during_the_ramp_and_returns_to_normal_after_the_duration()
     {
         var shock = new HotApp(new() { Multiple = new(16), Ramp = new(100), For = new(1000) });
 
@@ -21,9 +21,12 @@ public class HotAppTests
         Assert.Equal(1, shock.At(1000, 1));
     }
 
-    /// <summary>Otherside, 30 April 2022: 4 to 7 times the demand of the whole chain, which is one shard.</summary>
+    /// <summary>
+    /// The Otherside sale of 30 April 2022 drew 4 to 7 times the normal demand of Ethereum, which is modelled as one
+    /// shard.
+    /// </summary>
     [Fact]
-    public void The_default_brings_the_demand_of_the_largest_sale()
+    public void The_default_reproduces_the_demand_of_the_Otherside_sale()
     {
         var shock = new HotApp(new());
         var chain = new ShardedChain(new()

@@ -7,10 +7,10 @@ public class LiquidityFlightTests
     private const double Day = 86_400;
 
     [Fact]
-    public void Laws_of_shocks_hold() => ShockLaws.Check("liquidity-flight");
+    public void The_shock_satisfies_the_common_invariants() => ShockLaws.Check("liquidity-flight");
 
     [Fact]
-    public void Liquidity_leaves_by_halves_of_the_log_and_comes_back_the_same_way()
+    public void Log_liquidity_falls_and_recovers_with_the_given_half_lives()
     {
         var shock = new LiquidityFlight(new()
         {
@@ -25,7 +25,7 @@ public class LiquidityFlightTests
     }
 
     [Fact]
-    public void Without_half_lives_it_leaves_at_once_for_good()
+    public void Half_lives_of_zero_make_the_withdrawal_immediate_and_permanent()
     {
         var shock = new LiquidityFlight(new() { Fraction = new(0.98), HalfLife = new(0), Recovery = new(0) });
 
@@ -33,9 +33,11 @@ public class LiquidityFlightTests
         Assert.Equal(0.02, shock.At(1000 * Day, 1), 1e-15);
     }
 
-    /// <summary>Kaiko: depth 57 % lower at once, still 40 % lower three months after the fall of FTX.</summary>
+    /// <summary>
+    /// According to Kaiko, depth fell by 57 % when FTX collapsed and was still 40 % lower three months later.
+    /// </summary>
     [Fact]
-    public void The_default_is_the_flight_after_FTX()
+    public void The_default_reproduces_the_liquidity_flight_after_FTX()
     {
         var shock = new LiquidityFlight(new());
 

@@ -5,10 +5,10 @@ namespace ScenarioGrid.Models.Tests.Shocks;
 public class PauseTests
 {
     [Fact]
-    public void Laws_of_shocks_hold() => ShockLaws.Check("pause");
+    public void The_shock_satisfies_the_common_invariants() => ShockLaws.Check("pause");
 
     [Fact]
-    public void What_is_paused_stands_still_for_its_time_stretched_by_severity()
+    public void The_pause_lasts_for_its_duration_times_the_severity()
     {
         var shock = new Pause(new() { For = new(600) });
 

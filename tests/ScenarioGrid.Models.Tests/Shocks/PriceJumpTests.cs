@@ -5,10 +5,10 @@ namespace ScenarioGrid.Models.Tests.Shocks;
 public class PriceJumpTests
 {
     [Fact]
-    public void Laws_of_shocks_hold() => ShockLaws.Check("price-jump");
+    public void The_shock_satisfies_the_common_invariants() => ShockLaws.Check("price-jump");
 
     [Fact]
-    public void The_price_falls_to_its_bottom_and_comes_back_by_halves()
+    public void The_price_falls_to_its_low_and_recovers_with_the_given_half_life()
     {
         var shock = new PriceJump(new() { Size = new(-0.4), Fall = new(600), Recovery = new(1000) });
 
@@ -20,7 +20,7 @@ public class PriceJumpTests
     }
 
     [Fact]
-    public void Without_a_fall_it_jumps_and_without_a_recovery_it_stays()
+    public void Fall_and_recovery_times_of_zero_give_a_permanent_jump()
     {
         var shock = new PriceJump(new() { Size = new(0.5), Fall = new(0), Recovery = new(0) });
 

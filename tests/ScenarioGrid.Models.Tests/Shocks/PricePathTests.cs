@@ -9,9 +9,9 @@ public class PricePathTests
     private const double Hour = 3600;
 
     [Fact]
-    public void Laws_of_shocks_hold() => ShockLaws.Check("price-path");
+    public void The_shock_satisfies_the_common_invariants() => ShockLaws.Check("price-path");
 
-    /// <summary>Closes and lows recorded in the hourly data, ETH then BTC.</summary>
+    /// <summary>The expected ratios are closes and lows from the hourly data.</summary>
     [Theory]
     [InlineData(CrisisShape.BlackThursday2020, CrisisAsset.Eth, 4, 0.9248)]
     [InlineData(CrisisShape.BlackThursday2020, CrisisAsset.Eth, 20, 0.5373)]
@@ -28,7 +28,7 @@ public class PricePathTests
     [InlineData(CrisisShape.Ftx2022, CrisisAsset.Eth, 90, 0.6590)]
     [InlineData(CrisisShape.Ftx2022, CrisisAsset.Btc, 120, 0.8250)]
     [InlineData(CrisisShape.Svb2023, CrisisAsset.Eth, 72, 1.1141)]
-    public void The_path_goes_through_the_recorded_prices(
+    public void The_path_passes_through_the_historical_prices(
         CrisisShape shape, CrisisAsset asset, double hours, double ratio)
     {
         var shock = new PricePath(new() { Shape = shape, Asset = asset });
@@ -38,7 +38,7 @@ public class PricePathTests
     }
 
     [Fact]
-    public void It_begins_at_the_price_of_the_moment_and_is_straight_in_the_log()
+    public void The_path_starts_at_the_current_price_and_is_log_linear_between_points()
     {
         var shock = new PricePath(new());
 
@@ -47,7 +47,7 @@ public class PricePathTests
         Assert.Equal((Math.Log(0.5373) + Math.Log(0.4767)) / 2, shock.At(21 * Hour, 1), 1e-12);
     }
 
-    /// <summary>The deepest point of Black Thursday is the low: no other point of the path lies below.</summary>
+    /// <summary>No point of the Black Thursday path lies below the historical low.</summary>
     [Fact]
     public void The_lowest_point_is_the_recorded_low()
     {
@@ -58,7 +58,7 @@ public class PricePathTests
     }
 
     [Fact]
-    public void The_end_is_held_or_released_by_halves()
+    public void The_final_shift_is_permanent_or_decays_with_the_release_half_life()
     {
         var held = new PricePath(new());
         var released = new PricePath(new() { ReleaseHalfLife = new(10 * Hour) });
@@ -69,7 +69,7 @@ public class PricePathTests
     }
 
     [Fact]
-    public void The_one_path_that_is_not_recorded_is_refused()
+    public void A_crisis_without_data_for_the_asset_is_rejected()
     {
         var kind = ComponentCatalog.Default.Shocks["price-path"];
         var (shape, asset) = (kind.IndexOf("shape"), kind.IndexOf("asset"));

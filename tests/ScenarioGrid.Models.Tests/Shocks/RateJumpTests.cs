@@ -5,10 +5,10 @@ namespace ScenarioGrid.Models.Tests.Shocks;
 public class RateJumpTests
 {
     [Fact]
-    public void Laws_of_shocks_hold() => ShockLaws.Check("rate-jump");
+    public void The_shock_satisfies_the_common_invariants() => ShockLaws.Check("rate-jump");
 
     [Fact]
-    public void The_yield_climbs_and_is_taken_back_by_halves()
+    public void The_yield_rises_linearly_and_decays_with_the_given_half_life()
     {
         var shock = new RateJump(new() { Rise = new(0.4), Climb = new(100), HalfLife = new(50) });
 
@@ -19,6 +19,6 @@ public class RateJumpTests
     }
 
     [Fact]
-    public void Without_a_half_life_it_stays() =>
+    public void A_half_life_of_zero_makes_the_rise_permanent() =>
         Assert.Equal(0.2, new RateJump(new() { HalfLife = new(0) }).At(1e7, 1), 1e-15);
 }

@@ -5,10 +5,10 @@ namespace ScenarioGrid.Models.Tests.Shocks;
 public class ReserveLossTests
 {
     [Fact]
-    public void Laws_of_shocks_hold() => ShockLaws.Check("reserve-loss");
+    public void The_shock_satisfies_the_common_invariants() => ShockLaws.Check("reserve-loss");
 
     [Fact]
-    public void The_share_is_lost_for_its_time_and_never_more_than_all()
+    public void The_loss_applies_for_its_duration_and_is_capped_at_the_whole_reserve()
     {
         var shock = new ReserveLoss(new() { Fraction = new(0.6), For = new(100) });
 

@@ -5,10 +5,10 @@ namespace ScenarioGrid.Models.Tests.Shocks;
 public class ServerOutageTests
 {
     [Fact]
-    public void Laws_of_shocks_hold() => ShockLaws.Check("server-outage");
+    public void The_shock_satisfies_the_common_invariants() => ShockLaws.Check("server-outage");
 
     [Fact]
-    public void Servers_are_down_for_the_time_and_never_more_than_all()
+    public void The_outage_applies_for_its_duration_and_is_capped_at_all_servers()
     {
         var shock = new ServerOutage(new() { Fraction = new(0.6), For = new(100) });
 

@@ -2,10 +2,12 @@ using ScenarioGrid.Models.Kernel;
 
 namespace ScenarioGrid.Models.Tests.Shocks;
 
-/// <summary>What every shock obeys, for random parameters within their bounds.</summary>
+/// <summary>Invariants that every shock must satisfy, for random parameters within their bounds.</summary>
 internal static class ShockLaws
 {
-    /// <summary>Severity 0 leaves the dial exactly at its neutral value; every value is finite.</summary>
+    /// <summary>
+    /// Checks that severity 0 gives exactly the neutral value, and that every value is finite and reproducible.
+    /// </summary>
     public static void Check(string name)
     {
         var kind = ComponentCatalog.Default.Shocks[name];

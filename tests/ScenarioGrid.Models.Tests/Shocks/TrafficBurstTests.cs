@@ -5,10 +5,10 @@ namespace ScenarioGrid.Models.Tests.Shocks;
 public class TrafficBurstTests
 {
     [Fact]
-    public void Laws_of_shocks_hold() => ShockLaws.Check("traffic-burst");
+    public void The_shock_satisfies_the_common_invariants() => ShockLaws.Check("traffic-burst");
 
     [Fact]
-    public void Traffic_rises_over_the_ramp_and_ends_at_its_time()
+    public void Traffic_rises_during_the_ramp_and_returns_to_normal_after_the_duration()
     {
         var shock = new TrafficBurst(new() { Multiple = new(9), Ramp = new(100), For = new(1000) });
 

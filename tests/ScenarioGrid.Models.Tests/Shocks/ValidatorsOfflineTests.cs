@@ -5,7 +5,7 @@ namespace ScenarioGrid.Models.Tests.Shocks;
 public class ValidatorsOfflineTests
 {
     [Fact]
-    public void A_share_is_offline_for_a_time()
+    public void A_share_of_the_stake_is_offline_for_the_duration()
     {
         var shock = new ValidatorsOffline(new() { Share = new(0.6), For = new(3600) });
         Assert.Equal(

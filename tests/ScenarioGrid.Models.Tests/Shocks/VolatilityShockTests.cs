@@ -5,10 +5,10 @@ namespace ScenarioGrid.Models.Tests.Shocks;
 public class VolatilityShockTests
 {
     [Fact]
-    public void Laws_of_shocks_hold() => ShockLaws.Check("volatility");
+    public void The_shock_satisfies_the_common_invariants() => ShockLaws.Check("volatility");
 
     [Fact]
-    public void The_multiple_lasts_then_fades_by_halves_of_its_log()
+    public void The_multiple_applies_for_its_duration_and_then_decays_in_log_terms()
     {
         var shock = new VolatilityShock(new() { Multiple = new(4), For = new(100), HalfLife = new(50) });
 
@@ -21,7 +21,7 @@ public class VolatilityShockTests
     }
 
     [Fact]
-    public void Without_a_half_life_it_ends_at_once()
+    public void A_half_life_of_zero_ends_the_shock_immediately()
     {
         var shock = new VolatilityShock(new() { For = new(100), HalfLife = new(0) });
 

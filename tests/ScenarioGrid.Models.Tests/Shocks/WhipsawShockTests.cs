@@ -5,10 +5,10 @@ namespace ScenarioGrid.Models.Tests.Shocks;
 public class WhipsawShockTests
 {
     [Fact]
-    public void Laws_of_shocks_hold() => ShockLaws.Check("whipsaw");
+    public void The_shock_satisfies_the_common_invariants() => ShockLaws.Check("whipsaw");
 
     [Fact]
-    public void The_swings_last_then_fade_by_halves()
+    public void The_added_volatility_applies_for_its_duration_and_then_decays()
     {
         var shock = new WhipsawShock(new() { Volatility = new(4), For = new(100), HalfLife = new(50) });
 

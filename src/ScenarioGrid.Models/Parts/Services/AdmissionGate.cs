@@ -1,120 +1,145 @@
 namespace ScenarioGrid.Models.Parts.Services;
 
-/// <summary>What keeps requests away from servers that cannot serve them.</summary>
+/// <summary>Parameters of admission control, which protects overloaded servers by rejecting requests early.</summary>
 public sealed record AdmissionParameters : PartParameters
 {
-    /// <summary>Clients hold back when little of what they send is accepted.</summary>
+    /// <summary>
+    /// Enables adaptive client-side throttling, in which clients send less when few of their requests are accepted.
+    /// </summary>
     public bool Throttle { get; init; }
 
-    /// <summary>Requests that a throttled client sends for each accepted one (SRE: 2).</summary>
+    /// <summary>
+    /// Number of requests that a throttled client sends for each accepted one. The Site Reliability Engineering book
+    /// recommends 2.
+    /// </summary>
     [Bounds(1, 100)] public Quantity<Number> ThrottleMultiple { get; init; } = new(2);
 
-    /// <summary>Time over which throttle and breaker count.</summary>
+    /// <summary>
+    /// Time constant of the moving window over which the throttle and the circuit breaker count requests.
+    /// </summary>
     [Bounds(0.1, 3600)] public Quantity<Second> Window { get; init; } = new(10);
 
-    /// <summary>Nothing is sent for a while when too much fails.</summary>
+    /// <summary>Enables a circuit breaker, which blocks all requests for a while when too many fail.</summary>
     public bool Breaker { get; init; }
 
-    /// <summary>Share of failures that opens the breaker.</summary>
+    /// <summary>Share of failed requests above which the circuit breaker opens.</summary>
     [Bounds(0.01, 1)] public Quantity<Fraction> BreakerThreshold { get; init; } = new(0.5);
 
-    /// <summary>Time that the breaker stays open; doubled each time that the probe fails.</summary>
+    /// <summary>Time for which the circuit breaker stays open. It doubles after each failed probe.</summary>
     [Bounds(0.1, 3600)] public Quantity<Second> BreakerPause { get; init; } = new(5);
 
-    /// <summary>Requests per second with which the token bucket refills. With 0 it never refills; none is no
-    /// limit.</summary>
+    /// <summary>
+    /// Refill rate of the token bucket, in requests per second. With 0 the bucket never refills, and none disables the
+    /// rate limit.
+    /// </summary>
     [Bounds(0, 1e7, AllowsNone = true)]
     public Quantity<PerSecond> RateLimit { get; init; } = new(Quantity.None);
 
-    /// <summary>Requests that the token bucket lets in at once.</summary>
+    /// <summary>Capacity of the token bucket, which is the largest burst of requests that it admits.</summary>
     [Bounds(1, 1e7)] public Quantity<Count> BucketSize { get; init; } = new(1000);
 }
 
-/// <summary>Circuit breaker, client throttle and token bucket in front of servers.</summary>
+/// <summary>
+/// Admission control in front of servers, made of a circuit breaker, a client-side throttle and a token bucket.
+/// </summary>
 /// <remarks>
 /// <code>
-/// breaker   open when failures pass the threshold, for pause 2^trips; then a tenth probes
-/// throttle  turns away max(0, (asked - K accepted)/(asked + 1))
+/// breaker   opens for breakerPause 2^trips if failures exceed the threshold, then admits 10 % as probes
+/// throttle  rejects the share max(0, (requested - K accepted)/(requested + 1))
 /// </code>
 /// <para>Source: Beyer et al., "Site Reliability Engineering" (2016), chapter 21.</para>
 /// </remarks>
-/// <param name="p">Parameters.</param>
-/// <param name="exempt">Share of the requests that only the breaker holds back; 0 when all are alike.</param>
+/// <param name="p">Parameters of admission control.</param>
+/// <param name="exempt">Share of requests that bypass the throttle and the token bucket, but not the breaker.</param>
 public sealed class AdmissionGate(AdmissionParameters p, double exempt) : Part
 {
-    /// <summary>Share of the requests that an open breaker lets through to see whether they succeed.</summary>
+    /// <summary>Share of requests that a half-open breaker admits to test whether the servers have recovered.</summary>
     private const double ProbeShare = 0.1;
 
-    /// <summary>Most times that the pause of the breaker doubles.</summary>
-    private const double TripsMost = 6;
+    /// <summary>Maximum number of times that the pause of the breaker doubles.</summary>
+    private const double MaxTrips = 6;
 
-    private double _seconds, _keeps;
+    private double _seconds, _decay;
 
-    /// <summary>Requests that the token bucket still lets in; below 0 those it let in too early.</summary>
+    /// <summary>
+    /// Tokens left in the bucket. The value is negative if more requests were admitted than there were tokens.
+    /// </summary>
     public Lane<Count> Bucket { get; } = Lane.State<Count>(p.BucketSize);
 
-    /// <summary>Requests, those that succeeded, and those that failed past the gate, over the window.</summary>
+    /// <summary>
+    /// Counts over the moving window. The rows hold all requests, successful requests, and requests that failed after
+    /// admission.
+    /// </summary>
     public Lane<Count> Counted { get; } = Lane.State<Count>(0, 3);
 
-    /// <summary>Time left of the open breaker, and how often it has opened in a row.</summary>
+    /// <summary>
+    /// State of the circuit breaker. The rows hold the time until it is half-open and the number of consecutive trips.
+    /// </summary>
     public Lane<Number> Breaking { get; } = Lane.State<Number>(0, 2);
 
     /// <summary>Sets the length of a step.</summary>
-    public void Begin(double seconds) => (_seconds, _keeps) = (seconds, Remembered(seconds));
+    public void Begin(double seconds) => (_seconds, _decay) = (seconds, Remembered(seconds));
 
-    /// <summary>What some time leaves of the counts of the window.</summary>
+    /// <summary>Returns the factor by which the window counts decay over the given time.</summary>
     public double Remembered(double seconds) => LaneMath.Exp(-seconds / p.Window);
 
-    /// <summary>Share of the tries of a step that gets past the gate, and that of exempt ones.</summary>
-    public Vec Admit(int i, Vec tries, out Vec exempted)
+    /// <summary>
+    /// Returns the share of ordinary attempts that are admitted in a step, and sets <paramref name="exemptAdmitted"/>
+    /// to the admitted share of exempt attempts.
+    /// </summary>
+    public Vec Admit(int i, Vec attempts, out Vec exemptAdmitted)
     {
         var gate = !p.Breaker ? 1
             : Vec.Select(Breaking[0, i] > 0, 0, Vec.Select(Breaking[1, i] > 0, ProbeShare, 1));
         var shared = !p.Throttle ? 1 : 1 - Throttled(Counted[0, i], Counted[1, i], p.ThrottleMultiple);
         if (!p.RateLimit.IsNone)
         {
-            // What a step brings may be used within it; the bucket holds its size from one step to the next.
+            // Tokens added in a step can be used within it. The bucket is capped only between steps.
             Bucket[i] += p.RateLimit * _seconds;
-            shared *= Vec.Clamp(Bucket[i] / Vec.Max(tries * (1 - exempt), 1), 0, 1);
+            shared *= Vec.Clamp(Bucket[i] / Vec.Max(attempts * (1 - exempt), 1), 0, 1);
         }
 
-        exempted = exempt > 0 ? gate : gate * shared;
+        exemptAdmitted = exempt > 0 ? gate : gate * shared;
         return gate * shared;
     }
 
-    /// <summary>Share of requests that clients themselves turn away; the multiple is K.</summary>
-    public static Vec Throttled(Vec asked, Vec accepted, double multiple) =>
-        Vec.Max((asked - multiple * accepted) / (asked + 1), 0);
+    /// <summary>
+    /// Returns the share of requests that the clients reject locally. The multiple is K in the equation.
+    /// </summary>
+    public static Vec Throttled(Vec requested, Vec accepted, double multiple) =>
+        Vec.Max((requested - multiple * accepted) / (requested + 1), 0);
 
-    /// <summary>Counts the tries of a step: those that got past the gate, that took a token, and that failed at the
-    /// gate or behind it.</summary>
-    public void Learn(int i, Vec tries, Vec passed, Vec tokens, Vec failed)
+    /// <summary>
+    /// Updates the state from the outcome of a step: the number of attempts, and how many were admitted, used a token,
+    /// and failed before or after admission.
+    /// </summary>
+    public void Learn(int i, Vec attempts, Vec admitted, Vec tokens, Vec failed)
     {
-        // Chance may let in a few too many; they are owed.
+        // Random admission can slightly exceed the available tokens. The excess is carried as a negative balance.
         Bucket[i] = Vec.Min(Bucket[i] - tokens, p.BucketSize);
 
-        // A probe lasts until one has passed, however long that takes. Until the breaker has closed the throttle counts
-        // only what passed, or it would turn away the probes.
+        // The probing phase lasts until at least one request has been admitted. Until the breaker closes, the throttle
+        // counts only admitted requests, because it would otherwise reject the probes.
         ref Vec pause = ref Breaking[0, i], trips = ref Breaking[1, i];
         var isOpen = pause > 0;
         var isProbing = !isOpen & (trips > 0);
-        var keeps = Vec.Select(isProbing, 1, _keeps);
-        var asked = Counted[0, i] * keeps + Vec.Select(trips > 0, passed, tries);
-        var succeeded = Counted[1, i] * keeps + Vec.Max(tries - failed, 0);
-        var broken = Counted[2, i] * keeps + Vec.Max(failed - (tries - passed), 0);
-        var clears = isOpen & !isOpen;
+        var decay = Vec.Select(isProbing, 1, _decay);
+        var requested = Counted[0, i] * decay + Vec.Select(trips > 0, admitted, attempts);
+        var succeeded = Counted[1, i] * decay + Vec.Max(attempts - failed, 0);
+        var serverFailures = Counted[2, i] * decay + Vec.Max(failed - (attempts - admitted), 0);
+        var resets = isOpen & !isOpen;
         if (p.Breaker)
         {
-            // What the gate itself turns away says nothing about the servers.
-            var isJudged = !isOpen & (succeeded + broken >= 1);
-            var opens = isJudged & (broken > p.BreakerThreshold * (succeeded + broken));
-            clears = opens | (isJudged & isProbing);
+            // Rejections by the gate carry no information about the servers, so the breaker ignores them.
+            var hasSample = !isOpen & (succeeded + serverFailures >= 1);
+            var opens = hasSample & (serverFailures > p.BreakerThreshold * (succeeded + serverFailures));
+            resets = opens | (hasSample & isProbing);
             pause = Vec.Select(opens, p.BreakerPause * LaneMath.Pow(2, trips), Vec.Max(pause - _seconds, 0));
-            trips = Vec.Select(opens, Vec.Min(trips + 1, TripsMost), Vec.Where(!clears, trips));
+            trips = Vec.Select(opens, Vec.Min(trips + 1, MaxTrips), Vec.Where(!resets, trips));
         }
 
-        Counted[0, i] = Vec.Where(!clears, asked);
-        Counted[1, i] = Vec.Where(!clears, succeeded);
-        Counted[2, i] = Vec.Where(!clears, broken);
+        Counted[0, i] = Vec.Where(!resets, requested);
+        Counted[1, i] = Vec.Where(!resets, succeeded);
+        Counted[2, i] = Vec.Where(!resets, serverFailures);
     }
 }

@@ -2,75 +2,92 @@ using ScenarioGrid.Models.Formulas.Queueing;
 
 namespace ScenarioGrid.Models.Parts.Services;
 
-/// <summary>Who gets the next request.</summary>
+/// <summary>A load-balancing policy, which selects the server for each request.</summary>
 public enum Dispatch
 {
-    /// <summary>The servers in turn.</summary>
+    /// <summary>Selects the servers in rotation.</summary>
     RoundRobin,
 
-    /// <summary>In turn, in proportion to their speeds.</summary>
+    /// <summary>Selects the servers in rotation, in proportion to their speeds.</summary>
     Weighted,
 
-    /// <summary>One at random.</summary>
+    /// <summary>Selects a server uniformly at random.</summary>
     Random,
 
-    /// <summary>The fewest requests by the last report.</summary>
+    /// <summary>Selects the server with the fewest outstanding requests in the latest load report.</summary>
     LeastOutstanding,
 
-    /// <summary>The fewest requests by the last report among a few at random.</summary>
+    /// <summary>
+    /// Samples a few servers at random, and selects the one with the fewest requests in the latest load report.
+    /// </summary>
     PowerOfD,
 
-    /// <summary>The least expected delay, known at once.</summary>
+    /// <summary>Selects the server with the shortest expected delay, using current queue lengths.</summary>
     JoinShortestQueue,
 
-    /// <summary>An idle server if there is one, else one at random.</summary>
+    /// <summary>Selects an idle server if there is one, and a random server otherwise.</summary>
     JoinIdleQueue,
 
-    /// <summary>The home of its key, or the next on the ring below its bound.</summary>
+    /// <summary>
+    /// Selects the server that owns the request's key, or the next server on the hash ring that is below its load
+    /// bound.
+    /// </summary>
     ConsistentHash,
 
-    /// <summary>One at random in the nearest region that has any.</summary>
+    /// <summary>Selects a random server in the nearest region that has one available.</summary>
     GeoNearest,
 
-    /// <summary>One line for all servers: the best there can be.</summary>
+    /// <summary>Uses one queue for all servers, which is the ideal benchmark.</summary>
     CentralQueue,
 }
 
-/// <summary>How requests are spread over servers, and how far those are.</summary>
+/// <summary>Parameters of load balancing and of the network distance to the servers.</summary>
 public sealed record DispatcherParameters : PartParameters
 {
-    /// <summary>Who gets the next request.</summary>
+    /// <summary>Load-balancing policy, which selects the server for each request.</summary>
     public Dispatch Policy { get; init; } = Dispatch.PowerOfD;
 
-    /// <summary>Servers that power-of-d looks at.</summary>
+    /// <summary>Number of servers that the power-of-d policy samples.</summary>
     [Bounds(1, 8, Whole = true)] public Quantity<Count> Choices { get; init; } = new(2);
 
-    /// <summary>Age at which reports of outstanding requests are renewed; 0 is at once.</summary>
+    /// <summary>
+    /// Interval between the servers' load reports. With 0, the load balancer always has current values.
+    /// </summary>
     [Bounds(0, 60)] public Quantity<Second> ReportDelay { get; init; } = new(0.05);
 
-    /// <summary>Most of the mean load that a server takes from consistent hashing.</summary>
+    /// <summary>Maximum load of a server under consistent hashing, as a multiple of the mean load.</summary>
     [Bounds(1.01, 10)] public Quantity<Number> BoundFactor { get; init; } = new(1.25);
 
-    /// <summary>How uneven the keys are: the first home gets 1 + skew, the last 1 - skew times its
-    /// share (own assumption).</summary>
+    /// <summary>
+    /// Skew of the key distribution under consistent hashing (assumed, not calibrated). The first server owns 1 + skew
+    /// times the mean share of keys, and the last owns 1 - skew times.
+    /// </summary>
     [Bounds(0, 1)] public Quantity<Fraction> KeySkew { get; init; } = new(0.5);
 
-    /// <summary>Regions, in a row; servers are dealt over them in blocks.</summary>
+    /// <summary>
+    /// Number of regions. The regions lie along a line, and each holds a contiguous block of servers.
+    /// </summary>
     [Bounds(1, 8, Whole = true)] public Quantity<Count> Regions { get; init; } = new(3);
 
-    /// <summary>Share of the requests that comes from the first region; the others share the rest.</summary>
+    /// <summary>
+    /// Share of requests that originate in the first region. The other regions share the rest equally.
+    /// </summary>
     [Bounds(0, 1)] public Quantity<Fraction> RegionSkew { get; init; } = new(0.5);
 
-    /// <summary>Round trip inside a region (own assumption).</summary>
+    /// <summary>Network round-trip time within a region (assumed, not calibrated).</summary>
     [Bounds(0, 10)] public Quantity<Second> LocalTrip { get; init; } = new(0.002);
 
-    /// <summary>Round trip added per region in between (own assumption).</summary>
+    /// <summary>
+    /// Additional round-trip time for each region of distance between client and server (assumed, not calibrated).
+    /// </summary>
     [Bounds(0, 10)] public Quantity<Second> RegionTrip { get; init; } = new(0.08);
 }
 
-/// <summary>Picks the server of each request among those that a balancer lists.</summary>
-/// <remarks>Source of the bounds: Mirrokni, Thorup and Zadimoghaddam, "Consistent hashing with bounded loads" (2016);
-/// HAProxy, hash-balance-factor.</remarks>
+/// <summary>A load balancer that selects the server for each request from the servers in rotation.</summary>
+/// <remarks>
+/// Source of the load bounds: Mirrokni, Thorup and Zadimoghaddam, "Consistent hashing with bounded loads" (2016), and
+/// the hash-balance-factor setting of HAProxy.
+/// </remarks>
 public sealed class Dispatcher(DispatcherParameters p, ServerFleet fleet) : Part
 {
     private readonly double[] _regions =
@@ -81,24 +98,27 @@ public sealed class Dispatcher(DispatcherParameters p, ServerFleet fleet) : Part
     private readonly double[] _weights = [.. fleet.Speeds.Select(speed => p.Policy == Dispatch.Weighted ? speed : 1)];
 
     private double _seconds;
-    private bool _isLive;
+    private bool _usesCurrentLoad;
 
-    /// <summary>Requests at each server, the one in service included; at a dead one those that hang.</summary>
+    /// <summary>
+    /// Number of requests at each server, including the one in service. At a failed server, these are the requests that
+    /// hang.
+    /// </summary>
     public Lane<Count> Jobs { get; } = Lane.State<Count>(0, fleet.Speeds.Length);
 
-    /// <summary>Requests at each server by the last report.</summary>
+    /// <summary>Number of requests at each server in the latest load report.</summary>
     public Lane<Count> Reported { get; } = Lane.State<Count>(0, fleet.Speeds.Length);
 
-    /// <summary>Age of the reports.</summary>
+    /// <summary>Age of the latest load report.</summary>
     public Lane<Second> ReportAge { get; } = Lane.State<Second>();
 
-    /// <summary>Credit of each server for its turn.</summary>
+    /// <summary>Current weight of each server in smooth weighted round robin.</summary>
     public Lane<Number> Credit { get; } = Lane.State<Number>(0, fleet.Speeds.Length);
 
     /// <summary>Sets the length of a step.</summary>
-    public void Begin(double seconds) => (_seconds, _isLive) = (seconds, p.ReportDelay < 0.5 * seconds);
+    public void Begin(double seconds) => (_seconds, _usesCurrentLoad) = (seconds, p.ReportDelay < 0.5 * seconds);
 
-    /// <summary>Servers report what is outstanding when the last report is old.</summary>
+    /// <summary>Refreshes the load report if the reporting interval has passed.</summary>
     public void Report(int i)
     {
         ReportAge[i] += _seconds;
@@ -110,7 +130,7 @@ public sealed class Dispatcher(DispatcherParameters p, ServerFleet fleet) : Part
         }
     }
 
-    /// <summary>Region that a request comes from.</summary>
+    /// <summary>Samples the region in which a request originates, from a uniform variate.</summary>
     public Vec OriginOf(Vec u)
     {
         double regions = p.Regions, first = p.RegionSkew;
@@ -118,25 +138,29 @@ public sealed class Dispatcher(DispatcherParameters p, ServerFleet fleet) : Part
         return Vec.Select(u < first, 0, Vec.Min(1 + Vec.Floor(Vec.Max(rest, 0)), regions - 1));
     }
 
-    /// <summary>Round trip from a region to a server; the one line of all is in every region.</summary>
-    public Vec TripTo(Vec row, Vec origin, Mask inLine) => p.LocalTrip
-        + p.RegionTrip * Vec.Where(!inLine, Vec.Abs(origin - Vec.Floor(row * p.Regions / fleet.Speeds.Length)));
+    /// <summary>
+    /// Returns the round-trip time from a region to a server. The central queue is local to every region.
+    /// </summary>
+    public Vec TripTo(Vec row, Vec origin, Mask inCentralQueue) => p.LocalTrip
+        + p.RegionTrip * Vec.Where(!inCentralQueue, Vec.Abs(origin - Vec.Floor(row * p.Regions / fleet.Speeds.Length)));
 
-    /// <summary>Row of the server that the policy picks among the usable ones, whose ranks count from 0 while those of
-    /// the others are -1; -1 when there is none.</summary>
-    public Vec Choose(in Tick tick, int i, int draw, ReadOnlySpan<Vec> ranks, Vec count, Mask asks, Vec u,
+    /// <summary>
+    /// Returns the row of the server that the policy selects, or -1 if there is none. In <paramref name="ranks"/>,
+    /// available servers are numbered from 0 and all others are -1.
+    /// </summary>
+    public Vec Choose(in Tick tick, int i, int draw, ReadOnlySpan<Vec> ranks, Vec count, Mask hasRequest, Vec u,
         Vec origin) => p.Policy switch
         {
-            Dispatch.RoundRobin or Dispatch.Weighted => InTurn(i, ranks, asks),
-            Dispatch.Random => Nth(ranks, Vec.Floor(u * count)),
-            Dispatch.PowerOfD => OfSome(tick, i, draw, ranks, count, u, _isLive ? Jobs : Reported),
-            Dispatch.JoinIdleQueue or Dispatch.CentralQueue => Idle(i, ranks, count, u),
-            Dispatch.ConsistentHash => OnRing(i, ranks, u),
-            _ => Least(i, ranks, u, origin, _isLive ? Jobs : Reported),
+            Dispatch.RoundRobin or Dispatch.Weighted => SelectRoundRobin(i, ranks, hasRequest),
+            Dispatch.Random => RowWithRank(ranks, Vec.Floor(u * count)),
+            Dispatch.PowerOfD => SelectPowerOfD(tick, i, draw, ranks, count, u, _usesCurrentLoad ? Jobs : Reported),
+            Dispatch.JoinIdleQueue or Dispatch.CentralQueue => SelectIdle(i, ranks, count, u),
+            Dispatch.ConsistentHash => SelectOnHashRing(i, ranks, u),
+            _ => SelectMinimum(i, ranks, u, origin, _usesCurrentLoad ? Jobs : Reported),
         };
 
-    /// <summary>The n-th usable row, counted from 0.</summary>
-    private static Vec Nth(ReadOnlySpan<Vec> ranks, Vec n)
+    /// <summary>Returns the row of the available server with the zero-based rank n.</summary>
+    private static Vec RowWithRank(ReadOnlySpan<Vec> ranks, Vec n)
     {
         Vec chosen = -1.0;
         for (var row = 0; row < ranks.Length; row++)
@@ -147,11 +171,13 @@ public sealed class Dispatcher(DispatcherParameters p, ServerFleet fleet) : Part
         return chosen;
     }
 
-    /// <summary>The nearest, the least busy or the one with the fewest requests; a random order of the rows settles
-    /// ties.</summary>
-    private Vec Least(int i, ReadOnlySpan<Vec> ranks, Vec u, Vec origin, Lane<Count> load)
+    /// <summary>
+    /// Selects the server with the lowest distance, expected delay or request count, depending on the policy. Ties are
+    /// broken at random.
+    /// </summary>
+    private Vec SelectMinimum(int i, ReadOnlySpan<Vec> ranks, Vec u, Vec origin, Lane<Count> load)
     {
-        Vec chosen = -1.0, least = 1e300;
+        Vec chosen = -1.0, minKey = 1e300;
         for (var row = 0; row < ranks.Length; row++)
         {
             var shifted = u + row * 0.6180339887498949;
@@ -162,18 +188,22 @@ public sealed class Dispatcher(DispatcherParameters p, ServerFleet fleet) : Part
                 Dispatch.JoinShortestQueue => (Jobs[row, i] + 1) * _slowness[row] + 1e-3 * tie,
                 _ => load[row, i] + 1e-3 * tie,
             };
-            var better = (ranks[row] >= 0) & (key < least);
-            (chosen, least) = (Vec.Select(better, row, chosen), Vec.Select(better, key, least));
+            var better = (ranks[row] >= 0) & (key < minKey);
+            (chosen, minKey) = (Vec.Select(better, row, chosen), Vec.Select(better, key, minKey));
         }
 
         return chosen;
     }
 
-    /// <summary>The first choice is any usable server, each further one any but the first.</summary>
-    private Vec OfSome(in Tick tick, int i, int draw, ReadOnlySpan<Vec> ranks, Vec count, Vec u, Lane<Count> load)
+    /// <summary>
+    /// Selects the least loaded of d sampled servers. The first is sampled from all available servers, and the others
+    /// from all but the first.
+    /// </summary>
+    private Vec SelectPowerOfD(
+        in Tick tick, int i, int draw, ReadOnlySpan<Vec> ranks, Vec count, Vec u, Lane<Count> load)
     {
         var first = Vec.Floor(u * count);
-        Vec chosen = -1.0, least = 1e300;
+        Vec chosen = -1.0, minKey = 1e300;
         for (var choice = 0; choice < p.Choices; choice++)
         {
             var n = first;
@@ -190,37 +220,42 @@ public sealed class Dispatcher(DispatcherParameters p, ServerFleet fleet) : Part
                 (row, key) = (Vec.Select(hit, r, row), Vec.Select(hit, load[at], key));
             }
 
-            (chosen, least) = (Vec.Select(key < least, row, chosen), Vec.Min(key, least));
+            (chosen, minKey) = (Vec.Select(key < minKey, row, chosen), Vec.Min(key, minKey));
         }
 
         return chosen;
     }
 
-    /// <summary>Smooth weighted turns: every request gives each server its weight, and takes all from the
-    /// richest.</summary>
-    private Vec InTurn(int i, ReadOnlySpan<Vec> ranks, Mask asks)
+    /// <summary>
+    /// Selects by smooth weighted round robin. Each request adds every server's weight to its credit. The server with
+    /// the most credit is selected, and the total weight is subtracted from its credit.
+    /// </summary>
+    private Vec SelectRoundRobin(int i, ReadOnlySpan<Vec> ranks, Mask hasRequest)
     {
-        Vec chosen = -1.0, most = -1e300, sum = 0;
+        Vec chosen = -1.0, maxCredit = -1e300, sum = 0;
         for (var row = 0; row < ranks.Length; row++)
         {
             var weight = Vec.Where(ranks[row] >= 0, _weights[row]);
             var credit = Credit[row, i] + weight;
-            var better = (ranks[row] >= 0) & (credit > most);
-            (chosen, most) = (Vec.Select(better, row, chosen), Vec.Select(better, credit, most));
+            var better = (ranks[row] >= 0) & (credit > maxCredit);
+            (chosen, maxCredit) = (Vec.Select(better, row, chosen), Vec.Select(better, credit, maxCredit));
             sum += weight;
         }
 
         for (var row = 0; row < ranks.Length; row++)
         {
             var weight = Vec.Where(ranks[row] >= 0, _weights[row]);
-            Credit[row, i] += Vec.Where(asks, weight - Vec.Where(Vec.Equal(chosen, row), sum));
+            Credit[row, i] += Vec.Where(hasRequest, weight - Vec.Where(Vec.Equal(chosen, row), sum));
         }
 
         return chosen;
     }
 
-    /// <summary>Any idle server; without one any at all, or none where all have one line.</summary>
-    private Vec Idle(int i, ReadOnlySpan<Vec> ranks, Vec count, Vec u)
+    /// <summary>
+    /// Selects a random idle server. If none is idle, it selects a random server, or no server under the central-queue
+    /// policy.
+    /// </summary>
+    private Vec SelectIdle(int i, ReadOnlySpan<Vec> ranks, Vec count, Vec u)
     {
         Span<Vec> idle = stackalloc Vec[ranks.Length];
         Vec found = 0;
@@ -231,36 +266,38 @@ public sealed class Dispatcher(DispatcherParameters p, ServerFleet fleet) : Part
             found += isIdle.AsOne();
         }
 
-        var chosen = Nth(idle, Vec.Floor(u * found));
+        var chosen = RowWithRank(idle, Vec.Floor(u * found));
         return p.Policy == Dispatch.CentralQueue ? chosen
-            : Vec.Select(found > 0, chosen, Nth(ranks, Vec.Floor(u * count)));
+            : Vec.Select(found > 0, chosen, RowWithRank(ranks, Vec.Floor(u * count)));
     }
 
-    /// <summary>From the home of the key clockwise to the first server below its bound; fast servers may hold
-    /// more.</summary>
-    private Vec OnRing(int i, ReadOnlySpan<Vec> ranks, Vec u)
+    /// <summary>
+    /// Selects the first server below its load bound, going clockwise on the hash ring from the owner of the key.
+    /// Faster servers have higher bounds.
+    /// </summary>
+    private Vec SelectOnHashRing(int i, ReadOnlySpan<Vec> ranks, Vec u)
     {
-        Vec flying = 1, weights = 0;
+        Vec inFlight = 1, weights = 0;
         for (var row = 0; row < ranks.Length; row++)
         {
             var isUsable = ranks[row] >= 0;
-            flying += Vec.Where(isUsable, Jobs[row, i]);
+            inFlight += Vec.Where(isUsable, Jobs[row, i]);
             weights += Vec.Where(isUsable, fleet.Speeds[row]);
         }
 
-        // Shares of the homes fall in a straight line; x is where their sum reaches u.
+        // The key shares of the servers decrease linearly. The owner is where their cumulative sum reaches u.
         double skew = p.KeySkew;
-        var home = Vec.Floor(2 * u / (1 + skew + Vec.Sqrt((1 + skew) * (1 + skew) - 4 * skew * u))
+        var owner = Vec.Floor(2 * u / (1 + skew + Vec.Sqrt((1 + skew) * (1 + skew) - 4 * skew * u))
             * fleet.Speeds.Length);
         weights = Vec.Max(weights, 0.1);
-        Vec chosen = -1.0, least = 1e300;
+        Vec chosen = -1.0, minKey = 1e300;
         for (var row = 0; row < ranks.Length; row++)
         {
-            var steps = row - home;
-            var isFull = Jobs[row, i] >= BoundedLoad.Capacity(flying, fleet.Speeds[row], weights, p.BoundFactor);
+            var steps = row - owner;
+            var isFull = Jobs[row, i] >= BoundedLoad.Capacity(inFlight, fleet.Speeds[row], weights, p.BoundFactor);
             steps += Vec.Where(steps < 0, fleet.Speeds.Length) + Vec.Where(isFull, 2.0 * ranks.Length);
-            var better = (ranks[row] >= 0) & (steps < least);
-            (chosen, least) = (Vec.Select(better, row, chosen), Vec.Select(better, steps, least));
+            var better = (ranks[row] >= 0) & (steps < minKey);
+            (chosen, minKey) = (Vec.Select(better, row, chosen), Vec.Select(better, steps, minKey));
         }
 
         return chosen;

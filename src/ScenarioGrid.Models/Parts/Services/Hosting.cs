@@ -1,35 +1,39 @@
 namespace ScenarioGrid.Models.Parts.Services;
 
-/// <summary>Whom a system believes about the world, and on whom it runs: one host, or two that must agree.</summary>
+/// <summary>
+/// The infrastructure on which a system runs and from which it reads external data. It consists of one host, or two
+/// hosts that must agree.
+/// </summary>
 /// <remarks>
 /// <code>
-/// agree     = one of them is up, and the two that are do not tell different things
-/// deceived  = all that are up lie
-/// deceptions a year = takeovers; of two different hosts those that find the other one taken, too
+/// agree       = at least one host is up, and all hosts that are up report the same data
+/// deceived    = all hosts that are up report false data
+/// deceptions  = compromises per year with one host
+///               compromises per year that occur while the other host is compromised, with two hosts
 /// </code>
 /// </remarks>
 public sealed class Hosting : Part
 {
-    /// <summary>The host.</summary>
-    public HostView First { get; } = new("host", isUp: 1, falseShare: 0, mark: 0);
+    /// <summary>Primary host.</summary>
+    public HostView First { get; } = new("host", isUp: 1, falseShare: 0, hostId: 0);
 
-    /// <summary>A second one; without it whatever the first tells is believed.</summary>
-    public HostView Second { get; } = new("secondHost", isUp: 0, falseShare: 1, mark: -1);
+    /// <summary>Optional second host. Without it, the system trusts all data from the primary host.</summary>
+    public HostView Second { get; } = new("secondHost", isUp: 0, falseShare: 1, hostId: -1);
 
-    /// <summary>What the hosts cost; one that is named twice costs once.</summary>
+    /// <summary>Fees paid to the hosts. A host that is named twice is paid once.</summary>
     [Bounds(0)] public Lane<Usd> HostingCost { get; } = Lane.Output<Usd>(0, Over.Total);
 
-    /// <summary>Where somebody answers.</summary>
+    /// <summary>Returns the paths on which at least one host is up.</summary>
     public Mask IsUp(int i) => First.IsUp[i] + Second.IsUp[i] > 0;
 
-    /// <summary>Where somebody answers, and nobody disagrees.</summary>
+    /// <summary>Returns the paths on which at least one host is up and the hosts do not disagree.</summary>
     public Mask Agrees(int i) =>
         IsUp(i) & !(Vec.Equal(First.IsUp[i], Second.IsUp[i]) & (Vec.Abs(First.IsFalse[i] - Second.IsFalse[i]) > 0.5));
 
-    /// <summary>Where all who answer lie.</summary>
+    /// <summary>Returns the paths on which all hosts that are up report false data.</summary>
     public Mask IsDeceived(int i) => Agrees(i) & (First.IsFalse[i] + Second.IsFalse[i] > 0);
 
-    /// <summary>A price as it is told.</summary>
+    /// <summary>Returns a price as the hosts report it, including any error from a compromise.</summary>
     public Vec Tell(int i, Vec price)
     {
         var isDeceived = IsDeceived(i);
@@ -37,56 +41,58 @@ public sealed class Hosting : Part
             Vec.Where(isDeceived, Vec.Select(First.IsFalse[i] > 0, First.PriceError[i], Second.PriceError[i])));
     }
 
-    /// <summary>Times per year that all lie.</summary>
+    /// <summary>Returns the expected number of times per year that all hosts are compromised at once.</summary>
     public Vec Deceptions(int i)
     {
         var both = First.Takeovers[i] * Second.FalseShare[i] + Second.Takeovers[i] * First.FalseShare[i];
-        return Vec.Select(IsOne(i), First.Takeovers[i], both);
+        return Vec.Select(IsSameHost(i), First.Takeovers[i], both);
     }
 
-    /// <summary>Returns the paths on which a deception is not among <see cref="Deceptions"/>: a shock has taken a host
-    /// over, or one of two hosts lies while the other is down.</summary>
+    /// <summary>
+    /// Returns the paths on which a deception is not covered by the rate of <see cref="Deceptions"/>. This is the case
+    /// if a shock has compromised a host, or if one of two hosts is down.
+    /// </summary>
     public Mask IsOutsideRate(int i)
     {
         var isAttacked = First.IsAttacked[i] + Second.IsAttacked[i] > 0;
-        var hasTwoHosts = (Second.Mark[i] >= 0) & !IsOne(i);
+        var hasTwoHosts = (Second.Mark[i] >= 0) & !IsSameHost(i);
         return isAttacked | (hasTwoHosts & (First.IsUp[i] + Second.IsUp[i] < 2));
     }
 
-    /// <summary>Pays for the tick.</summary>
-    public Vec Pay(int i) => HostingCost[i] = First.Price[i] + Vec.Where(!IsOne(i), Second.Price[i]);
+    /// <summary>Records and returns the hosting fees of the tick.</summary>
+    public Vec Pay(int i) => HostingCost[i] = First.Price[i] + Vec.Where(!IsSameHost(i), Second.Price[i]);
 
-    private Mask IsOne(int i) => Vec.Equal(First.Mark[i], Second.Mark[i]);
+    private Mask IsSameHost(int i) => Vec.Equal(First.Mark[i], Second.Mark[i]);
 }
 
-/// <summary>What a shared host tells those who name it in a slot.</summary>
-/// <param name="slot">The slot.</param>
-/// <param name="isUp">Whether it answers where the slot is left out.</param>
-/// <param name="falseShare">Share of time in which it lies then.</param>
-/// <param name="mark">What tells it from others then.</param>
-public sealed class HostView(string slot, double isUp, double falseShare, double mark) : Part
+/// <summary>The inputs that a system reads from the shared host in one of its slots.</summary>
+/// <param name="slot">Name of the slot.</param>
+/// <param name="isUp">Value of <see cref="IsUp"/> if the slot is not set.</param>
+/// <param name="falseShare">Value of <see cref="FalseShare"/> if the slot is not set.</param>
+/// <param name="hostId">Value of <see cref="Mark"/> if the slot is not set.</param>
+public sealed class HostView(string slot, double isUp, double falseShare, double hostId) : Part
 {
-    /// <summary>1 while it answers.</summary>
+    /// <summary>1 while the host is up.</summary>
     public Lane<Fraction> IsUp { get; } = Lane.Input<Fraction>(slot + ".isUp", absent: isUp);
 
-    /// <summary>1 while it lies.</summary>
+    /// <summary>1 while the host reports false data.</summary>
     public Lane<Fraction> IsFalse { get; } = Lane.Input<Fraction>(slot + ".isFalse", absent: 0);
 
-    /// <summary>1 while a shock of the scenario has taken it over.</summary>
+    /// <summary>1 while the host is compromised by a shock of the scenario.</summary>
     public Lane<Fraction> IsAttacked { get; } = Lane.Input<Fraction>(slot + ".isAttacked", absent: 0);
 
-    /// <summary>Error of the prices that it tells, in ln.</summary>
+    /// <summary>Log error of the prices that the host reports.</summary>
     public Lane<Number> PriceError { get; } = Lane.Input<Number>(slot + ".priceError", absent: 0);
 
-    /// <summary>Takeovers per year.</summary>
+    /// <summary>Expected number of compromises of the host per year.</summary>
     public Lane<PerYear> Takeovers { get; } = Lane.Input<PerYear>(slot + ".takeovers", absent: 0);
 
-    /// <summary>Share of time in which it is expected to lie.</summary>
+    /// <summary>Expected share of time in which the host reports false data.</summary>
     public Lane<Fraction> FalseShare { get; } = Lane.Input<Fraction>(slot + ".falseShare", absent: falseShare);
 
-    /// <summary>What tells it from others.</summary>
-    public Lane<Number> Mark { get; } = Lane.Input<Number>(slot + ".mark", absent: mark);
+    /// <summary>Identifier that distinguishes the host from other hosts.</summary>
+    public Lane<Number> Mark { get; } = Lane.Input<Number>(slot + ".mark", absent: hostId);
 
-    /// <summary>What it costs in a tick.</summary>
+    /// <summary>Fee of the host for one tick.</summary>
     public Lane<Usd> Price { get; } = Lane.Input<Usd>(slot + ".price", absent: 0);
 }

@@ -3,113 +3,135 @@ using ScenarioGrid.Models.Formulas.Queueing;
 
 namespace ScenarioGrid.Models.Parts.Services;
 
-/// <summary>Queues of many servers, as shares s_k of servers with at least k requests, k up to 64, and y requests
-/// beyond; rho is the load of a server.</summary>
+/// <summary>A mean-field model of the queues of many servers.</summary>
 /// <remarks>
+/// <para>
+/// s_k is the share of servers with at least k requests, for k up to 64, and y is the number of requests per server
+/// beyond that level. rho is the load of a server. F(s_k) is the probability that a request joins a server with at
+/// least k requests.
+/// </para>
 /// <code>
 /// ds_k/dt = rho (F(s_(k-1)) - F(s_k)) - (s_k - s_(k+1)),   dy/dt = rho F(s_64) - s_64 y/(s_64 + y)
-/// random, geo-nearest F = s; power-of-d s^d; least-outstanding, join-shortest-queue, central-queue s^8;
-/// reports older than a service mix in s; join-idle-queue s_1^8 s/s_1; round-robin, weighted s sigma/rho (GI/M/1);
-/// consistent hashing s below its bound
+///
+/// random, geo-nearest                                    F = s
+/// power-of-d                                             F = s^d
+/// least-outstanding, join-shortest-queue, central-queue  F = s^8
+/// join-idle-queue                                        F = s_1^8 s/s_1
+/// round-robin, weighted                                  F = s sigma/rho   (GI/M/1)
+/// consistent-hash                                        F = s             (below the load bound)
 /// </code>
-/// <para>by Runge-Kutta of second order, at most 64 steps a tick: where a tick is many services the shares come to
-/// rest within it, while y moves in real time. Waits are scaled by (1 + c^2)/2 (Allen and Cunneen). Sources:
-/// Dobrushin, Karpelevich, Vvedenskaya (1996); Mitzenmacher (2001).</para>
+/// <para>Load reports that are older than a service time move F towards random selection, F = s.</para>
+/// <para>
+/// The equations are integrated by the midpoint method with at most 64 steps per tick. If a tick spans many service
+/// times, the shares reach equilibrium within it, while y evolves in real time. Waiting times are scaled by (1 +
+/// c^2)/2, following Allen and Cunneen.
+/// </para>
+/// <para>Sources: Dobrushin, Karpelevich and Vvedenskaya (1996), and Mitzenmacher (2001).</para>
 /// </remarks>
 public sealed class QueueShares(
     ServingParameters p, RetryParameters r, DispatcherParameters d, ServerFleet fleet, AdmissionGate gate,
     RetryQueue retries) : Part
 {
-    private const int Levels = 64, StepsMost = 64, ChoicesMost = 8;
+    private const int Levels = 64, MaxSteps = 64, MaxChoices = 8;
 
-    /// <summary>Shares below it are none.</summary>
-    private const double ShareLeast = 1e-12;
+    /// <summary>Threshold below which a share is rounded to zero.</summary>
+    private const double MinShare = 1e-12;
 
-    /// <summary>Load of a server in the equations of the shares: beyond it all levels fill at once anyway.</summary>
-    private const double ShareLoadMost = 2;
+    /// <summary>
+    /// Cap on the server load in the equations of the shares. At higher loads, all levels fill almost at once anyway.
+    /// </summary>
+    private const double MaxLoad = 2;
 
     private readonly double _rate = p.Rate;
     private readonly int _last = (int)Math.Min(p.QueueLimit, Levels);
-    private readonly (double Mean, double Square) _trip = TripOf(d);
+    private readonly (double Mean, double Square) _trip = ComputeRoundTrip(d);
 
-    /// <summary>The policy: servers compared, part of the requests sent without looking, a factor on F, and the level
-    /// from which on nobody joins.</summary>
-    private struct Rule
+    /// <summary>
+    /// The policy in mean-field form: the number of servers compared, the share of requests routed at random, a factor
+    /// on F, and the queue length at which a server accepts no more requests.
+    /// </summary>
+    private struct MeanFieldPolicy
     {
         public int Power;
         public Vec Blind, Scale, Bound;
     }
 
-    /// <summary>Share of servers with at least 1, 2, .. 64 requests, and requests beyond that per server.</summary>
+    /// <summary>
+    /// Shares of servers with at least 1 to 64 requests. The last row holds the number of requests per server beyond
+    /// 64.
+    /// </summary>
     public Lane<Number> Shares { get; } = Lane.State<Number>(0, Levels + 1);
 
-    /// <summary>Makes a tick.</summary>
+    /// <summary>Advances the queues by one tick.</summary>
     public void Relax(in Tick tick, int i, Vec up, ref Vec waiting, ref ServiceFlow flow)
     {
         var seconds = tick.Seconds;
-        var working = fleet.Working(i, seconds, out var unseen, out var badShare);
+        var working = fleet.Working(i, seconds, out var undetected, out var compromisedShare);
         var servers = flow.Capacity = working * fleet.Size;
         Span<Vec> due = stackalloc Vec[RetryQueue.TriesMost];
         flow.Fresh = flow.Rate * seconds;
         retries.Earn(i, flow.Fresh, flow.Rate);
         flow.Again = retries.Take(tick, i, 0, seconds, 0, isExact: false, due);
-        var tries = flow.Tries = flow.Fresh + flow.Again;
-        var others = (1 - p.CriticalShare) * tries * gate.Admit(i, tries, out var admits);
-        var critical = p.CriticalShare * tries;
-        flow.Passed = Vec.Min(critical * admits + others, tries);
+        var attempts = flow.Tries = flow.Fresh + flow.Again;
+        var others = (1 - p.CriticalShare) * attempts * gate.Admit(i, attempts, out var admits);
+        var critical = p.CriticalShare * attempts;
+        flow.Passed = Vec.Min(critical * admits + others, attempts);
         flow.Tokens = p.ExemptShare > 0 ? others : flow.Passed;
         var admitted = Vec.Where(servers > 0, flow.Passed);
 
-        // Those that look at queues keep away from dead servers, as what hangs there looks like a queue.
-        var looks = d.Policy is Dispatch.PowerOfD or Dispatch.LeastOutstanding or Dispatch.JoinShortestQueue
+        // Policies that use queue lengths avoid failed servers, because hanging requests look like a queue.
+        var usesQueueLengths = d.Policy is Dispatch.PowerOfD or Dispatch.LeastOutstanding or Dispatch.JoinShortestQueue
             or Dispatch.JoinIdleQueue or Dispatch.CentralQueue;
-        var dark = looks ? 0 : admitted * (unseen / Vec.Max(unseen + working, 1));
-        var enters = admitted - dark;
+        var lost = usesQueueLengths ? 0 : admitted * (undetected / Vec.Max(undetected + working, 1));
+        var enters = admitted - lost;
         var load = enters / Vec.Max(servers * _rate * seconds, 1e-9);
-        Hold(i, waiting / Vec.Max(servers, 1e-9));
-        var rule = RuleOf(i, waiting, servers, load);
-        var busy = Move(i, seconds, load, up, rule, out var turned);
+        MatchRequestCount(i, waiting / Vec.Max(servers, 1e-9));
+        var policy = CreatePolicy(i, waiting, servers, load);
+        var busy = Integrate(i, seconds, load, up, policy, out var rejected);
 
-        // Every request is turned away, served or waits: what the servers did not get done waits while there is room.
-        turned = Vec.Min(turned, 1) * enters;
-        var most = _rate * seconds;
-        var available = waiting + enters - turned;
-        flow.Served = Vec.Min(busy * servers * most, available);
+        // Every request is rejected, served or queued. Unserved requests are queued up to the queue limit.
+        rejected = Vec.Min(rejected, 1) * enters;
+        var maxServed = _rate * seconds;
+        var available = waiting + enters - rejected;
+        flow.Served = Vec.Min(busy * servers * maxServed, available);
         var rest = available - flow.Served;
         waiting = Vec.Min(rest, servers * p.QueueLimit);
-        turned += rest - waiting;
-        flow.Tainted = flow.Served * badShare;
-        Hold(i, waiting / Vec.Max(servers, 1e-9));
-        flow.Rejected = turned + (tries - admitted);
-        flow.Lost += dark;
-        flow.Busy = Vec.Min(flow.Served / (Vec.Max(servers, 1e-9) * most), 1);
-        Time(i, load, rule, ref flow);
+        rejected += rest - waiting;
+        flow.Tainted = flow.Served * compromisedShare;
+        MatchRequestCount(i, waiting / Vec.Max(servers, 1e-9));
+        flow.Rejected = rejected + (attempts - admitted);
+        flow.Lost += lost;
+        flow.Busy = Vec.Min(flow.Served / (Vec.Max(servers, 1e-9) * maxServed), 1);
+        RecordLatencies(i, load, policy, ref flow);
 
-        // Critical tries are turned away at the gate, or have their part of what is turned away or lost after it.
-        var left = dark + turned;
-        var answered = Vec.Where(admitted > 0, critical * admits) * (1 - Vec.Min(left / Vec.Max(admitted, 1e-9), 1));
+        // Critical attempts can be rejected at the gate, and take their proportional share of later rejections and
+        // losses.
+        var dropped = lost + rejected;
+        var answered = Vec.Where(admitted > 0, critical * admits) * (1 - Vec.Min(dropped / Vec.Max(admitted, 1e-9), 1));
         flow.CriticalTries = critical;
         flow.CriticalUnanswered = critical - answered;
         flow.CriticalFailed = critical - answered + answered * flow.CriticalTimes.Tail(r.Timeout);
-        var late = Vec.Min(flow.Times.Tail(r.Timeout) * enters, Vec.Max(admitted - left, 0));
-        flow.Late = late + dark;
+        var late = Vec.Min(flow.Times.Tail(r.Timeout) * enters, Vec.Max(admitted - dropped, 0));
+        flow.Late = late + lost;
 
-        // What failed of the tries of the tick comes again, each try in proportion.
-        var failed = Vec.Min(tries - admitted + left + late, tries);
-        var share = failed / Vec.Max(tries, 1e-9);
+        // Failed attempts are retried. New requests and each generation of retries fail in the same proportion.
+        var failed = Vec.Min(attempts - admitted + dropped + late, attempts);
+        var share = failed / Vec.Max(attempts, 1e-9);
         retries.Add(i, 0, flow.Fresh * share);
-        for (var again = 1; again < r.Retries; again++)
+        for (var retry = 1; retry < r.Retries; retry++)
         {
-            retries.Add(i, again, due[again - 1] * share);
+            retries.Add(i, retry, due[retry - 1] * share);
         }
 
         flow.Failed += failed;
-        gate.Learn(i, tries, flow.Passed, flow.Tokens, failed);
+        gate.Learn(i, attempts, flow.Passed, flow.Tokens, failed);
     }
 
-    /// <summary>Makes the shares hold so many requests per server: what is missing fills the lowest levels, what is too
-    /// much leaves the highest.</summary>
-    private void Hold(int i, Vec requests)
+    /// <summary>
+    /// Adjusts the shares to hold the given number of requests per server. A deficit is added to the lowest levels, and
+    /// an excess is removed from the highest.
+    /// </summary>
+    private void MatchRequestCount(int i, Vec requests)
     {
         var missing = requests - Shares[Levels, i];
         for (var k = 0; k < Levels; k++)
@@ -134,25 +156,31 @@ public sealed class QueueShares(
         Shares[Levels, i] += Vec.Max(missing, 0);
     }
 
-    private Rule RuleOf(int i, Vec waiting, Vec working, Vec load)
+    private MeanFieldPolicy CreatePolicy(int i, Vec waiting, Vec working, Vec load)
     {
         var servers = Math.Max(fleet.Speeds.Length * fleet.Size, 1);
         var isByReport = d.Policy is Dispatch.PowerOfD or Dispatch.LeastOutstanding;
         var isByDelay = d.Policy is Dispatch.JoinShortestQueue or Dispatch.CentralQueue;
-        double choices = d.Policy == Dispatch.PowerOfD ? d.Choices : isByReport || isByDelay ? ChoicesMost : 1;
+        double choices = d.Policy switch
+        {
+            Dispatch.PowerOfD => d.Choices,
+            _ when isByReport || isByDelay => MaxChoices,
+            _ => 1,
+        };
 
-        // Speeds that differ make the slow servers wait for what the policy cannot see.
+        // If the policy ignores differences in speed, requests wait longer at the slow servers.
         var spread = d.Policy is Dispatch.Weighted or Dispatch.JoinShortestQueue ? 0 : fleet.Spread;
-        return new Rule
+        return new MeanFieldPolicy
         {
             Power = (int)Math.Min(choices, servers),
             Blind = isByReport ? -LaneMath.Expm1(-d.ReportDelay * _rate * Vec.Min(load, 1)) : 0,
-            Scale = ScaleOf(Vec.Clamp(Shares[0, i], 0, 1), Vec.Clamp(load, 1e-3, 0.999)) * (1 + spread * spread / 3),
+            Scale = ComputeScale(Vec.Clamp(Shares[0, i], 0, 1), Vec.Clamp(load, 1e-3, 0.999))
+                * (1 + spread * spread / 3),
             Bound = d.Policy != Dispatch.ConsistentHash ? 1e300
                 : BoundedLoad.Capacity(waiting + 1, 1, Vec.Max(working, 1), d.BoundFactor),
         };
 
-        Vec ScaleOf(Vec busy, Vec stable) => d.Policy switch
+        Vec ComputeScale(Vec busy, Vec stable) => d.Policy switch
         {
             Dispatch.JoinIdleQueue => busy * busy * (busy * busy) * (busy * busy) * busy,
             Dispatch.RoundRobin or Dispatch.Weighted => RoundRobin.Root(stable, servers) / stable,
@@ -162,9 +190,12 @@ public sealed class QueueShares(
         };
     }
 
-    /// <summary>Chance that a request joins a server with at least so many, from the share of such servers.</summary>
+    /// <summary>
+    /// Returns the probability that a request joins a server with at least <paramref name="level"/> requests, given the
+    /// share of such servers.
+    /// </summary>
     [MethodImpl(MethodImplOptions.AggressiveInlining)]
-    private static Vec Joins(Vec share, int level, in Rule rule)
+    private static Vec JoinProbability(Vec share, int level, in MeanFieldPolicy policy)
     {
         if (level == 0)
         {
@@ -172,23 +203,23 @@ public sealed class QueueShares(
         }
 
         var power = share;
-        for (var choice = 1; choice < rule.Power; choice++)
+        for (var choice = 1; choice < policy.Power; choice++)
         {
             power *= share;
         }
 
-        return Vec.Where(rule.Bound > level, Vec.Min((power + rule.Blind * (share - power)) * rule.Scale, 1));
+        return Vec.Where(policy.Bound > level, Vec.Min((power + policy.Blind * (share - power)) * policy.Scale, 1));
     }
 
-    /// <summary>Runge-Kutta of second order: a trial step to the middle, then the step with the rates there.</summary>
+    /// <summary>Integrates the shares over a tick with the midpoint method (second-order Runge-Kutta).</summary>
     /// <returns>Share of the servers that are busy.</returns>
-    private Vec Move(int i, double seconds, Vec load, Vec up, in Rule rule, out Vec turned)
+    private Vec Integrate(int i, double seconds, Vec load, Vec up, in MeanFieldPolicy policy, out Vec rejected)
     {
-        var longest = 2.0 / (2 * rule.Power + 2);
+        var longest = 2.0 / (2 * policy.Power + 2);
         var services = seconds * _rate;
-        var steps = Math.Clamp((int)Math.Ceiling(services / longest), 1, StepsMost);
+        var steps = Math.Clamp((int)Math.Ceiling(services / longest), 1, MaxSteps);
         var step = Math.Min(services / steps, longest);
-        var limited = Vec.Min(load, ShareLoadMost);
+        var limited = Vec.Min(load, MaxLoad);
         var isShort = p.QueueLimit <= Levels;
         Span<Vec> now = stackalloc Vec[Levels + 1], middle = stackalloc Vec[Levels + 1];
         for (var k = 0; k < Levels; k++)
@@ -198,18 +229,25 @@ public sealed class QueueShares(
 
         (now[0], middle[0]) = (1.0, 1.0);
         Vec busy = 0, beyond = Shares[Levels, i];
-        turned = 0;
+        rejected = 0;
         for (var n = 0; n < steps; n++)
         {
             var stays = beyond / Vec.Max(now[_last] + beyond, 1e-9);
-            Advance(now, now, middle, 0.5 * step, limited, up, rule, stays);
+            Advance(now, now, middle, 0.5 * step, limited, up, policy, stays);
             busy += middle[1];
-            turned += Joins(middle[_last], _last, rule);
-            Advance(now, middle, now, step, limited, up, rule, stays);
+            rejected += JoinProbability(middle[_last], _last, policy);
+            Advance(now, middle, now, step, limited, up, policy, stays);
             var full = now[_last];
-            beyond = isShort ? 0 : Vec.Clamp(
-                beyond + (load * Joins(full, _last, rule) - up * full * beyond / Vec.Max(full + beyond, 1e-9))
-                    * (services / steps), 0, full * (p.QueueLimit - Levels));
+            if (isShort)
+            {
+                beyond = 0;
+            }
+            else
+            {
+                var inflow = load * JoinProbability(full, _last, policy);
+                var outflow = up * full * beyond / Vec.Max(full + beyond, 1e-9);
+                beyond = Vec.Clamp(beyond + (inflow - outflow) * (services / steps), 0, full * (p.QueueLimit - Levels));
+            }
         }
 
         for (var k = 0; k < Levels; k++)
@@ -219,26 +257,28 @@ public sealed class QueueShares(
 
         Shares[Levels, i] = beyond;
 
-        // The steps may be shorter than the tick: then it ends as they end.
+        // If the steps cover only part of the tick, the final state is held for the remainder.
         var part = step / services;
-        turned = isShort ? turned * part + Joins(now[_last], _last, rule) * (1 - part * steps) : 0;
+        rejected = isShort ? rejected * part + JoinProbability(now[_last], _last, policy) * (1 - part * steps) : 0;
         return (busy * part + now[1] * (1 - part * steps)) * up;
     }
 
-    /// <summary>to = from + step rates(at), kept in order: fewer servers have more requests. Levels that nobody has
-    /// reached stay as they are.</summary>
+    /// <summary>
+    /// Computes to = from + step * derivative(at), and keeps the shares non-increasing in k. It stops at the first
+    /// level that is empty on all paths.
+    /// </summary>
     private void Advance(ReadOnlySpan<Vec> from, ReadOnlySpan<Vec> at, Span<Vec> to, double step, Vec load, Vec up,
-        in Rule rule, Vec stays)
+        in MeanFieldPolicy policy, Vec stays)
     {
         var last = _last;
         Vec above = 1, here = at[1], joinsAbove = 1;
         for (var k = 1; k <= last; k++)
         {
             var next = k < last ? at[k + 1] : here * stays;
-            var joins = Joins(here, k, rule);
+            var joins = JoinProbability(here, k, policy);
             var rate = load * (joinsAbove - joins) - up * (here - next);
             var moved = Vec.Clamp(from[k] + step * rate, 0, above);
-            moved = Vec.Where(moved > ShareLeast, moved);
+            moved = Vec.Where(moved > MinShare, moved);
             if ((moved + here + to[k] > 0).None)
             {
                 return;
@@ -249,14 +289,17 @@ public sealed class QueueShares(
         }
     }
 
-    /// <summary>Times of requests by what they find, and how unequal lines and loads are.</summary>
-    private void Time(int i, Vec load, in Rule rule, ref ServiceFlow flow)
+    /// <summary>
+    /// Computes the latency moments from the queue lengths that arriving requests find, and the imbalance of queues and
+    /// loads.
+    /// </summary>
+    private void RecordLatencies(int i, Vec load, in MeanFieldPolicy policy, ref ServiceFlow flow)
     {
         Vec ahead = 0, pairs = 0, last = 0, mean = 0, squares = 0;
         for (var k = 1; k <= Levels; k++)
         {
             var share = Shares[k - 1, i];
-            last = Joins(share, k, rule);
+            last = JoinProbability(share, k, policy);
             ahead += last;
             pairs += 2.0 * k * last;
             mean += share;
@@ -269,15 +312,15 @@ public sealed class QueueShares(
         double variability = p.ServiceVariability;
         var (service, stretch) = (1 / _rate, (1 + variability) / 2);
         var wait = ahead * service * stretch;
-        flow.Times = flow.CriticalTimes = TimesOf(wait, pairs * (service * service * stretch * stretch));
+        flow.Times = flow.CriticalTimes = CreateMoments(wait, pairs * (service * service * stretch * stretch));
         if (p.UrgentShare > 0)
         {
             var urgent = Vec.Min(Vec.Min(load, 1.0 / p.UrgentShare) * p.UrgentShare, 0.95);
             var before = Vec.Min(urgent / (1 - urgent) * service * stretch, wait);
-            flow.CriticalTimes = TimesOf(before, 2 * before * before);
+            flow.CriticalTimes = CreateMoments(before, 2 * before * before);
         }
 
-        // Homes and regions get unequal shares; the other policies even them out over a tick.
+        // Consistent hashing and geographic routing load servers unequally. Other policies even out over a tick.
         flow.Herd = ServiceFlow.HerdOf(mean, squares);
         flow.Fairness = d.Policy switch
         {
@@ -287,7 +330,7 @@ public sealed class QueueShares(
             _ => 1,
         };
 
-        TimeSums TimesOf(Vec wait, Vec square) => new()
+        TimeSums CreateMoments(Vec wait, Vec square) => new()
         {
             Count = 1,
             Sum = wait + service + _trip.Mean,
@@ -296,19 +339,28 @@ public sealed class QueueShares(
         };
     }
 
-    /// <summary>Mean round trip of a try, and its square: the nearest region, or any.</summary>
-    private static (double Mean, double Square) TripOf(DispatcherParameters d)
+    /// <summary>
+    /// Returns the mean and the mean square of the round-trip time. Geographic routing uses the client's region, and
+    /// other policies use all regions equally.
+    /// </summary>
+    private static (double Mean, double Square) ComputeRoundTrip(DispatcherParameters d)
     {
-        double regions = d.Regions, hot = d.RegionSkew, mean = 0, square = 0;
+        double regions = d.Regions, firstRegionShare = d.RegionSkew, mean = 0, square = 0;
         for (var from = 0; from < regions; from++)
         {
-            var share = regions == 1 ? 1 : from == 0 ? hot : (1 - hot) / (regions - 1);
+            var share = from switch
+            {
+                0 when regions == 1 => 1,
+                0 => firstRegionShare,
+                _ => (1 - firstRegionShare) / (regions - 1),
+            };
             for (var to = 0; to < regions; to++)
             {
-                var goes = d.Policy == Dispatch.GeoNearest ? (from == to ? 1 : 0) : 1 / regions;
+                var localShare = from == to ? 1 : 0;
+                var routedShare = d.Policy == Dispatch.GeoNearest ? localShare : 1 / regions;
                 var trip = d.LocalTrip + d.RegionTrip * Math.Abs(from - to);
-                mean += share * goes * trip;
-                square += share * goes * trip * trip;
+                mean += share * routedShare * trip;
+                square += share * routedShare * trip * trip;
             }
         }
 

@@ -1,108 +1,131 @@
 namespace ScenarioGrid.Models.Parts.Services;
 
-/// <summary>How long clients wait, and how often they try again.</summary>
+/// <summary>Parameters of client timeouts and retries.</summary>
 public sealed record RetryParameters : PartParameters
 {
-    /// <summary>Time after which a client gives a try up; the server goes on with it.</summary>
+    /// <summary>Time after which a client abandons an attempt. The server still processes the attempt.</summary>
     [Bounds(0.001, 3600)] public Quantity<Second> Timeout { get; init; } = new(1);
 
-    /// <summary>Tries after the first.</summary>
+    /// <summary>Maximum number of retries after the first attempt.</summary>
     [Bounds(0, 8, Whole = true)] public Quantity<Count> Retries { get; init; } = new(3);
 
-    /// <summary>Pause before the first try again, doubled for each further one.</summary>
+    /// <summary>Backoff before the first retry. It doubles for each further retry.</summary>
     [Bounds(0.001, 3600)] public Quantity<Second> Backoff { get; init; } = new(0.1);
 
-    /// <summary>Tries again allowed as a share of fresh requests.</summary>
+    /// <summary>Maximum number of retries, as a share of new requests.</summary>
     [Bounds(0, 10)] public Quantity<Fraction> RetryBudget { get; init; } = new(0.1);
 
-    /// <summary>Requests in flight at a server that fails are tried again; otherwise they are gone.</summary>
+    /// <summary>
+    /// Enables retries of requests that were in flight at a failing server. Without it, those requests are dropped.
+    /// </summary>
     public bool RetriesInFlight { get; init; } = true;
 }
 
-/// <summary>Tries that failed and come again after a pause that doubles, as far as their budget goes.</summary>
+/// <summary>Failed attempts that wait to be retried with exponential backoff, subject to a retry budget.</summary>
 /// <remarks>
 /// <code>
-/// again_k = pending_k (1 - exp(-h/(timeout + backoff 2^k)))
+/// due_k = pending_k (1 - exp(-h/(timeout + backoff 2^k)))      for retry k in a step of length h
 /// </code>
-/// <para>Where tries are counted one by one, they first wait out their time limit, in slots of it. Source of the gain:
-/// own derivation; the phenomenon in Bronson et al., "Metastable failures in distributed systems" (2021).</para>
+/// <para>
+/// In the request-by-request simulation, a failed attempt first waits for its timeout, which is tracked in time slots,
+/// and then backs off.
+/// </para>
+/// <para>
+/// Source: the loop gain was derived for this model. Bronson et al., "Metastable failures in distributed systems"
+/// (2021), describe the phenomenon.
+/// </para>
 /// </remarks>
 public sealed class RetryQueue(RetryParameters p) : Part
 {
-    /// <summary>Most tries after the first.</summary>
+    /// <summary>Maximum number of retries per request.</summary>
     public const int TriesMost = 8;
 
-    /// <summary>Most slots of a time limit.</summary>
+    /// <summary>Maximum number of time slots into which the timeout is divided.</summary>
     public const int SlotsMost = 15;
 
-    private const int Pause = SlotsMost + 1, RowsOfTry = Pause + 1;
+    private const int BackoffRow = SlotsMost + 1, RowsPerRetry = BackoffRow + 1;
 
-    /// <summary>Tries that will come again, by their number: those whose clients still wait for the time limit, by the
-    /// slot in which they began to, and those that pause.</summary>
-    public Lane<Count> Pending { get; } = Lane.State<Count>(0, TriesMost * RowsOfTry);
+    /// <summary>
+    /// Pending retries, grouped by retry number. Each group has one row per time slot for clients that are waiting for
+    /// their timeout, and one row for clients that are backing off.
+    /// </summary>
+    public Lane<Count> Pending { get; } = Lane.State<Count>(0, TriesMost * RowsPerRetry);
 
-    /// <summary>Tries again that the budget still allows.</summary>
+    /// <summary>Number of retries left in the retry budget.</summary>
     public Lane<Count> Budget { get; } = Lane.State<Count>();
 
-    /// <summary>Mean time from a try to the k-th one again: a client finds out, then backs off.</summary>
-    public double PauseOf(int again) => p.Timeout + BackoffOf(again);
+    /// <summary>
+    /// Returns the mean time from an attempt to the retry with the given zero-based number, which is the timeout plus
+    /// the backoff.
+    /// </summary>
+    public double PauseOf(int retry) => p.Timeout + GetBackoff(retry);
 
-    private double BackoffOf(int again) => p.Backoff * (1 << again);
+    private double GetBackoff(int retry) => p.Backoff * (1 << retry);
 
-    /// <summary>Puts failed tries in line for their next one, as far as the budget goes; where they are counted one by
-    /// one, in the slot in which they began to wait.</summary>
-    public void Add(int i, int again, Vec failed, int? slot = null)
+    /// <summary>
+    /// Schedules retries of failed attempts, up to the retry budget. The request-by-request simulation passes the time
+    /// slot in which the attempts started to wait.
+    /// </summary>
+    public void Add(int i, int retry, Vec failed, int? slot = null)
     {
-        var most = again >= p.Retries ? 0 : slot is not null ? Vec.Floor(Budget[i]) : Budget[i];
-        var allowed = Vec.Min(failed, most);
+        var budget = slot is not null ? Vec.Floor(Budget[i]) : Budget[i];
+        var maxRetries = retry >= p.Retries ? 0 : budget;
+        var allowed = Vec.Min(failed, maxRetries);
         Budget[i] -= allowed;
-        Pending[again * RowsOfTry + (slot ?? Pause), i] += allowed;
+        Pending[retry * RowsPerRetry + (slot ?? BackoffRow), i] += allowed;
     }
 
-    /// <summary>Fresh requests earn tries again; a reserve of ten seconds can be saved up.</summary>
-    public void Earn(int i, Vec fresh, Vec rate)
+    /// <summary>
+    /// Adds to the retry budget in proportion to new requests. Up to ten seconds of unused budget can accumulate.
+    /// </summary>
+    public void Earn(int i, Vec newRequests, Vec rate)
     {
         double share = p.RetryBudget;
-        Budget[i] = Vec.Min(Budget[i] + share * fresh, Vec.Max(share * rate * 10, 1) + share * fresh);
+        Budget[i] = Vec.Min(Budget[i] + share * newRequests, Vec.Max(share * rate * 10, 1) + share * newRequests);
     }
 
-    /// <summary>Clients who have waited for their time limit pause before they try again.</summary>
+    /// <summary>Moves the clients whose timeout has expired from a time slot into backoff.</summary>
     public void Return(int i, int slot)
     {
-        for (var again = 0; again < p.Retries; again++)
+        for (var retry = 0; retry < p.Retries; retry++)
         {
-            Pending[again * RowsOfTry + Pause, i] += Pending[again * RowsOfTry + slot, i];
-            Pending[again * RowsOfTry + slot, i] = 0;
+            Pending[retry * RowsPerRetry + BackoffRow, i] += Pending[retry * RowsPerRetry + slot, i];
+            Pending[retry * RowsPerRetry + slot, i] = 0;
         }
     }
 
-    /// <summary>Takes the tries that are due; one by one, they pause after their time limit and come while there is
-    /// room, else both are one pause and a share of them comes.</summary>
-    /// <returns>All of them.</returns>
+    /// <summary>
+    /// Removes the retries that are due in a step, and writes their numbers to <paramref name="due"/>.
+    /// </summary>
+    /// <remarks>
+    /// The request-by-request simulation draws the number whose backoff ends, up to <paramref name="room"/>. The
+    /// mean-field model treats timeout and backoff as one delay and takes the expected number.
+    /// </remarks>
+    /// <returns>Total number of retries that are due.</returns>
     public Vec Take(in Tick tick, int i, int draw, double seconds, Vec room, bool isExact, Span<Vec> due)
     {
         Vec sum = 0;
-        for (var again = 0; again < p.Retries; again++)
+        for (var retry = 0; retry < p.Retries; retry++)
         {
-            ref var pending = ref Pending[again * RowsOfTry + Pause, i];
-            due[again] = 0;
+            ref var pending = ref Pending[retry * RowsPerRetry + BackoffRow, i];
+            due[retry] = 0;
             if ((pending > 0).Any)
             {
-                var share = -LaneMath.Expm1(-seconds / (isExact ? BackoffOf(again) : PauseOf(again)));
-                due[again] = !isExact ? pending * share
-                    : Vec.Min(Counts.Binomial(pending, share, tick.Uniform(draw + again, i)), room - sum);
-                pending -= due[again];
-                sum += due[again];
+                var share = -LaneMath.Expm1(-seconds / (isExact ? GetBackoff(retry) : PauseOf(retry)));
+                due[retry] = !isExact ? pending * share
+                    : Vec.Min(Counts.Binomial(pending, share, tick.Uniform(draw + retry, i)), room - sum);
+                pending -= due[retry];
+                sum += due[retry];
             }
         }
 
         return sum;
     }
 
-    /// <summary>All that waits to be tried again, and <paramref name="others"/>.</summary>
+    /// <summary>Returns the number of pending retries plus <paramref name="others"/>.</summary>
     public Vec Backlog(int i, Vec others)
     {
-        for (var row = 0; row < p.Retries * RowsOfTry; row++)
+        for (var row = 0; row < p.Retries * RowsPerRetry; row++)
         {
             others += Pending[row, i];
         }
@@ -110,17 +133,21 @@ public sealed class RetryQueue(RetryParameters p) : Part
         return others;
     }
 
-    /// <summary>Tries that one more try brings because it makes others late, from the fresh requests a second at a
-    /// server and the share of tries that time out; from 1 on they do not die out.</summary>
-    public Vec Gain(Vec fresh, Vec timeouts)
+    /// <summary>
+    /// Returns the loop gain of retries, which is the number of retries that one extra attempt causes by delaying
+    /// others. At 1 or above, retries are self-sustaining.
+    /// </summary>
+    /// <param name="requestRate">New requests per second and server.</param>
+    /// <param name="timeoutShare">Share of attempts that time out.</param>
+    public Vec Gain(Vec requestRate, Vec timeoutShare)
     {
         Vec slope = 0, power = 1;
         for (var k = 1; k <= p.Retries; k++)
         {
-            power *= timeouts;
+            power *= timeoutShare;
             slope += k * power;
         }
 
-        return fresh * p.Timeout * slope;
+        return requestRate * p.Timeout * slope;
     }
 }

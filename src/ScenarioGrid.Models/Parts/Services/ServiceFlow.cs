@@ -1,27 +1,34 @@
 namespace ScenarioGrid.Models.Parts.Services;
 
-/// <summary>What happens to the requests of some paths in a tick.</summary>
+/// <summary>Request statistics of one tick for a vector of paths.</summary>
 public struct ServiceFlow
 {
-    /// <summary>Fresh requests a second, and the utilisation of the tick before.</summary>
+    /// <summary>Rate of new requests per second, and the utilisation in the previous tick.</summary>
     public Vec Rate, Utilisation;
 
-    /// <summary>Tries by where they come from and how they end; one may come late and be served.</summary>
+    /// <summary>Numbers of attempts by origin and by outcome. An attempt can count as both late and served.</summary>
     public Vec Fresh, Again, Tries, Served, Tainted, Rejected, Lost, Late, Failed;
 
-    /// <summary>Critical tries, those turned away or lost, and those that failed.</summary>
+    /// <summary>
+    /// Numbers of all critical attempts, of those that were rejected or lost, and of those that failed for any reason.
+    /// </summary>
     public Vec CriticalTries, CriticalUnanswered, CriticalFailed;
 
-    /// <summary>Tries that got past the gate, and those of them that took a token.</summary>
+    /// <summary>Numbers of attempts that were admitted, and of those that used a rate-limit token.</summary>
     public Vec Passed, Tokens;
 
-    /// <summary>Servers that work, the share of them that is busy, and how unequal their lines and loads are.</summary>
+    /// <summary>
+    /// Number of working servers, their busy share, and the imbalance of their queue lengths and loads.
+    /// </summary>
     public Vec Capacity, Busy, Herd, Fairness;
 
-    /// <summary>Times of the tries that are answered.</summary>
+    /// <summary>Latency moments of all answered attempts, and of the critical ones.</summary>
     public TimeSums Times, CriticalTimes;
 
-    /// <summary>Deviation of line lengths over that of independent lines, from their mean and mean square.</summary>
+    /// <summary>
+    /// Returns the standard deviation of queue lengths relative to that of independent queues, given their mean and
+    /// mean square.
+    /// </summary>
     public static Vec HerdOf(Vec mean, Vec square) => Vec.Where(mean > 0,
         Vec.Sqrt(Vec.Max(square - mean * mean, 0) / Vec.Max(mean * (1 + mean), 1e-9)));
 }

@@ -1,47 +1,54 @@
 namespace ScenarioGrid.Models.Parts.Services;
 
-/// <summary>What is served first.</summary>
+/// <summary>A queue discipline, which determines the order in which requests are served.</summary>
 public enum ServiceOrder
 {
     /// <summary>First come, first served.</summary>
     Fifo,
 
-    /// <summary>Critical requests first; neither rate limit nor throttle holds them back.</summary>
+    /// <summary>Critical requests have priority, and bypass the rate limit and the throttle.</summary>
     CriticalFirst,
 
-    /// <summary>Critical requests and cancellations first, as in a matching engine.</summary>
+    /// <summary>Critical requests and cancellations have priority, as in a matching engine.</summary>
     CancelsFirst,
 }
 
-/// <summary>How fast servers serve, and whom first.</summary>
+/// <summary>Parameters of service times and request priorities.</summary>
 public sealed record ServingParameters : PartParameters, IChecked
 {
     /// <summary>Requests that a server completes per second while busy.</summary>
     [Bounds(0.001, 1e6)] public Quantity<PerSecond> ServiceRate { get; init; } = new(100);
 
-    /// <summary>Squared coefficient of variation of the service time; RPC 4, matching engine 0.25
-    /// (unverified).</summary>
+    /// <summary>
+    /// Squared coefficient of variation of the service time. Typical values are 4 for RPC and 0.25 for a matching
+    /// engine (unverified).
+    /// </summary>
     [Bounds(0.05, 25)] public Quantity<Number> ServiceVariability { get; init; } = new(1);
 
-    /// <summary>Requests that a server holds at most; more are rejected.</summary>
+    /// <summary>Maximum number of requests at one server. Further requests are rejected.</summary>
     [Bounds(1, 1_000_000, Whole = true)] public Quantity<Count> QueueLimit { get; init; } = new(200);
 
-    /// <summary>Share of critical requests: liquidations, oracle updates, withdrawals (own assumption).</summary>
+    /// <summary>
+    /// Share of requests that are critical, such as liquidations, oracle updates and withdrawals (assumed, not
+    /// calibrated).
+    /// </summary>
     [Bounds(0.001, 0.9)] public Quantity<Fraction> CriticalShare { get; init; } = new(0.05);
 
-    /// <summary>Share of cancellations (own assumption).</summary>
+    /// <summary>Share of requests that are cancellations (assumed, not calibrated).</summary>
     [Bounds(0, 0.99)] public Quantity<Fraction> CancelShare { get; init; } = new(0.1);
 
-    /// <summary>What is served first.</summary>
+    /// <summary>Order in which requests are served.</summary>
     public ServiceOrder Priority { get; init; } = ServiceOrder.CriticalFirst;
 
-    /// <summary>Share of requests, the slowest, that is asked of a second server too; 0 is none.</summary>
+    /// <summary>
+    /// Share of requests that are hedged. The slowest requests are also sent to a second server. 0 disables hedging.
+    /// </summary>
     [Bounds(0, 0.5)] public Quantity<Fraction> Hedge { get; init; } = new(0);
 
-    /// <summary>Requests a second of a server, less what copies of requests cost.</summary>
+    /// <summary>Requests per second that a server completes, net of the cost of hedged copies.</summary>
     public double Rate => ServiceRate / (1 + Hedge);
 
-    /// <summary>Share of the requests that go first.</summary>
+    /// <summary>Share of requests that have priority.</summary>
     public double UrgentShare => Priority switch
     {
         ServiceOrder.CriticalFirst => CriticalShare,
@@ -49,7 +56,7 @@ public sealed record ServingParameters : PartParameters, IChecked
         _ => 0,
     };
 
-    /// <summary>Share of the requests that neither rate limit nor throttle holds back.</summary>
+    /// <summary>Share of requests that bypass the rate limit and the throttle.</summary>
     public double ExemptShare => Priority == ServiceOrder.Fifo ? 0 : CriticalShare;
 
     /// <inheritdoc/>

@@ -2,7 +2,9 @@ using ScenarioGrid.Models.Formulas.Queueing;
 
 namespace ScenarioGrid.Models.Parts.Services;
 
-/// <summary>Times by their number, sum and sum of squares.</summary>
+/// <summary>
+/// Count, sum and sum of squares of latencies. Quantiles come from a gamma distribution with these moments.
+/// </summary>
 public struct TimeSums
 {
     public Vec Count, Sum, Squares;
@@ -11,23 +13,28 @@ public struct TimeSums
 
     public readonly Vec Variance => Squares / Vec.Max(Count, 1) - Mean * Mean;
 
-    /// <summary>Share of the times above a limit.</summary>
+    /// <summary>Returns the share of latencies that exceed the given time.</summary>
     public readonly Vec Tail(double seconds) => GammaTime.Tail(Mean, Variance, seconds);
 
-    /// <summary>Time at a normal quantile.</summary>
+    /// <summary>Returns the latency quantile that corresponds to the standard normal quantile z.</summary>
     public readonly Vec Quantile(double z) => GammaTime.Quantile(Mean, Variance, z);
 
-    /// <summary>Time at a normal quantile when the requests slower than another one are asked of a second server too
-    /// and the first answer counts: with an exponential tail, half-way between both.</summary>
-    /// <remarks>Source: Dean and Barroso, "The tail at scale" (2013); the copies are independent.</remarks>
+    /// <summary>
+    /// Returns the latency quantile at z with hedged requests. A request that is slower than the quantile at
+    /// <paramref name="hedge"/> is also sent to a second server, and the first answer is used.
+    /// </summary>
+    /// <remarks>
+    /// With independent copies and an exponential tail, the result is midway between the two quantiles. Source: Dean
+    /// and Barroso, "The tail at scale" (2013).
+    /// </remarks>
     public readonly Vec Hedged(double z, double hedge) =>
         hedge == z ? Quantile(z) : 0.5 * (Quantile(z) + Quantile(hedge));
 
-    /// <summary>Adds times of known mean and variance on some paths.</summary>
-    public void Add(Mask which, Vec time, Vec variance)
+    /// <summary>Adds one latency with the given mean and variance on the selected paths.</summary>
+    public void Add(Mask mask, Vec mean, Vec variance)
     {
-        Count += which.AsOne();
-        Sum += Vec.Where(which, time);
-        Squares += Vec.Where(which, variance + time * time);
+        Count += mask.AsOne();
+        Sum += Vec.Where(mask, mean);
+        Squares += Vec.Where(mask, variance + mean * mean);
     }
 }

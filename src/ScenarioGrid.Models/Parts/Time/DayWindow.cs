@@ -1,18 +1,20 @@
 namespace ScenarioGrid.Models.Parts.Time;
 
-/// <summary>What was added in the last 24 hours, in whole hours, rounded to the strict side.</summary>
+/// <summary>
+/// A rolling 24-hour sum in hourly buckets. It is conservative, because an amount stays in the sum for 24 to 25 hours.
+/// </summary>
 public sealed class DayWindow : Part
 {
-    /// <summary>What was added in the present hour and in each of the 24 before it.</summary>
+    /// <summary>Amounts added in the current hour and in each of the previous 24.</summary>
     public Ring<Usd> Hours { get; } = new(25);
 
-    /// <summary>Sum of those.</summary>
+    /// <summary>Sum of all hourly buckets.</summary>
     public Lane<Usd> Sum { get; } = Lane.State<Usd>();
 
-    /// <summary>Tells the time.</summary>
+    /// <summary>Advances the window to the start of the tick.</summary>
     public void Begin(in Tick tick) => Hours.Begin(tick, 3600);
 
-    /// <summary>Forgets what is older than 24 hours, and returns it.</summary>
+    /// <summary>Removes the amounts that are more than 24 hours old, and returns their sum.</summary>
     public Vec Turn(int i)
     {
         for (var age = 0; age < Hours.Opened; age++)
@@ -23,7 +25,7 @@ public sealed class DayWindow : Part
         return Hours.Open(i, 0);
     }
 
-    /// <summary>Adds to the present hour.</summary>
+    /// <summary>Adds an amount to the current hour.</summary>
     public void Add(int i, Vec value)
     {
         Hours[0, i] += value;

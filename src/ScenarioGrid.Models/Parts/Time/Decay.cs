@@ -1,10 +1,12 @@
 namespace ScenarioGrid.Models.Parts.Time;
 
-/// <summary>The shapes in time that shocks are made of.</summary>
+/// <summary>Time profiles from which shocks are built.</summary>
 public static class Decay
 {
-    /// <summary>What is left after a time: 1 before it began, then 2^(-seconds/halfLife), and 0 where the half-life is
-    /// 0.</summary>
+    /// <summary>
+    /// Returns the exponential decay factor 2^(-seconds/halfLife). It is 1 for negative times. A half-life of 0 means
+    /// immediate decay.
+    /// </summary>
     public static double Left(double seconds, double halfLife)
     {
         if (seconds < 0)
@@ -15,18 +17,20 @@ public static class Decay
         return halfLife > 0 ? LaneMath.Exp(-LaneMath.Log(2) * seconds / halfLife) : 0;
     }
 
-    /// <summary>The same, but held for good where the half-life is 0.</summary>
+    /// <summary>Returns the same factor as <see cref="Left"/>, except that a half-life of 0 means no decay.</summary>
     public static double Held(double seconds, double halfLife) => halfLife > 0 ? Left(seconds, halfLife) : 1;
 
-    /// <summary>A rise from 0 to 1 in a straight line; at once where it takes no time.</summary>
+    /// <summary>Returns a linear ramp from 0 to 1 over the given length. A length of 0 gives a step.</summary>
     public static double Ramp(double seconds, double length) => seconds >= length ? 1 : seconds / length;
 
-    /// <summary>A multiple that rises over a ramp and ends at its time: e^(severity log), straight in the log, then
-    /// 1.</summary>
+    /// <summary>
+    /// Returns a multiplier that rises log-linearly to e^(severity log) over the ramp time, and returns to 1 after the
+    /// given length.
+    /// </summary>
     public static double Rush(double seconds, double severity, double log, double ramp, double length) =>
         seconds < length ? LaneMath.Exp(severity * log * Ramp(seconds, ramp)) : 1;
 
-    /// <summary>A share until its time, then 0: severity times the share, at most all.</summary>
+    /// <summary>Returns min(1, severity * share) for the given length of time, and 0 afterwards.</summary>
     public static double Share(double seconds, double severity, double share, double length) =>
         seconds < length ? Math.Min(1, severity * share) : 0;
 }

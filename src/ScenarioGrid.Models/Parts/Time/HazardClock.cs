@@ -1,44 +1,51 @@
 namespace ScenarioGrid.Models.Parts.Time;
 
-/// <summary>Events at a rate that may change, in continuous time: a quiet tick needs no random number.</summary>
+/// <summary>
+/// A continuous-time clock for events with a time-varying hazard rate. A tick without events needs no random number.
+/// </summary>
 /// <remarks>
 /// <code>
-/// the next event comes when the integral of the hazard has used up an exponential draw
+/// the next event occurs when the integrated hazard reaches an exponential variate with mean 1
 /// </code>
 /// </remarks>
 public sealed class HazardClock : Part
 {
-    /// <summary>Events of one path in one tick; beyond it the rest of the tick passes without one.</summary>
+    /// <summary>Maximum number of events per path and tick. No further events occur in the rest of that tick.</summary>
     public const int EventsMost = 1000;
 
-    /// <summary>Hazard left until the next event.</summary>
+    /// <summary>Integrated hazard that remains until the next event.</summary>
     [Memoryless] public Lane<Number> Left { get; } = Lane.State<Number>();
 
-    /// <summary>Draws the first event.</summary>
+    /// <summary>Draws the exponential variate for the first event.</summary>
     public void Start(in Tick tick, int i, int draw) => Left[i] = -LaneMath.Log(tick.PathUniform(draw, i));
 
-    /// <summary>Paths on which an event comes in the time that is left, which is then less.</summary>
-    /// <param name="tick">The tick.</param>
-    /// <param name="i">Vector of paths.</param>
-    /// <param name="draw">Number of the draw, another for each event of a tick.</param>
-    /// <param name="hazard">Events per unit of time.</param>
-    /// <param name="time">Time left of the tick.</param>
-    /// <param name="what">A uniform that may choose between events.</param>
-    public Mask Next(in Tick tick, int i, int draw, Vec hazard, ref Vec time, out Vec what)
+    /// <summary>
+    /// Advances the clock to the next event, and returns the paths on which it occurs within the remaining time.
+    /// </summary>
+    /// <param name="tick">The current tick.</param>
+    /// <param name="i">Index of the vector of paths.</param>
+    /// <param name="draw">Draw number. It must differ for each event of a tick.</param>
+    /// <param name="hazard">Hazard rate, in events per unit of <paramref name="time"/>.</param>
+    /// <param name="time">
+    /// Time remaining in the tick. If an event occurs on any path, it becomes the time remaining after the event, or 0
+    /// on paths without one.
+    /// </param>
+    /// <param name="selector">Uniform variate with which the caller can choose the type of the event.</param>
+    public Mask Next(in Tick tick, int i, int draw, Vec hazard, ref Vec time, out Vec selector)
     {
-        var spent = hazard * time;
-        var fires = spent > Left[i];
-        what = 0;
+        var integratedHazard = hazard * time;
+        var fires = integratedHazard > Left[i];
+        selector = 0;
         if (fires.None)
         {
-            Left[i] -= spent;
+            Left[i] -= integratedHazard;
             return fires;
         }
 
         var words = tick.Words(draw, i);
-        what = words.Uniform0;
+        selector = words.Uniform0;
         time = Vec.Where(fires, time - Left[i] / Vec.Max(hazard, 1e-300));
-        Left[i] = Vec.Select(fires, -LaneMath.Log(words.Uniform1), Left[i] - spent);
+        Left[i] = Vec.Select(fires, -LaneMath.Log(words.Uniform1), Left[i] - integratedHazard);
         return fires;
     }
 }

@@ -1,50 +1,57 @@
 namespace ScenarioGrid.Models.Parts.Time;
 
-/// <summary>A window of time in slots, of which each new one takes the place of the oldest.</summary>
-/// <param name="slots">Slots that are kept.</param>
-/// <param name="initial">What they hold before the start.</param>
+/// <summary>A ring buffer of time slots, in which each new slot overwrites the oldest.</summary>
+/// <param name="slots">Number of slots.</param>
+/// <param name="initial">Initial value of every slot.</param>
 public sealed class Ring<TUnit>(int slots, double initial = 0) : Part
     where TUnit : IUnit
 {
     private int _newest;
 
-    /// <summary>What the slots of a window hold, in the order of their places and not of their time.</summary>
+    /// <summary>Values of the ring buffer, in storage order rather than time order.</summary>
     public Lane<TUnit> Slots { get; } = Lane.State<TUnit>(initial, slots);
 
-    /// <summary>Slots that are kept.</summary>
+    /// <summary>Number of slots.</summary>
     public int Count => slots;
 
-    /// <summary>The newest slots, which the tick opens: they still hold what the oldest did.</summary>
+    /// <summary>
+    /// Number of slots that this tick opens. They keep their expired values until <see cref="Open"/> is called.
+    /// </summary>
     public int Opened { get; private set; }
 
-    /// <summary>The slot that is so many before the newest.</summary>
+    /// <summary>Returns a reference to the slot of the given age, where the newest slot has age 0.</summary>
     public ref Vec this[int age, int i] => ref Slots[AgeOf(age), i];
 
-    /// <summary>Age of the slot in a row of <see cref="Slots"/>, which is also the row of that age.</summary>
+    /// <summary>
+    /// Converts a row of <see cref="Slots"/> to its age. The mapping is its own inverse, so it also converts an age to
+    /// its row.
+    /// </summary>
     public int AgeOf(int row) => (_newest - row + slots) % slots;
 
-    /// <summary>Turns to the slot of so many seconds in which the tick starts.</summary>
+    /// <summary>Advances to the slot in which the tick starts, for slots of the given length in seconds.</summary>
     public void Begin(in Tick tick, double seconds) =>
         Begin(Math.Floor(Math.Max(tick.StartBefore, 0) / seconds), Math.Floor(tick.Start / seconds));
 
-    /// <summary>Turns from one slot to another, both counted from the start of the scenario.</summary>
+    /// <summary>Advances from one slot to another. Both are numbered from the start of the scenario.</summary>
     public void Begin(double before, double now) =>
         (_newest, Opened) = ((int)((long)now % slots), (int)Math.Min(now - before, slots));
 
-    /// <summary>Puts a value into the slots that the tick opens, and returns the sum of what they held.</summary>
+    /// <summary>
+    /// Writes a value to the slots that this tick opens, and returns the sum of the values that they held.
+    /// </summary>
     public Vec Open(int i, Vec value)
     {
-        var old = Vec.Zero;
+        var expired = Vec.Zero;
         for (var age = 0; age < Opened; age++)
         {
-            old += this[age, i];
+            expired += this[age, i];
             this[age, i] = value;
         }
 
-        return old;
+        return expired;
     }
 
-    /// <summary>Forgets all but one value on some paths.</summary>
+    /// <summary>Sets all slots to one value on the selected paths.</summary>
     public void Fill(int i, Vec value, Mask where)
     {
         for (var row = 0; row < slots && where.Any; row++)
@@ -53,6 +60,6 @@ public sealed class Ring<TUnit>(int slots, double initial = 0) : Part
         }
     }
 
-    /// <summary>Forgets all but one value.</summary>
+    /// <summary>Sets all slots to one value on every path.</summary>
     public void Fill(int i, Vec value) => Fill(i, value, !default(Mask));
 }

@@ -8,19 +8,19 @@ namespace ScenarioGrid.Models.Tests.Parts.Services;
 public class AdmissionGateTests
 {
     [Fact]
-    public void The_rejected_share_equals_the_rule() =>
+    public void The_throttled_share_matches_the_reference_value() =>
         ReferenceCases.Check("Q20", AdmissionGate.Throttled(1000.0, 400.0, 2)[0]);
 
     [Fact]
-    public void Nothing_is_held_back_while_enough_is_accepted() =>
+    public void The_throttle_rejects_nothing_while_half_of_the_requests_are_accepted() =>
         Gen.Select(Gen.Double[0, 1e6], Gen.Double[0.5, 1]).Sample((requests, share) =>
             Assert.Equal(0, AdmissionGate.Throttled(requests, requests * share, 2)[0]));
 
-    // A third of the load is let in; those who go first do not notice.
+    // The rate limit admits a third of the load. Priority requests are not affected.
     [Theory]
     [InlineData(ServicePool.Detail.Exact)]
     [InlineData(ServicePool.Detail.MeanField)]
-    public void Critical_requests_do_not_suffer_what_others_are_refused(ServicePool.Detail resolution)
+    public void Critical_requests_with_priority_bypass_the_rate_limit(ServicePool.Detail resolution)
     {
         ServicePool Limited(ServiceOrder priority)
         {
@@ -36,23 +36,24 @@ public class AdmissionGateTests
         }
 
         double Mean(Lane lane) => lane.Span.ToArray().Average();
-        ServicePool first = Limited(ServiceOrder.CriticalFirst), alike = Limited(ServiceOrder.Fifo);
-        Assert.Equal(2.0 / 3, Mean(alike.RejectShare), 0.02);
+        ServicePool priority = Limited(ServiceOrder.CriticalFirst), fifo = Limited(ServiceOrder.Fifo);
+        Assert.Equal(2.0 / 3, Mean(fifo.RejectShare), 0.02);
 
-        // The limit is for the 80 % that are not critical, and lets in a third of all besides the others.
-        Assert.Equal(0.8 - 1.0 / 3, Mean(first.RejectShare), 0.02);
-        Assert.Equal(0, Mean(first.CriticalRejectShare), 1e-3);
-        Assert.Equal(Mean(first.CriticalDelay), Mean(first.Delay), 1e-3);
-        Assert.Equal(Mean(alike.RejectShare), Mean(alike.CriticalRejectShare), 0.03);
-        Assert.True(Mean(alike.Delay) > Mean(alike.CriticalDelay) + 0.05);
+        // The limit applies to the 80 % that are not critical. It admits a third of the total load on top of the
+        // critical requests.
+        Assert.Equal(0.8 - 1.0 / 3, Mean(priority.RejectShare), 0.02);
+        Assert.Equal(0, Mean(priority.CriticalRejectShare), 1e-3);
+        Assert.Equal(Mean(priority.CriticalDelay), Mean(priority.Delay), 1e-3);
+        Assert.Equal(Mean(fifo.RejectShare), Mean(fifo.CriticalRejectShare), 0.03);
+        Assert.True(Mean(fifo.Delay) > Mean(fifo.CriticalDelay) + 0.05);
     }
 
-    /// <summary>However long a tick is.</summary>
+    /// <summary>The result must not depend on the tick length.</summary>
     [Theory]
     [InlineData(ServicePool.Detail.Exact, 1)]
     [InlineData(ServicePool.Detail.MeanField, 1)]
     [InlineData(ServicePool.Detail.MeanField, 20)]
-    public void The_token_bucket_lets_in_its_rate_and_its_size(ServicePool.Detail resolution, double seconds)
+    public void The_token_bucket_admits_its_refill_rate_plus_its_capacity(ServicePool.Detail resolution, double seconds)
     {
         var pool = new ServicePool(Gateway with
         {
@@ -64,14 +65,16 @@ public class AdmissionGateTests
         });
         var harness = Run(pool, 32, seconds);
 
-        // Sums are taken before a tick, so the last one is not in them.
+        // Total reads the lane before each tick, so the last tick is not included.
         var served = Total(pool, harness, (int)(100 / seconds) + 1, s => s.Served) / 32;
         Assert.Equal(50 * 100 + 100, served, 20.0);
     }
 
-    /// <summary>The gateway of the defaults, limited to its ordinary load, looked at once a block.</summary>
+    /// <summary>
+    /// The default gateway runs with a rate limit equal to its normal load, and with ticks of one block.
+    /// </summary>
     [Fact]
-    public void A_limit_that_the_load_keeps_turns_nobody_away()
+    public void A_load_within_the_rate_limit_is_not_rejected()
     {
         var pool = new ServicePool(new()
         {
@@ -83,7 +86,7 @@ public class AdmissionGateTests
 
     /// <summary>A fifth of the load is critical and needs no tokens.</summary>
     [Fact]
-    public void A_limit_that_all_but_the_critical_requests_keep_turns_nobody_away()
+    public void Critical_requests_do_not_count_towards_the_rate_limit()
     {
         var pool = new ServicePool(new()
         {
@@ -95,7 +98,7 @@ public class AdmissionGateTests
     }
 
     [Fact]
-    public void The_throttle_keeps_most_of_a_hopeless_load_away_from_the_servers()
+    public void The_throttle_shortens_the_queues_under_extreme_overload()
     {
         double Waiting(bool throttle)
         {
@@ -112,13 +115,15 @@ public class AdmissionGateTests
         Assert.True(Waiting(true) < 0.9 * Waiting(false));
     }
 
-    /// <summary>Once the servers are back, the next probe closes the breaker, however few it lets in.</summary>
+    /// <summary>
+    /// Once the servers have recovered, the next probe closes the breaker, even if it admits very few requests.
+    /// </summary>
     [Theory]
     [InlineData(ServicePool.Detail.Exact, false)]
     [InlineData(ServicePool.Detail.Exact, true)]
     [InlineData(ServicePool.Detail.MeanField, false)]
     [InlineData(ServicePool.Detail.MeanField, true)]
-    public void The_breaker_does_not_open_on_servers_that_work(ServicePool.Detail resolution, bool throttle)
+    public void The_breaker_does_not_open_while_the_servers_work(ServicePool.Detail resolution, bool throttle)
     {
         var pool = new ServicePool(Gateway with
         {
@@ -132,16 +137,16 @@ public class AdmissionGateTests
         double[] Trips() => pool.AdmissionGate.Breaking.AllRows[64..].ToArray();
         Assert.All(Trips(), trips => Assert.True(trips > 0));
 
-        // The health checks take 16 s to list the servers again.
+        // The health checks take 16 s to return the servers to rotation.
         harness.Set(pool.ServerFleet.ServersDown, 0).Step(16);
         var before = Trips();
         harness.Step(200, _ => Assert.All(Trips().Zip(before), trips => Assert.True(trips.First <= trips.Second)));
         Assert.All(Trips(), trips => Assert.Equal(0, trips));
     }
 
-    /// <summary>A limit that turns two thirds away says nothing about the servers.</summary>
+    /// <summary>The rate limit rejects two thirds of the requests, but the servers are healthy.</summary>
     [Fact]
-    public void The_breaker_does_not_count_what_the_rate_limit_turns_away()
+    public void The_breaker_ignores_rejections_by_the_rate_limit()
     {
         var pool = new ServicePool(Gateway with
         {
@@ -153,7 +158,7 @@ public class AdmissionGateTests
     }
 
     [Fact]
-    public void The_breaker_opens_on_failures_and_closes_after_a_good_probe()
+    public void The_breaker_opens_on_failures_and_closes_after_a_successful_probe()
     {
         var pool = new ServicePool(Gateway with
         {

@@ -11,30 +11,30 @@ public class DispatcherTests
 {
     public static TheoryData<Dispatch> Policies => [.. Enum.GetValues<Dispatch>()];
 
-    /// <summary>Nobody is served; only one line for all keeps requests back once every server is busy.</summary>
+    /// <summary>No request is served. Only the central queue holds requests back once every server is busy.</summary>
     [Theory]
     [MemberData(nameof(Policies))]
-    public void Every_request_goes_to_one_of_the_servers_that_are_listed(Dispatch policy)
+    public void Every_request_goes_to_a_server_in_rotation(Dispatch policy)
     {
-        var door = new Door(new() { Policy = policy }, new(new() { Servers = new(8), SpeedSpread = new(0.5) }));
-        new Harness(door).Start().Set(door.Fleet.Listed, 0, 0).Set(door.Fleet.Listed, 5, 0).Step(200);
+        var balancer = new TestBalancer(new() { Policy = policy }, new(new() { Servers = new(8), SpeedSpread = new(0.5) }));
+        new Harness(balancer).Start().Set(balancer.Fleet.Listed, 0, 0).Set(balancer.Fleet.Listed, 5, 0).Step(200);
         for (var path = 0; path < 8; path++)
         {
-            double[] jobs = [.. Enumerable.Range(0, 8).Select(row => door.Dispatcher.Jobs.Row(row)[path])];
+            double[] jobs = [.. Enumerable.Range(0, 8).Select(row => balancer.Dispatcher.Jobs.Row(row)[path])];
             Assert.Equal((0, 0), (jobs[0], jobs[5]));
             Assert.Equal(policy == Dispatch.CentralQueue ? 6 : 200, jobs.Sum());
         }
     }
 
-    /// <summary>Speeds of 0.5, 0.75 .. 1.5: two, three .. six of twenty requests.</summary>
+    /// <summary>Speeds of 0.5, 0.75, 1, 1.25 and 1.5 receive 2, 3, 4, 5 and 6 of every 20 requests.</summary>
     [Theory]
     [InlineData(Dispatch.Weighted, new[] { 6.0, 9, 12, 15, 18 })]
     [InlineData(Dispatch.RoundRobin, new[] { 12.0, 12, 12, 12, 12 })]
-    public void Turns_are_shared_out_exactly(Dispatch policy, double[] expected)
+    public void Round_robin_distributes_requests_exactly_by_weight(Dispatch policy, double[] expected)
     {
-        var door = new Door(new() { Policy = policy }, new(new() { Servers = new(5), SpeedSpread = new(0.5) }));
-        new Harness(door).Start().Step(60);
-        Assert.Equal(expected, Enumerable.Range(0, 5).Select(row => door.Dispatcher.Jobs.Row(row)[0]));
+        var balancer = new TestBalancer(new() { Policy = policy }, new(new() { Servers = new(5), SpeedSpread = new(0.5) }));
+        new Harness(balancer).Start().Step(60);
+        Assert.Equal(expected, Enumerable.Range(0, 5).Select(row => balancer.Dispatcher.Jobs.Row(row)[0]));
     }
 
     [Fact]
@@ -46,7 +46,7 @@ public class DispatcherTests
     }
 
     [Fact]
-    public void Stale_reports_make_the_least_loaded_servers_herd_and_two_choices_not()
+    public void Stale_reports_cause_more_herding_under_least_outstanding_than_under_two_choices()
     {
         double Herd(Dispatch policy, double delay)
         {
@@ -66,7 +66,7 @@ public class DispatcherTests
     }
 
     [Fact]
-    public void Bounded_loads_hold_their_bound_although_keys_are_uneven()
+    public void Consistent_hashing_respects_the_load_bound_with_skewed_keys()
     {
         var pool = new ServicePool(Gateway with
         {
@@ -76,7 +76,7 @@ public class DispatcherTests
         });
         var harness = Run(pool);
 
-        // No service completes while the chain is down, so the last placement is still in place.
+        // No service completes while the chain is down, so all requests stay at their servers.
         harness.Set(pool.ChainIsUp, 0);
         for (var tick = 0; tick < 3; tick++)
         {
@@ -90,14 +90,16 @@ public class DispatcherTests
         }
     }
 
-    /// <summary>Speeds .5 to 1.5: each server is held to its share of the requests, by its speed.</summary>
+    /// <summary>Speeds range from 0.5 to 1.5. The bound of each server is proportional to its speed.</summary>
     [Fact]
-    public void Bounded_loads_give_fast_servers_more()
+    public void Consistent_hashing_gives_faster_servers_a_higher_bound()
     {
         var pool = new ServicePool(Gateway with
         {
-            Dispatch = Gateway.Dispatch with { Policy = Dispatch.ConsistentHash, KeySkew = new(0), BoundFactor =
-                new(1.01) },
+            Dispatch = Gateway.Dispatch with
+            {
+                Policy = Dispatch.ConsistentHash, KeySkew = new(0), BoundFactor = new(1.01),
+            },
             Traffic = Gateway.Traffic with { BaseLoad = new(400) },
             Retry = Gateway.Retry with { Timeout = new(60) },
             Fleet = Gateway.Fleet with { SpeedSpread = new(0.5), Mtbf = new(3.2e9) },
@@ -106,14 +108,14 @@ public class DispatcherTests
         for (var path = 0; path < harness.Paths; path++)
         {
             var jobs = Enumerable.Range(0, 8).Select(row => pool.Dispatcher.Jobs.AllRows[row * 8 + path]).ToArray();
-            var most = Enumerable.Range(0, 8).Select(
+            var bounds = Enumerable.Range(0, 8).Select(
                 row => BoundedLoad.Capacity(jobs.Sum(), 0.5 + row / 7.0, 8, 1.01)[0]);
-            Assert.All(jobs.Zip(most), server => Assert.InRange(server.First, 0.9 * server.Second, server.Second));
+            Assert.All(jobs.Zip(bounds), server => Assert.InRange(server.First, 0.9 * server.Second, server.Second));
         }
     }
 
     [Fact]
-    public void Nearest_regions_save_the_trip()
+    public void Geographic_routing_saves_the_inter_region_round_trip()
     {
         double Delay(Dispatch policy)
         {
@@ -128,12 +130,12 @@ public class DispatcherTests
             return Total(pool, harness, 60, s => s.Delay) / (60 * 32);
         }
 
-        // Mean distance of two of three regions in a row: 8/9.
+        // The mean distance between two random regions out of three on a line is 8/9.
         Assert.Equal(0.1 * 8 / 9, Delay(Dispatch.Random) - Delay(Dispatch.GeoNearest), 0.01);
     }
 
     [Fact]
-    public void Dispatch_that_looks_loses_less_to_a_dead_server_than_dispatch_that_does_not()
+    public void A_load_aware_policy_loses_fewer_requests_to_a_failed_server_than_random_selection()
     {
         double Lost(Dispatch policy)
         {
@@ -145,8 +147,8 @@ public class DispatcherTests
         Assert.True(Lost(Dispatch.JoinShortestQueue) < 0.3 * Lost(Dispatch.Random));
     }
 
-    /// <summary>One request a tick, and nobody is served.</summary>
-    private sealed class Door(DispatcherParameters p, ServerFleet fleet) : Component
+    /// <summary>A component that routes one request per tick and never serves any.</summary>
+    private sealed class TestBalancer(DispatcherParameters p, ServerFleet fleet) : Component
     {
         public ServerFleet Fleet { get; } = fleet;
 

@@ -5,7 +5,7 @@ namespace ScenarioGrid.Models.Tests.Parts.Services;
 
 public class HostingTests
 {
-    // First and second host: 0 down, 1 true, 2 false; -1 is none.
+    // State of the first and second host: -1 not set, 0 down, 1 reporting true data, 2 reporting false data.
     [Trait("Length", "Long")]
     [Theory]
     [InlineData(1, -1, true, false)]
@@ -17,7 +17,7 @@ public class HostingTests
     [InlineData(2, 0, true, true)]
     [InlineData(0, 1, true, false)]
     [InlineData(0, 0, false, false)]
-    public void Two_hosts_must_agree_and_one_is_believed(int first, int second, bool agrees, bool isDeceived)
+    public void Two_hosts_must_agree_and_a_single_host_is_trusted(int first, int second, bool agrees, bool isDeceived)
     {
         var hosting = new Hosting();
         var harness = hosting.Hold();

@@ -5,40 +5,40 @@ using static ScenarioGrid.Models.Tests.Services.PoolRig;
 
 namespace ScenarioGrid.Models.Tests.Parts.Services;
 
-/// <summary>Request by request, against queues that are known.</summary>
+/// <summary>Compares the request-by-request simulation with known results of queueing theory.</summary>
 public class RequestQueuesTests
 {
-    private static void Holds(double expected, ServicePool.Parameters p)
+    private static void AssertMeanRequests(double expected, ServicePool.Parameters p)
     {
         var (mean, error) = Requests(p);
-        Assert.True(Math.Abs(mean - expected) < 4 * error, $"{mean} against {expected}, standard error {error}");
-        Assert.True(error < 0.05 * expected, $"standard error {error} of {expected} proves nothing");
+        Assert.True(Math.Abs(mean - expected) < 4 * error, $"mean {mean}, expected {expected}, standard error {error}");
+        Assert.True(error < 0.05 * expected, $"the standard error {error} is too large to test {expected}");
     }
 
-    /// <summary>Little: requests are arrivals times (wait + service).</summary>
+    /// <summary>By Little's law, the mean number of requests is the arrival rate times (wait + service time).</summary>
     [Fact]
-    public void One_line_for_all_waits_as_Erlang_C_says() => Holds(
+    public void The_central_queue_matches_Erlang_C() => AssertMeanRequests(
         3.2 * (1 + Erlang.MeanWait(4, 3.2, 1)), Steady with
         {
             Dispatch = Steady.Dispatch with { Policy = Dispatch.CentralQueue },
         });
 
     [Fact]
-    public void Random_dispatch_is_single_servers() => Holds(
+    public void Random_selection_matches_independent_single_server_queues() => AssertMeanRequests(
         3.2 * SingleServer.MeanTime(0.8, 1), Steady with
         {
             Dispatch = Steady.Dispatch with { Policy = Dispatch.Random },
         });
 
     [Fact]
-    public void Turns_are_servers_with_Erlang_arrivals() => Holds(
+    public void Round_robin_matches_queues_with_Erlang_arrivals() => AssertMeanRequests(
         3.2 * TurnQueue.MeanTime(0.8, 4, 1), Steady with
         {
             Dispatch = Steady.Dispatch with { Policy = Dispatch.RoundRobin },
         });
 
     [Fact]
-    public void The_shorter_of_two_queues_equals_its_Markov_chain() => Holds(
+    public void Joining_the_shorter_of_two_queues_matches_its_Markov_chain() => AssertMeanRequests(
         1.4 * ShortestOfTwo.MeanTime(0.7),
         Steady with
         {
@@ -50,7 +50,7 @@ public class RequestQueuesTests
     [Theory]
     [InlineData(4)]
     [InlineData(0.25)]
-    public void Services_of_any_variation_wait_as_Pollaczek_and_Khinchine_say(double variability) => Holds(
+    public void A_single_server_matches_the_Pollaczek_Khinchine_formula(double variability) => AssertMeanRequests(
         0.7 * (1 + SingleServer.WaitOverService(0.7, variability)),
         Steady with
         {
@@ -60,14 +60,14 @@ public class RequestQueuesTests
         });
 
     [Fact]
-    public void Two_choices_equal_the_slow_simulation() => Holds(
+    public void Two_choices_match_the_reference_simulation() => AssertMeanRequests(
         3.2 * ChoiceSimulation.MeanTime(4, 2, 0.8, 8_000_000), Steady with
         {
             Dispatch = Steady.Dispatch with { Policy = Dispatch.PowerOfD },
         });
 
     [Fact]
-    public void A_full_line_rejects_as_its_closed_form_says()
+    public void A_finite_queue_matches_its_blocking_probability()
     {
         var pool = new ServicePool(Steady with
         {
@@ -76,19 +76,19 @@ public class RequestQueuesTests
             Serving = Steady.Serving with { QueueLimit = new(10) },
         });
         var harness = Run(pool, 64, 20).Step(20);
-        double tries = 0, rejected = 0;
+        double attempts = 0, rejected = 0;
         for (var tick = 0; tick < 1000; tick++)
         {
             harness.Step();
-            tries += pool.Tries.Span.ToArray().Sum();
+            attempts += pool.Tries.Span.ToArray().Sum();
             rejected += pool.Rejected.Span.ToArray().Sum();
         }
 
-        Assert.Equal(SingleServer.Loss(0.9, 10), rejected / tries, 0.0015);
+        Assert.Equal(SingleServer.Loss(0.9, 10), rejected / attempts, 0.0015);
     }
 
     [Fact]
-    public void No_policy_beats_one_line_for_all()
+    public void No_policy_outperforms_the_central_queue()
     {
         var (best, error) = Requests(Steady with
         {
@@ -103,7 +103,7 @@ public class RequestQueuesTests
     }
 
     [Fact]
-    public void No_server_idles_while_the_one_line_waits()
+    public void No_server_is_idle_while_the_central_queue_holds_requests()
     {
         var pool = new ServicePool(Gateway with
         {
@@ -117,11 +117,11 @@ public class RequestQueuesTests
             harness.Step();
             for (var path = 0; path < 16; path++)
             {
-                var line = pool.RequestQueues.Line.Span[path];
-                waited += line > 0 ? 1 : 0;
+                var queued = pool.RequestQueues.Line.Span[path];
+                waited += queued > 0 ? 1 : 0;
                 for (var row = 0; row < 8; row++)
                 {
-                    Assert.True(line == 0 || pool.Dispatcher.Jobs.AllRows[row * 16 + path] == 1);
+                    Assert.True(queued == 0 || pool.Dispatcher.Jobs.AllRows[row * 16 + path] == 1);
                 }
             }
         }
@@ -130,7 +130,7 @@ public class RequestQueuesTests
     }
 
     [Fact]
-    public void Critical_requests_overtake()
+    public void Priority_lowers_the_tail_latency_of_critical_requests()
     {
         double P99(ServiceOrder order)
         {

@@ -11,7 +11,7 @@ public class RetryQueueTests
     private static readonly RetryQueue Queue = new(new() { Timeout = new(0.1), Retries = new(3) });
 
     [Fact]
-    public void One_more_try_brings_just_one_where_the_roots_meet()
+    public void The_retry_loop_gain_is_1_at_the_tipping_point()
     {
         double Gain(double load) => Queue.Gain(Server.Fresh(load), Server.TimeoutShare(load))[0];
         Assert.Equal(1, Gain(Server.TippingLoad), 1e-9);
@@ -19,12 +19,14 @@ public class RetryQueueTests
         Assert.True(Gain(Server.Unstable(65)!.Value) > 1);
     }
 
-    /// <summary>The pool is overloaded for a minute. Without a budget for retries it never comes back, although the
-    /// load is then below its capacity; with one it does.</summary>
+    /// <summary>
+    /// The pool is overloaded for a minute. Without an effective retry budget it never recovers, although the load
+    /// returns to below its capacity. With a budget it recovers.
+    /// </summary>
     [Theory]
     [InlineData(10, true)]
     [InlineData(0.1, false)]
-    public void Retries_without_a_budget_keep_a_collapse_up(double budget, bool stays)
+    public void Retries_without_a_budget_cause_a_metastable_failure(double budget, bool isMetastable)
     {
         var pool = new ServicePool(Gateway with
         {
@@ -37,17 +39,19 @@ public class RetryQueueTests
         harness.Set(pool.Traffic.LoadMultiple, 4).Step(60).Set(pool.Traffic.LoadMultiple, 1).Step(700);
         var stuck = pool.Metastable.Span.ToArray().Average();
         var recovery = pool.RecoveryTime.Span.ToArray().Average();
-        Assert.True(stays ? stuck == 1 && recovery >= 700 : stuck == 0 && recovery < 100, $"{stuck}, {recovery} s");
-        Assert.Equal(stays, pool.RetryGain.Span.ToArray().Min() >= 1);
-        if (stays)
+        Assert.True(
+            isMetastable ? stuck == 1 && recovery >= 700 : stuck == 0 && recovery < 100,
+            $"metastable share {stuck}, recovery time {recovery} s");
+        Assert.Equal(isMetastable, pool.RetryGain.Span.ToArray().Min() >= 1);
+        if (isMetastable)
         {
             Assert.Equal(4 * 130, pool.Arrivals.Span.ToArray().Average(), 60.0);
         }
     }
 
-    /// <summary>A server that half its capacity would serve for ever, did nobody try again.</summary>
+    /// <summary>The server runs at half its capacity, so it would never be overloaded without retries.</summary>
     [Fact]
-    public void Retries_storm_as_soon_as_in_a_simulation_of_events()
+    public void The_time_to_a_retry_storm_matches_a_discrete_event_simulation()
     {
         const double End = 2000, Longest = 2;
         var random = new Random(1);

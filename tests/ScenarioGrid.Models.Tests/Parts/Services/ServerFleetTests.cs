@@ -3,15 +3,15 @@ using static ScenarioGrid.Models.Tests.Services.PoolRig;
 
 namespace ScenarioGrid.Models.Tests.Parts.Services;
 
-/// <summary>Failures, health checks, compromises, failover and scaling.</summary>
+/// <summary>Tests of failures, health checks, compromises, failover and autoscaling.</summary>
 public class ServerFleetTests
 {
-    /// <summary>Every server dies at once and nothing is sent any more within 3 intervals and the timeout.</summary>
+    /// <summary>All servers fail at once. They must leave rotation within threshold * interval + timeout.</summary>
     [Theory]
     [InlineData(5, 3, 1)]
     [InlineData(2, 1, 0)]
     [InlineData(10, 4, 3)]
-    public void Health_checks_find_dead_servers_in_time_and_let_them_back(
+    public void Health_checks_remove_failed_servers_and_restore_recovered_ones(
         double interval, double threshold, double timeout)
     {
         var pool = new ServicePool(Gateway with
@@ -34,25 +34,25 @@ public class ServerFleetTests
         Assert.Equal(1, pool.Availability.Span.ToArray().Average(), 0.02);
     }
 
-    /// <summary>A half of one server is that server: the outage of the defaults strikes a pool of one.</summary>
+    /// <summary>Half a server rounds up, so the default outage of 50 % takes down a pool with one server.</summary>
     [Theory]
     [InlineData(1, 0.5, 1)]
     [InlineData(1, 0.4, 0)]
     [InlineData(3, 0.5, 2)]
     [InlineData(8, 0.5, 4)]
     [InlineData(8, 0, 0)]
-    public void An_outage_strikes_the_nearest_number_of_servers(double servers, double share, int struck)
+    public void An_outage_is_rounded_to_the_nearest_number_of_servers(double servers, double share, int expectedDown)
     {
         var pool = new ServicePool(Gateway with
         {
             Fleet = Gateway.Fleet with { Servers = new(servers), Mtbf = new(3.2e9) },
         });
         Run(pool).Set(pool.ServerFleet.ServersDown, share).Step();
-        Assert.Equal(8 * struck, pool.ServerFleet.Down.AllRows.ToArray().Count(down => down > 0));
+        Assert.Equal(8 * expectedDown, pool.ServerFleet.Down.AllRows.ToArray().Count(down => down > 0));
     }
 
     [Fact]
-    public void Failures_come_and_go_at_their_rates()
+    public void The_share_of_failed_servers_matches_the_failure_and_repair_rates()
     {
         var pool = new ServicePool(Gateway with
         {
@@ -66,12 +66,14 @@ public class ServerFleetTests
     }
 
     [Fact]
-    public void Compromised_servers_are_found_taken_out_and_come_back()
+    public void Compromised_servers_are_detected_cleaned_and_restored()
     {
         var pool = new ServicePool(Gateway with
         {
-            Fleet = Gateway.Fleet with { CompromiseRate = new(1e5), CompromiseDetection = new(60), CleanTime =
-                new(120) },
+            Fleet = Gateway.Fleet with
+            {
+                CompromiseRate = new(1e5), CompromiseDetection = new(60), CleanTime = new(120),
+            },
         });
         var harness = Run(pool, 64).Step(500);
         double bad = 0, cleaning = 0, tainted = 0, served = 0;
@@ -83,7 +85,7 @@ public class ServerFleetTests
             served += pool.Served.Span.ToArray().Sum();
         });
 
-        // Cycle of 315.4 s good, 60 s bad, 120 s being cleaned.
+        // On average, a server is clean for 315.4 s, compromised for 60 s and being cleaned for 120 s.
         var cycle = 315.36 + 60 + 120;
         Assert.Equal(60 / cycle, bad, 0.02);
         Assert.Equal(120 / cycle, cleaning, 0.02);
@@ -91,7 +93,7 @@ public class ServerFleetTests
     }
 
     [Fact]
-    public void Autoscaling_reaches_its_target_after_its_delay_and_goes_back_after_its_cooldown()
+    public void Autoscaling_scales_out_after_its_delay_and_scales_in_after_its_cooldown()
     {
         var pool = new ServicePool(Gateway with
         {
@@ -111,7 +113,7 @@ public class ServerFleetTests
     }
 
     [Fact]
-    public void A_standby_takes_over_unless_it_is_down_too()
+    public void A_standby_improves_uptime_only_if_the_failover_succeeds()
     {
         double Up(bool standby, double success)
         {

@@ -8,7 +8,7 @@ public class ServingParametersTests
     [InlineData(ServiceOrder.Fifo, 0, 0)]
     [InlineData(ServiceOrder.CriticalFirst, 0.125, 0.125)]
     [InlineData(ServiceOrder.CancelsFirst, 0.375, 0.125)]
-    public void Cancellations_may_go_first_but_only_critical_requests_are_never_held_back(
+    public void Cancellations_can_have_priority_but_only_critical_requests_bypass_admission_control(
         ServiceOrder order, double urgent, double exempt)
     {
         var p = new ServingParameters { CriticalShare = new(0.125), CancelShare = new(0.25), Priority = order };
@@ -16,10 +16,10 @@ public class ServingParametersTests
     }
 
     [Fact]
-    public void Critical_requests_and_cancellations_are_at_most_all()
+    public void The_critical_and_cancellation_shares_cannot_sum_to_more_than_1()
     {
         Assert.Empty(new ServingParameters { CriticalShare = new(0.25), CancelShare = new(0.75) }.Check());
-        var fault = Assert.Single(new ServingParameters { CriticalShare = new(0.5), CancelShare = new(0.75) }.Check());
-        Assert.Equal("cancelShare", fault.Parameter);
+        var error = Assert.Single(new ServingParameters { CriticalShare = new(0.5), CancelShare = new(0.75) }.Check());
+        Assert.Equal("cancelShare", error.Parameter);
     }
 }

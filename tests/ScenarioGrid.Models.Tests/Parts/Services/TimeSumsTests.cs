@@ -5,22 +5,26 @@ namespace ScenarioGrid.Models.Tests.Parts.Services;
 
 public class TimeSumsTests
 {
-    /// <summary>With an exponential tail through both quantiles: exp(-t) exp(-(t - h)) = q at the quantile.</summary>
+    /// <summary>
+    /// With an exponential tail and a hedge at time h, the quantile t solves exp(-t) exp(-(t - h)) = q.
+    /// </summary>
     [Fact]
-    public void The_quantile_of_a_hedged_request_solves_its_tail() =>
+    public void The_hedged_quantile_solves_the_tail_equation() =>
         Gen.Select(Gen.Double[0.001, 0.04], Gen.Double[0.05, 0.5]).Sample((q, x) =>
         {
             var times = new TimeSums { Count = 1, Sum = 1, Squares = 2 };
             double z = Gaussian.Inverse(1 - q), late = Gaussian.Inverse(1 - x);
-            double plain = times.Quantile(z)[0], hedge = times.Quantile(late)[0], t = times.Hedged(z, late)[0];
-            Assert.Equal(Math.Exp(-plain), Math.Exp(-t) * Math.Exp(-(t - hedge)), 1e-12);
-            Assert.InRange(t, hedge, plain);
+            double unhedged = times.Quantile(z)[0], hedge = times.Quantile(late)[0], t = times.Hedged(z, late)[0];
+            Assert.Equal(Math.Exp(-unhedged), Math.Exp(-t) * Math.Exp(-(t - hedge)), 1e-12);
+            Assert.InRange(t, hedge, unhedged);
         });
 
-    /// <summary>Half of the times around 1 and half around 3: a variance of 1 between them comes to that
-    /// within.</summary>
+    /// <summary>
+    /// Half of the latencies have mean 1 and half have mean 3. The between-group variance of 1 adds to the within-group
+    /// variance of 0.5.
+    /// </summary>
     [Fact]
-    public void Times_of_several_kinds_have_the_mean_and_variance_of_their_mixture()
+    public void Combined_latencies_have_the_mean_and_variance_of_their_mixture()
     {
         var times = default(TimeSums);
         times.Add(Vec.Zero >= 0, 1, 0.5);

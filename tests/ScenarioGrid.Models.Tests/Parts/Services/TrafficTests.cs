@@ -9,8 +9,10 @@ namespace ScenarioGrid.Models.Tests.Parts.Services;
 
 public class TrafficTests
 {
-    /// <summary>Elasticity 1.5: four times the volatility is eight times the load. 0 is a pool without a
-    /// market.</summary>
+    /// <summary>
+    /// With an elasticity of 1.5, four times the volatility gives eight times the load. A volatility of 0 means that
+    /// the pool has no market.
+    /// </summary>
     [Theory]
     [InlineData(0, 10)]
     [InlineData(0.93, 10)]
@@ -18,31 +20,33 @@ public class TrafficTests
     [InlineData(100 * 0.93, 500)]
     public void Volatility_raises_the_load_by_its_elasticity_up_to_a_limit(double volatility, double rate)
     {
-        var street = new Street(new() { BaseLoad = new(10), BurstMultiple = new(1) });
-        new Harness(street).Set(street.Traffic.MarketVolatility, volatility).Start().Step();
-        Assert.Equal(rate, street.Rate.Span[0], 1e-12 * rate);
+        var source = new TrafficSource(new() { BaseLoad = new(10), BurstMultiple = new(1) });
+        new Harness(source).Set(source.Traffic.MarketVolatility, volatility).Start().Step();
+        Assert.Equal(rate, source.Rate.Span[0], 1e-12 * rate);
     }
 
-    /// <summary>Calm at the start; 100 s of calm and 50 s of burst make three hundredths of the difference go a
-    /// second.</summary>
+    /// <summary>
+    /// The traffic starts calm. With mean durations of 100 s (calm) and 50 s (burst), the burst probability approaches
+    /// 1/3 at a rate of 0.03 per second.
+    /// </summary>
     [Theory]
     [InlineData(1, 20)]
     [InlineData(20, 1)]
     [InlineData(1, 5000)]
-    public void Bursts_take_their_share_of_time_whatever_the_tick(int ticks, double seconds)
+    public void The_burst_probability_does_not_depend_on_the_tick_length(int ticks, double seconds)
     {
-        var street = new Street(new()
+        var source = new TrafficSource(new()
         {
             BaseLoad = new(10), BurstMultiple = new(5), BurstGap = new(100), BurstLength = new(50),
         });
-        new Harness(street, 16_384, seconds).Start().Step(ticks);
+        new Harness(source, 16_384, seconds).Start().Step(ticks);
         var share = (1 - Math.Exp(-0.03 * ticks * seconds)) / 3;
-        AssertShare(share, street.Traffic.IsBurst.Mean(), 16_384);
-        Assert.Equal(10 * (1 + 4 * street.Traffic.IsBurst.Mean()), street.Rate.Mean(), 1e-9);
+        AssertShare(share, source.Traffic.IsBurst.Mean(), 16_384);
+        Assert.Equal(10 * (1 + 4 * source.Traffic.IsBurst.Mean()), source.Rate.Mean(), 1e-9);
     }
 
     [Fact]
-    public void Volatile_markets_bring_a_pool_its_requests()
+    public void Market_volatility_raises_the_arrival_rate_of_a_pool()
     {
         var pool = new ServicePool(Gateway with
         {
@@ -54,7 +58,7 @@ public class TrafficTests
     }
 
     [Fact]
-    public void Bursts_bring_a_pool_their_share_of_requests()
+    public void Bursts_raise_the_mean_arrival_rate_of_a_pool()
     {
         var pool = new ServicePool(Gateway with
         {
@@ -66,7 +70,7 @@ public class TrafficTests
         Assert.Equal(10 * (1 + 4.0 / 3), Total(pool, harness.Step(50), 400, s => s.Arrivals) / (400 * 128), 1.0);
     }
 
-    private sealed class Street(TrafficParameters p) : Component
+    private sealed class TrafficSource(TrafficParameters p) : Component
     {
         public Traffic Traffic { get; } = new(p);
 

@@ -7,45 +7,45 @@ namespace ScenarioGrid.Models.Tests.Parts.Time;
 public class DayWindowTests
 {
     [Fact]
-    public void What_was_added_is_forgotten_between_a_day_and_an_hour_more_later() =>
+    public void An_amount_expires_after_24_to_25_hours() =>
         Gen.Select(Gen.Int[60, 20_000], Gen.Int[0, 100].Array[10, 200]).Sample((seconds, added) =>
         {
-            var run = new Diary();
+            var run = new Recorder();
             var harness = new Harness(run, seconds: seconds);
-            var forgotten = 0.0;
+            var expired = 0.0;
             for (var tick = 0; tick < added.Length; tick++)
             {
                 run.Added = added[tick];
                 harness.Step();
-                forgotten += run.Forgotten;
+                expired += run.Expired;
                 double Since(double age) => added[..(tick + 1)].Where((_, n) => (tick - n) * seconds < age).Sum();
                 Assert.InRange(run.Window.Sum.Span[0], Since(86_400), Since(86_400 + 3600));
-                Assert.Equal(added[..(tick + 1)].Sum(), forgotten + run.Window.Sum.Span[0]);
+                Assert.Equal(added[..(tick + 1)].Sum(), expired + run.Window.Sum.Span[0]);
             }
         });
 
     [Fact]
-    public void Nothing_is_forgotten_within_a_day_whatever_part_of_an_hour_a_tick_is() =>
+    public void No_amount_expires_within_a_day_for_any_tick_that_divides_an_hour() =>
         Gen.Int[1, 60].Sample(ticksPerHour =>
         {
-            var run = new Diary { Added = 1 };
+            var run = new Recorder { Added = 1 };
             var harness = new Harness(run, seconds: 3600.0 / ticksPerHour).Step(10 * ticksPerHour);
             Assert.Equal(harness.Ticks, run.Window.Sum.Span[0]);
         });
 
-    private sealed class Diary : Component
+    private sealed class Recorder : Component
     {
         public DayWindow Window { get; } = new();
 
         public double Added { get; set; }
 
-        public double Forgotten { get; private set; }
+        public double Expired { get; private set; }
 
         protected override void Begin(in Tick tick) => Window.Begin(tick);
 
         protected override void Step(in Tick tick, int i)
         {
-            Forgotten = Window.Turn(i)[0];
+            Expired = Window.Turn(i)[0];
             Window.Add(i, Added);
         }
     }

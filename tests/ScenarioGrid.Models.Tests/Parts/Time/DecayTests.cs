@@ -6,7 +6,7 @@ namespace ScenarioGrid.Models.Tests.Parts.Time;
 public class DecayTests
 {
     [Fact]
-    public void A_half_life_leaves_a_half()
+    public void Half_remains_after_one_half_life()
     {
         Assert.Equal(1, Decay.Left(-1, 100));
         Assert.Equal(1, Decay.Left(0, 100));
@@ -15,7 +15,7 @@ public class DecayTests
     }
 
     [Fact]
-    public void Without_a_half_life_all_goes_at_once_or_is_held_for_good()
+    public void A_half_life_of_zero_means_immediate_decay_or_no_decay()
     {
         Assert.Equal((1.0, 0.0), (Decay.Left(-1, 0), Decay.Left(0, 0)));
         Assert.Equal((1.0, 1.0), (Decay.Held(-1, 0), Decay.Held(1e9, 0)));
@@ -23,13 +23,13 @@ public class DecayTests
     }
 
     [Fact]
-    public void Time_after_time_leaves_the_product() =>
+    public void Decay_factors_of_consecutive_periods_multiply() =>
         Gen.Select(Gen.Double[0, 1e5], Gen.Double[0, 1e5], Gen.Double[1e4, 1e6]).Sample((first, then, halfLife) =>
             Assert.Equal(Decay.Left(first + then, halfLife), Decay.Left(first, halfLife) * Decay.Left(then, halfLife),
                 1e-14));
 
     [Fact]
-    public void A_ramp_is_straight_and_may_take_no_time()
+    public void A_ramp_is_linear_and_can_have_zero_length()
     {
         Assert.Equal((0.0, 0.25, 1.0, 1.0),
             (Decay.Ramp(0, 100), Decay.Ramp(25, 100), Decay.Ramp(100, 100), Decay.Ramp(1000, 100)));
@@ -37,7 +37,7 @@ public class DecayTests
     }
 
     [Fact]
-    public void A_rush_is_straight_in_the_log_and_ends_at_its_time()
+    public void A_surge_is_log_linear_and_ends_after_its_duration()
     {
         var log = Math.Log(9);
 
@@ -49,7 +49,7 @@ public class DecayTests
     }
 
     [Fact]
-    public void A_share_is_never_more_than_all_and_ends_at_its_time() =>
+    public void A_share_is_capped_at_1_and_ends_after_its_duration() =>
         Gen.Select(Gen.Double[0, 2000], Gen.Double[0, 100], Gen.Double[0, 1]).Sample((seconds, severity, share) =>
             Assert.Equal(seconds < 1000 ? Math.Min(1, severity * share) : 0,
                 Decay.Share(seconds, severity, share, 1000)));

@@ -8,39 +8,41 @@ public class HazardClockTests
 {
     private const int Paths = 16_384;
 
-    /// <summary>Half of the ticks bring 0.5 events in the mean and half 1.5, or one tick brings all of them.</summary>
+    /// <summary>
+    /// The hazard is 0.5 in the first half of the ticks and 1.5 in the second, or 1 if there is only one tick.
+    /// </summary>
     [Theory]
     [InlineData(1, 4)]
     [InlineData(4, 1)]
     [InlineData(40, 0.1)]
-    public void Events_are_Poisson_with_the_integral_of_the_hazard_whatever_the_tick(int ticks, double seconds)
+    public void The_event_count_is_Poisson_with_the_integrated_hazard_for_any_tick_length(int ticks, double seconds)
     {
-        var run = new Bell();
-        new Harness(run, Paths, seconds).Start().Step(ticks, tick =>
-            run.Hazard = ticks == 1 ? 1 : tick < ticks / 2 ? 0.5 : 1.5);
+        var run = new EventCounter();
+        double Hazard(int tick) => tick < ticks / 2 ? 0.5 : 1.5;
+        new Harness(run, Paths, seconds).Start().Step(ticks, tick => run.Hazard = ticks == 1 ? 1 : Hazard(tick));
         var events = run.Events.Span.ToArray();
         var mean = events.Average();
         var variance = events.Sum(n => (n - mean) * (n - mean)) / (Paths - 1);
 
-        // The fourth central moment of a Poisson number is m + 3 m^2: 52 for m = 4.
+        // The fourth central moment of a Poisson count is m + 3 m^2, which is 52 for m = 4.
         Assert.Equal(4, mean, 4 * Math.Sqrt(4.0 / Paths));
         Assert.Equal(4, variance, 4 * Math.Sqrt((52 - 16.0) / Paths));
         Assert.Equal(Math.Exp(-4), events.Count(n => n == 0) / (double)Paths, 4 * Math.Sqrt(Math.Exp(-4) / Paths));
     }
 
     [Fact]
-    public void The_number_that_chooses_between_events_says_nothing_about_when_they_come()
+    public void The_event_selector_is_uniform_given_that_an_event_occurs()
     {
-        var run = new Bell { Hazard = 1 };
+        var run = new EventCounter { Hazard = 1 };
         new Harness(run, Paths, 4).Start().Step();
         double events = run.Events.Span.ToArray().Sum(), low = run.Low.Span.ToArray().Sum();
         Assert.Equal(0.25, low / events, 4 * Math.Sqrt(0.25 * 0.75 / events));
     }
 
     [Fact]
-    public void Without_a_hazard_nothing_happens_and_nothing_is_used_up()
+    public void A_hazard_of_zero_causes_no_events_and_leaves_the_clock_unchanged()
     {
-        var run = new Bell();
+        var run = new EventCounter();
         var harness = new Harness(run, 64, 1e9).Start();
         var before = run.Clock.Left.Span.ToArray();
         harness.Step(10);
@@ -48,13 +50,13 @@ public class HazardClockTests
         Assert.Equal(before, run.Clock.Left.Span.ToArray());
     }
 
-    private sealed class Bell : Component
+    private sealed class EventCounter : Component
     {
         public HazardClock Clock { get; } = new();
 
         public Lane<Count> Events { get; } = Lane.State<Count>();
 
-        /// <summary>Events whose number was in the first quarter.</summary>
+        /// <summary>Number of events whose selector was below 0.25.</summary>
         public Lane<Count> Low { get; } = Lane.State<Count>();
 
         public double Hazard { get; set; }
@@ -63,17 +65,17 @@ public class HazardClockTests
 
         protected override void Step(in Tick tick, int i)
         {
-            Vec left = tick.Seconds;
+            Vec remaining = tick.Seconds;
             for (var draw = 0; draw < HazardClock.EventsMost; draw++)
             {
-                var fires = Clock.Next(tick, i, draw, Hazard, ref left, out var what);
+                var fires = Clock.Next(tick, i, draw, Hazard, ref remaining, out var selector);
                 if (fires.None)
                 {
                     return;
                 }
 
                 Events[i] += fires.AsOne();
-                Low[i] += (fires & (what < 0.25)).AsOne();
+                Low[i] += (fires & (selector < 0.25)).AsOne();
             }
         }
     }

@@ -9,25 +9,25 @@ public class RingTests
     private const int Slots = 5, SlotSeconds = 60;
 
     [Fact]
-    public void A_slot_holds_what_was_added_in_its_time_and_the_rest_has_been_given_back() =>
+    public void Each_slot_holds_the_amounts_of_its_period_and_expired_amounts_are_returned() =>
         Gen.Select(Gen.Int[1, 500], Gen.Int[0, 100].Array[1, 60]).Sample((seconds, added) =>
         {
-            var diary = new Diary();
-            var harness = new Harness(diary, seconds: seconds);
+            var recorder = new Recorder();
+            var harness = new Harness(recorder, seconds: seconds);
             for (var tick = 0; tick < added.Length; tick++)
             {
-                diary.Added = added[tick];
+                recorder.Added = added[tick];
                 harness.Step();
                 var byAge = added[..(tick + 1)].Select((value, n) =>
                     (Age: tick * seconds / SlotSeconds - n * seconds / SlotSeconds, Value: value)).ToArray();
                 Assert.All(Enumerable.Range(0, Slots), age =>
-                    Assert.Equal(byAge.Where(a => a.Age == age).Sum(a => a.Value), diary.Ring[age, 0][0]));
-                Assert.Equal(byAge.Where(a => a.Age >= Slots).Sum(a => a.Value), diary.GivenBack);
+                    Assert.Equal(byAge.Where(a => a.Age == age).Sum(a => a.Value), recorder.Ring[age, 0][0]));
+                Assert.Equal(byAge.Where(a => a.Age >= Slots).Sum(a => a.Value), recorder.Expired);
             }
         });
 
     [Fact]
-    public void Filling_leaves_other_paths_alone()
+    public void Fill_does_not_change_unselected_paths()
     {
         var ring = new Ring<Usd>(Slots, initial: 1);
         ring.Slots.Attach(Vec.Widest);
@@ -35,20 +35,20 @@ public class RingTests
         Assert.All(Enumerable.Range(0, Slots), age => Assert.Equal((7, 1), (ring[age, 0][0], ring[age, 0][1])));
     }
 
-    private sealed class Diary : Component
+    private sealed class Recorder : Component
     {
         public Ring<Usd> Ring { get; } = new(Slots);
 
         public double Added { get; set; }
 
-        public double GivenBack { get; private set; }
+        public double Expired { get; private set; }
 
         protected override void Begin(in Tick tick) => Ring.Begin(tick, SlotSeconds);
 
         protected override void Step(in Tick tick, int i)
         {
             var old = Ring.Open(i, 0)[0];
-            GivenBack += i == 0 ? old : 0;
+            Expired += i == 0 ? old : 0;
             Ring[0, i] += Added;
         }
     }
