@@ -31,6 +31,7 @@ public class FixedCasesTests
         var overloads = reader.MemberReferences.Select(reader.GetMemberReference).Count(member =>
             reader.GetString(member.Name) == nameof(Check.Sample) && member.Parent.Kind == HandleKind.TypeReference
             && reader.GetString(reader.GetTypeReference((TypeReferenceHandle)member.Parent).Name) == nameof(Check));
-        Assert.True(overloads == 1, "a test calls an overload of Sample that is missing from tests/FixedCases.cs; add it");
+        Assert.True(overloads == 1,
+            "a test calls an overload of Sample that is missing from tests/FixedCases.cs; add it");
     }
 }

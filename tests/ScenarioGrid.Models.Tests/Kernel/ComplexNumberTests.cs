@@ -52,5 +52,6 @@ public class ComplexNumberTests
     private static Complex ToSystem(ComplexNumber a) => new(a.Real, a.Imaginary);
 
     private static void AssertNear(Complex expected, ComplexNumber actual) =>
-        Assert.True((expected - ToSystem(actual)).Magnitude <= 1e-14 * (1 + expected.Magnitude), $"{expected} {actual}");
+        Assert.True((expected - ToSystem(actual)).Magnitude <= 1e-14 * (1 + expected.Magnitude),
+            $"expected {expected}, actual {actual}");
 }

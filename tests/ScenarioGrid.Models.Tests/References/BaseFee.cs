@@ -1,6 +1,6 @@
 namespace ScenarioGrid.Models.Tests.References;
 
-/// <summary>Base fees of gas and blobs exactly as the protocol computes them, in whole wei.</summary>
+/// <summary>Base fees of gas and blobs, in the exact integer arithmetic of the protocol.</summary>
 /// <remarks>
 /// <code>
 /// target = limit / elasticity
@@ -8,24 +8,24 @@ namespace ScenarioGrid.Models.Tests.References;
 /// b' = b - b (target - used) / target / 8             used below target
 /// excess' = max(0, excess + used - targetBlobGas)
 /// blob fee = fakeExponential(1, excess, updateFraction)
-/// fakeExponential(f, n, d): sum of terms a, a n/d, a n^2/(2 d^2), ... each rounded down, a = f d; the sum over d
+/// fakeExponential(f, n, d) = (a + a n/d + a n^2/(2 d^2) + ...) / d     a = f d, every term rounds down
 /// </code>
 /// <para>Source: EIP-1559, EIP-4844 and EIP-7691; go-ethereum, consensus/misc/eip1559 and eip4844.</para>
 /// </remarks>
 public static class BaseFee
 {
-    /// <summary>Blob update fraction of Cancun (3 target, 6 most).</summary>
+    /// <summary>Blob update fraction of Cancun (target 3 blobs, maximum 6).</summary>
     public const long CancunUpdateFraction = 3_338_477;
 
-    /// <summary>Blob update fraction of Prague (6 target, 9 most).</summary>
+    /// <summary>Blob update fraction of Prague (target 6 blobs, maximum 9).</summary>
     public const long PragueUpdateFraction = 5_007_716;
 
-    /// <summary>Base fee of the next block in wei.</summary>
+    /// <summary>Returns the base fee of the next block in wei.</summary>
     /// <param name="baseFee">Base fee of this block in wei.</param>
     /// <param name="gasLimit">Gas limit of this block, at least <paramref name="elasticity"/>.</param>
     /// <param name="gasUsed">Gas used by this block, from 0 to the limit.</param>
-    /// <param name="denominator">Bound divisor of the change, at least 1.</param>
-    /// <param name="elasticity">Limit over target, at least 1.</param>
+    /// <param name="denominator">Divisor that bounds the change per block, at least 1.</param>
+    /// <param name="elasticity">Ratio of the gas limit to the gas target, at least 1.</param>
     /// <exception cref="ArgumentOutOfRangeException">An argument is outside its range.</exception>
     /// <exception cref="OverflowException">Fee times gas does not fit into 128 bits.</exception>
     public static UInt128 Next(
@@ -37,13 +37,13 @@ public static class BaseFee
         ArgumentOutOfRangeException.ThrowIfNegative(gasUsed);
         ArgumentOutOfRangeException.ThrowIfGreaterThan(gasUsed, gasLimit);
         var target = gasLimit / elasticity;
-        var away = (UInt128)Math.Abs(gasUsed - target);
-        var change = checked(baseFee * away) / (UInt128)target / (UInt128)denominator;
+        var distance = (UInt128)Math.Abs(gasUsed - target);
+        var change = checked(baseFee * distance) / (UInt128)target / (UInt128)denominator;
         return gasUsed > target ? checked(baseFee + UInt128.Max(change, 1)) : baseFee - change;
     }
 
-    /// <summary>Excess blob gas after a block.</summary>
-    /// <param name="excess">Excess blob gas before it, at least 0.</param>
+    /// <summary>Returns the excess blob gas after a block.</summary>
+    /// <param name="excess">Excess blob gas before the block, at least 0.</param>
     /// <param name="blobGasUsed">Blob gas used by the block, at least 0.</param>
     /// <param name="targetBlobGas">Target of blob gas per block, at least 0.</param>
     /// <exception cref="ArgumentOutOfRangeException">An argument is negative.</exception>
@@ -55,7 +55,7 @@ public static class BaseFee
         return Math.Max(0, checked(excess + blobGasUsed) - targetBlobGas);
     }
 
-    /// <summary>Base fee of blob gas in wei.</summary>
+    /// <summary>Returns the base fee of blob gas in wei.</summary>
     /// <param name="excess">Excess blob gas, at least 0.</param>
     /// <param name="updateFraction">Excess that multiplies the fee by e, at least 1.</param>
     /// <exception cref="ArgumentOutOfRangeException">An argument is outside its range.</exception>
@@ -67,7 +67,9 @@ public static class BaseFee
         return FakeExponential(1, (UInt128)excess, (UInt128)updateFraction);
     }
 
-    /// <summary>factor e^(numerator/denominator) by a Taylor sum in whole numbers, rounded down term by term.</summary>
+    /// <summary>
+    /// Approximates factor e^(numerator/denominator) with an integer Taylor series in which every term is rounded down.
+    /// </summary>
     /// <exception cref="ArgumentOutOfRangeException">The denominator is 0.</exception>
     /// <exception cref="OverflowException">A term of the sum does not fit into 128 bits.</exception>
     public static UInt128 FakeExponential(UInt128 factor, UInt128 numerator, UInt128 denominator)

@@ -6,9 +6,8 @@ namespace ScenarioGrid.Models.Tests.References;
 
 public class BaseFeeTests
 {
-    /// <summary>Row BC-9 of the consensus tables is E14.</summary>
     [Fact]
-    public void The_next_base_fee_is_the_one_of_the_protocol()
+    public void The_next_base_fee_matches_the_protocol()
     {
         const long Gwei = 1_000_000_000, Limit = 20_000_000;
         ReferenceCases.Check("E14", (double)BaseFee.Next(Gwei, Limit, 10_000_000),
@@ -18,11 +17,11 @@ public class BaseFeeTests
     }
 
     [Fact]
-    public void The_exponential_and_the_blob_fee_are_those_of_the_protocol() => ReferenceCases.Check("E16",
+    public void The_exponential_and_the_blob_fee_match_the_protocol() => ReferenceCases.Check("E16",
         (double)BaseFee.FakeExponential(10, 8, 2), (double)BaseFee.Blob(2_314_057, BaseFee.CancunUpdateFraction),
         (double)BaseFee.Blob(2_314_058, BaseFee.CancunUpdateFraction));
 
-    /// <summary>Row BC-10: go-ethereum, eip4844_test.</summary>
+    /// <summary>Source: go-ethereum, eip4844_test.</summary>
     [Theory]
     [InlineData(1, 2, 1, 6)]
     [InlineData(1, 4, 2, 6)]
@@ -31,21 +30,22 @@ public class BaseFeeTests
     [InlineData(10, 8, 2, 542)]
     [InlineData(11, 8, 2, 596)]
     [InlineData(1, 50_000_000, 2_225_652, 5_709_098_764)]
-    public void The_exponential_of_whole_numbers_is_the_one_of_the_protocol(
+    public void The_integer_exponential_matches_the_protocol(
         uint factor, uint numerator, uint denominator, ulong expected) =>
         Assert.Equal(expected, BaseFee.FakeExponential(factor, numerator, denominator));
 
-    /// <summary>Row BC-10.</summary>
+    /// <summary>Source: go-ethereum, eip4844_test.</summary>
     [Theory]
     [InlineData(0, 1)]
     [InlineData(2_314_057, 1)]
     [InlineData(2_314_058, 2)]
     [InlineData(10 * 1024 * 1024, 23)]
-    public void The_blob_fee_of_Cancun_is_the_one_of_the_protocol(long excess, ulong expected) =>
+    public void The_Cancun_blob_fee_matches_the_protocol(long excess, ulong expected) =>
         Assert.Equal(expected, BaseFee.Blob(excess, BaseFee.CancunUpdateFraction));
 
     /// <summary>
-    /// The factor is 1.125 at most, so ten times takes ceil(ln 10 / ln 1.125) = 20 full blocks (EIP-1559).
+    /// The fee rises by a factor of at most 1.125 per block (EIP-1559), so a tenfold rise takes ceil(ln 10 / ln 1.125)
+    /// = 20 full blocks.
     /// </summary>
     [Fact]
     public void A_tenfold_fee_takes_twenty_full_blocks()
@@ -61,7 +61,7 @@ public class BaseFeeTests
     }
 
     [Fact]
-    public void A_fee_moves_with_use_and_never_by_more_than_an_eighth() =>
+    public void The_fee_follows_gas_usage_and_changes_by_at_most_an_eighth() =>
         Gen.Select(Gen.ULong[0, 1_000_000_000_000], Gen.Long[2, 100_000_000], Gen.Double[0, 1]).Sample(example =>
         {
             var (fee, limit, share) = example;
@@ -74,7 +74,7 @@ public class BaseFeeTests
         });
 
     [Fact]
-    public void Excess_blob_gas_adds_what_is_above_the_target_and_never_falls_below_nothing()
+    public void Excess_blob_gas_accumulates_usage_above_the_target_and_is_never_negative()
     {
         const long Target = 3 * BlobMarket.BlobGas;
         Assert.Equal(Target, BaseFee.NextExcessBlobGas(0, 2 * Target, Target));
@@ -82,10 +82,10 @@ public class BaseFeeTests
     }
 
     [Fact]
-    public void A_block_over_its_limit_is_refused() =>
+    public void A_block_above_its_gas_limit_is_rejected() =>
         Assert.Throws<ArgumentOutOfRangeException>(() => BaseFee.Next(1, 30_000_000, 30_000_001));
 
     [Fact]
-    public void What_does_not_fit_into_128_bits_is_refused() =>
+    public void An_overflow_of_128_bits_throws() =>
         Assert.Throws<OverflowException>(() => BaseFee.FakeExponential(1, 1_000_000_000, 1));
 }

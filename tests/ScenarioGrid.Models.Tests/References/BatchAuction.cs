@@ -2,20 +2,27 @@ using ScenarioGrid.Models.Formulas.Pricing;
 
 namespace ScenarioGrid.Models.Tests.References;
 
-/// <summary>Result of a batch.</summary>
-/// <param name="Volume">Base that changes hands.</param>
-/// <param name="Price">Price of all of it: the middle of the prices with that volume; 0 without any.</param>
-/// <param name="PriceLow">Lowest price with that volume.</param>
-/// <param name="PriceHigh">Highest price with that volume.</param>
+/// <summary>The result of a batch auction.</summary>
+/// <param name="Volume">Amount of the base asset that is traded.</param>
+/// <param name="Price">
+/// Clearing price, which is the midpoint of the prices that maximise volume. It is 0 if nothing trades.
+/// </param>
+/// <param name="PriceLow">Lowest price that maximises volume.</param>
+/// <param name="PriceHigh">Highest price that maximises volume.</param>
 public readonly record struct BatchResult(double Volume, double Price, double PriceLow, double PriceHigh);
 
-/// <summary>Frequent batch auction: all orders of a batch trade at one price, that with the largest volume.</summary>
+/// <summary>
+/// A frequent batch auction, in which all orders of a batch trade at the single price that maximises volume.
+/// </summary>
 /// <remarks>
 /// <code>
 /// volume(p) = min(bids at p or above, asks at p or below)        price = middle of the p with the largest volume
 /// orders at the marginal price are filled in proportion to their size
 /// </code>
-/// <para>Source: Budish, Cramton and Shim, "The high-frequency trading arms race" (2015); ties by own choice.</para>
+/// <para>
+/// Source: Budish, Cramton and Shim, "The high-frequency trading arms race" (2015). The midpoint rule for ties is an
+/// assumption of this implementation.
+/// </para>
 /// </remarks>
 public static class BatchAuction
 {
@@ -42,7 +49,7 @@ public static class BatchAuction
         return new BatchResult(volume, 0.5 * (low + high), low, high);
     }
 
-    /// <summary>Filled amount of the asks at a limit price; those below it come first.</summary>
+    /// <summary>Returns the filled amount of the asks at a limit price. Cheaper asks are filled first.</summary>
     public static double AskFill(ReadOnlySpan<BookLevel> asks, double limit, double volume)
     {
         double better = 0, same = 0;

@@ -6,7 +6,7 @@ namespace ScenarioGrid.Models.Tests.References;
 public class BatchAuctionTests
 {
     [Fact]
-    public void The_price_has_the_largest_volume_and_ties_meet_in_the_middle()
+    public void The_clearing_price_is_the_midpoint_of_the_prices_that_maximise_volume()
     {
         BookLevel[] bids = [new(2005, 4), new(2002, 6), new(2000, 10)];
         BookLevel[] asks = [new(1998, 5), new(2001, 7), new(2004, 10)];
@@ -17,7 +17,7 @@ public class BatchAuctionTests
     }
 
     [Fact]
-    public void No_other_price_trades_more() =>
+    public void No_other_price_gives_a_larger_volume() =>
         Gen.Select(Gen.Double[90, 110].Array[1, 8], Gen.Double[90, 110].Array[1, 8], Gen.Double[85, 115]).Sample(
             (bidPrices, askPrices, price) =>
             {

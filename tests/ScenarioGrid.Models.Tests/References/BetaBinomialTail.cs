@@ -1,16 +1,20 @@
 using ScenarioGrid.Models.Formulas.Probability;
 namespace ScenarioGrid.Models.Tests.References;
 
-/// <summary>Chance of at least k successes in n exchangeable trials that share a random probability of
-/// success.</summary>
+/// <summary>
+/// The upper tail of the beta-binomial distribution, which describes n trials that share one random success
+/// probability.
+/// </summary>
 /// <remarks>
-/// The probability is Beta(a, b) with a = mean (1 - rho)/rho, b = (1 - mean)(1 - rho)/rho: every two trials have
-/// correlation
-/// rho. Relative error below n 1e-15.
+/// The success probability is Beta(a, b) with a = mean (1 - rho)/rho and b = (1 - mean)(1 - rho)/rho, so any two trials
+/// have the correlation rho. The relative error is below n 1e-15.
 /// </remarks>
 public static class BetaBinomialTail
 {
-    /// <summary>P(X &gt;= k) for mean in (0, 1) and correlation in [0, 1); 0 is the binomial.</summary>
+    /// <summary>
+    /// Returns P(X &gt;= k) for a mean in (0, 1) and a correlation in [0, 1). A correlation of 0 gives the binomial
+    /// distribution.
+    /// </summary>
     public static double AtLeast(int n, int k, double mean, double correlation)
     {
         if (!(correlation >= 0 && correlation < 1))
@@ -46,24 +50,25 @@ public static class BetaBinomialTail
         return Math.Min(sum, 1);
     }
 
-    /// <summary>P(X = k) = C(n, k) (a)_k (b)_(n-k) / (a + b)_n, with factors taken in an order that keeps it in
-    /// range.</summary>
+    /// <summary>
+    /// Returns P(X = k) = C(n, k) (a)_k (b)_(n-k) / (a + b)_n. The factors are ordered to avoid overflow and underflow.
+    /// </summary>
     private static double Term(int n, int k, double a, double b)
     {
         var product = 1.0;
-        var few = Math.Min(k, n - k);
+        var binomialFactors = Math.Min(k, n - k);
         var (grown, shrunk) = (0, 0);
-        while (grown < few || shrunk < n)
+        while (grown < binomialFactors || shrunk < n)
         {
-            if (grown < few && (product <= 1 || shrunk == n))
+            if (grown < binomialFactors && (product <= 1 || shrunk == n))
             {
                 product *= (n - grown) / (grown + 1.0);
                 grown++;
             }
             else
             {
-                var top = shrunk < k ? a + shrunk : b + (shrunk - k);
-                product *= top / (a + b + shrunk);
+                var numerator = shrunk < k ? a + shrunk : b + (shrunk - k);
+                product *= numerator / (a + b + shrunk);
                 shrunk++;
             }
         }

@@ -7,9 +7,12 @@ namespace ScenarioGrid.Models.Tests.References;
 /// <param name="Fourth">Fourth cumulant.</param>
 public readonly record struct Cumulants(double First, double Second, double Third, double Fourth)
 {
-    /// <summary>Third cumulant over the variance to the power 3/2; NaN without variance.</summary>
+    /// <summary>Third cumulant divided by the variance to the power 3/2. It is NaN if the variance is 0.</summary>
     public double Skewness => Third / (Second * Math.Sqrt(Second));
 
-    /// <summary>Fourth cumulant over the squared variance; 0 for a normal, NaN without variance.</summary>
+    /// <summary>
+    /// Fourth cumulant divided by the squared variance. It is 0 for a normal distribution, and NaN if the variance is
+    /// 0.
+    /// </summary>
     public double ExcessKurtosis => Fourth / (Second * Second);
 }

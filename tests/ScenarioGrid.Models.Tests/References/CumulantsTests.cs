@@ -3,7 +3,7 @@ namespace ScenarioGrid.Models.Tests.References;
 public class CumulantsTests
 {
     [Fact]
-    public void Shape_does_not_depend_on_the_scale() =>
+    public void Skewness_and_kurtosis_do_not_depend_on_the_scale() =>
         Gen.Select(Gen.Double[0.1, 10], Gen.Double[-1, 1], Gen.Double[0, 3], Gen.Double[0.1, 10])
             .Sample((second, third, fourth, scale) =>
             {
@@ -15,5 +15,6 @@ public class CumulantsTests
             });
 
     [Fact]
-    public void Without_variance_there_is_no_shape() => Assert.True(double.IsNaN(new Cumulants(1, 0, 0, 0).Skewness));
+    public void Skewness_is_undefined_without_variance() =>
+        Assert.True(double.IsNaN(new Cumulants(1, 0, 0, 0).Skewness));
 }

@@ -1,12 +1,14 @@
 namespace ScenarioGrid.Models.Tests.References;
 
-/// <summary>The buffer that a late sequencer uses up, and that bounds how long forced transactions can be held
-/// back.</summary>
+/// <summary>
+/// The delay buffer of Arbitrum. A late sequencer depletes it, which bounds how long forced transactions can be
+/// delayed.
+/// </summary>
 /// <remarks>
 /// <code>
 /// elapsed = end - start,  delay = sequenced - start
 /// buffer += elapsed * replenish,  unexpected = min(max(delay - threshold, 0), elapsed)
-/// buffer = min(buffer - unexpected, most) where that stays above the threshold, else threshold
+/// buffer = min(buffer - unexpected, maxBuffer) if buffer - unexpected exceeds the threshold, else threshold
 /// </code>
 /// <para>Source: OffchainLabs/nitro-contracts at 6748733, DelayBuffer.calcBuffer.</para>
 /// </remarks>
@@ -14,17 +16,18 @@ public static class DelayBuffer
 {
     private const long BasisPoints = 10_000;
 
-    /// <summary>The buffer after a message, in whole blocks, exactly as the contract computes it.</summary>
+    /// <summary>Returns the buffer after a message, in the exact integer arithmetic of the contract.</summary>
     /// <param name="start">Block of the previous delayed message.</param>
     /// <param name="end">Block of this delayed message, at least <paramref name="start"/>.</param>
-    /// <param name="buffer">Blocks in the buffer.</param>
-    /// <param name="sequenced">Block at which the previous message was sequenced, at least <paramref
-    /// name="start"/>.</param>
-    /// <param name="threshold">Delay that costs nothing.</param>
-    /// <param name="most">Largest buffer.</param>
-    /// <param name="replenishBasisPoints">Blocks that come back per 10,000 blocks.</param>
+    /// <param name="buffer">Current buffer, in blocks.</param>
+    /// <param name="sequenced">
+    /// Block at which the previous message was sequenced, at least <paramref name="start"/>.
+    /// </param>
+    /// <param name="threshold">Longest delay that does not deplete the buffer.</param>
+    /// <param name="maxBuffer">Maximum buffer.</param>
+    /// <param name="replenishBasisPoints">Blocks added to the buffer per 10,000 elapsed blocks.</param>
     public static long Next(
-        long start, long end, long buffer, long sequenced, long threshold, long most, long replenishBasisPoints)
+        long start, long end, long buffer, long sequenced, long threshold, long maxBuffer, long replenishBasisPoints)
     {
         var elapsed = end - start;
         var delay = sequenced - start;
@@ -35,7 +38,7 @@ public static class DelayBuffer
             buffer -= unexpected;
             if (buffer > threshold)
             {
-                return Math.Min(buffer, most);
+                return Math.Min(buffer, maxBuffer);
             }
         }
 

@@ -2,7 +2,7 @@ namespace ScenarioGrid.Models.Tests.References;
 
 public class DisputeGameTests
 {
-    // RU-1, RU-2: ethereum-optimism/specs at fd72cf7 and own evaluation with 40 digits.
+    // Source: ethereum-optimism/specs at fd72cf7, evaluated independently with 40 digits.
     [Theory]
     [InlineData(0, 0.08)]
     [InlineData(73, 60)]
@@ -11,32 +11,31 @@ public class DisputeGameTests
     [InlineData(31, 1.33047406704)]
     [InlineData(72, 54.7982702068)]
     public void Bonds_grow_geometrically_with_depth(int depth, double expectedEth) =>
-        Near(expectedEth, BondSchedule.Optimism.Bond(depth));
+        AssertNear(expectedEth, BondSchedule.Optimism.Bond(depth));
 
     [Fact]
-    public void Multiplier_is_the_root_of_the_ratio()
+    public void The_multiplier_is_the_Dth_root_of_the_gas_ratio()
     {
-        Near(1.09492507288, BondSchedule.Optimism.Multiplier);
-        Near(2.2876135375, new BondSchedule(8, 400_000, 300_000_000, 200).Multiplier);
+        AssertNear(1.09492507288, BondSchedule.Optimism.Multiplier);
+        AssertNear(2.2876135375, new BondSchedule(8, 400_000, 300_000_000, 200).Multiplier);
         Assert.Equal(60, BondSchedule.Optimism.Bond(73, 1.09493), 0.03);
     }
 
     [Fact]
     public void A_full_game_locks_the_sum_of_its_bonds()
     {
-        // RU-2 and RU-10.
-        Near(691.234701016, BondSchedule.Optimism.Total(0, 73));
-        Near(361.277935515, BondSchedule.Optimism.Total(1, 73, 2));
-        Near(329.956765501, BondSchedule.Optimism.Total(0, 72, 2));
+        AssertNear(691.234701016, BondSchedule.Optimism.Total(0, 73));
+        AssertNear(361.277935515, BondSchedule.Optimism.Total(1, 73, 2));
+        AssertNear(329.956765501, BondSchedule.Optimism.Total(0, 72, 2));
     }
 
-    // RU-9: the fraud that three watchers let through, and 2 billion at stake.
+    // The case has 2 billion USD at stake, and uses the fraud probability with three watchers.
     [Fact]
     public void The_deterrent_bond_is_the_odds_times_the_value() =>
-        Near(24_335_886.0448, DisputeGame.DeterrentBond(0.0120216640986, 2e9));
+        AssertNear(24_335_886.0448, DisputeGame.DeterrentBond(0.0120216640986, 2e9));
 
     [Fact]
-    public void At_the_deterrent_bond_a_false_claim_earns_nothing() =>
+    public void A_fraudulent_claim_has_zero_expected_profit_at_the_deterrent_bond() =>
         Gen.Select(Gen.Double[0.0001, 0.9], Gen.Double[1, 1e9]).Sample((fraud, value) =>
         {
             var bond = DisputeGame.DeterrentBond(fraud, value);
@@ -44,21 +43,22 @@ public class DisputeGameTests
         });
 
     [Fact]
-    public void Sequencer_availability_is_the_share_of_time_up()
+    public void Sequencer_availability_is_the_share_of_uptime()
     {
-        // RU-13: MTBF 720 h, MTTR 1.5 h.
-        Near(0.997920997921, DisputeGame.Availability(720, 1.5));
-        Near(18.2120582121, (1 - DisputeGame.Availability(720, 1.5)) * 8760);
+        // The MTBF is 720 h and the MTTR is 1.5 h.
+        AssertNear(0.997920997921, DisputeGame.Availability(720, 1.5));
+        AssertNear(18.2120582121, (1 - DisputeGame.Availability(720, 1.5)) * 8760);
     }
 
     [Fact]
-    public void In_the_verifiers_dilemma_neither_side_gains_by_changing()
+    public void Both_sides_are_indifferent_in_the_equilibrium_of_the_verifiers_dilemma()
     {
         var (check, fraud) = DisputeGame.VerifiersDilemma(9e6, 1e6, 50, 1e4);
         Assert.Equal(0, (1 - check) * 9e6 - check * 1e6, 1e-6);
         Assert.Equal(0, fraud * 1e4 - 50, 1e-9);
     }
 
-    private static void Near(double expected, double actual) =>
-        Assert.True(Math.Abs(actual - expected) <= 1e-9 * Math.Abs(expected), $"{actual:R}, not {expected:R}");
+    private static void AssertNear(double expected, double actual) =>
+        Assert.True(
+            Math.Abs(actual - expected) <= 1e-9 * Math.Abs(expected), $"expected {expected:R}, actual {actual:R}");
 }

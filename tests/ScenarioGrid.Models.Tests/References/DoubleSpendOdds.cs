@@ -4,15 +4,19 @@ using ScenarioGrid.Models.Kernel;
 
 namespace ScenarioGrid.Models.Tests.References;
 
-/// <summary>Chance that an attacker with share q of the block production reverses a payment after z
-/// confirmations.</summary>
+/// <summary>
+/// The probability that an attacker with a share q of block production reverses a payment after z confirmations.
+/// </summary>
 public static class DoubleSpendOdds
 {
-    /// <summary>Nakamoto's formula, with the attacker's progress Poisson of mean z q/p. 1 for q of 1/2 and
-    /// more.</summary>
+    /// <summary>
+    /// Evaluates Nakamoto's formula, in which the attacker's progress is Poisson with mean z q/p. The result is 1 if q
+    /// is at least 1/2.
+    /// </summary>
     /// <remarks>
-    /// 1 - sum over k &lt;= z of Poisson(k) (1 - (q/p)^(z-k)), added as the positive terms P(K &gt; z) + sum Poisson(k)
-    /// (q/p)^(z-k). Source: Nakamoto, "Bitcoin: a peer-to-peer electronic cash system" (2008), section 11.
+    /// The formula is 1 - sum over k &lt;= z of Poisson(k) (1 - (q/p)^(z-k)). To avoid cancellation, it is computed as
+    /// P(K &gt; z) + sum Poisson(k) (q/p)^(z-k). Source: Nakamoto, "Bitcoin: a peer-to-peer electronic cash system"
+    /// (2008), section 11.
     /// </remarks>
     public static double Nakamoto(double q, int z)
     {
@@ -30,7 +34,7 @@ public static class DoubleSpendOdds
         var ratio = q / (1 - q);
         var mean = z * ratio;
 
-        // From the most likely count down: (q/p)^(z-k) shrinks as k falls.
+        // Sum from k = z downwards, because (q/p)^(z-k) shrinks as k falls.
         var (sum, power) = (IncompleteGamma.Lower(z + 1, mean), 1.0);
         for (var k = z; k >= 0; k--)
         {
@@ -41,15 +45,16 @@ public static class DoubleSpendOdds
         return Math.Min(sum, 1);
     }
 
-    /// <summary>The exact probability: what campaigns run.</summary>
+    /// <summary>Returns the exact probability, using the code that campaigns run.</summary>
     public static double Exact(double q, int z)
     {
         Check(q, z);
         return BlockRace.Odds(q, z)[0];
     }
 
-    /// <summary>Nakamoto's formula given that the z confirmations took <paramref name="pace"/> times their mean
-    /// time.</summary>
+    /// <summary>
+    /// Evaluates Nakamoto's formula, given that the z confirmations took <paramref name="pace"/> times their mean time.
+    /// </summary>
     /// <remarks>Source: Grunspan and Perez-Marco, arXiv:1702.02867, probability P(z, kappa).</remarks>
     public static double GivenPace(double q, int z, double pace)
     {
@@ -70,18 +75,20 @@ public static class DoubleSpendOdds
         return IncompleteGamma.Lower(z, pace * z * q / p) + LaneMath.Exp(logCatchUp);
     }
 
-    /// <summary>Least z from 0 to <paramref name="most"/> whose probability is below the limit, or null.</summary>
-    /// <param name="probability">Probability of success as a falling function of z.</param>
-    /// <param name="limit">Largest acceptable probability, not included.</param>
-    /// <param name="most">Largest z to try.</param>
-    public static int? Confirmations(Func<int, double> probability, double limit, int most)
+    /// <summary>
+    /// Returns the smallest z from 0 to <paramref name="max"/> whose probability is below the limit, or null.
+    /// </summary>
+    /// <param name="probability">Probability of success as a decreasing function of z.</param>
+    /// <param name="limit">Exclusive upper limit on the probability.</param>
+    /// <param name="max">Largest z to try.</param>
+    public static int? Confirmations(Func<int, double> probability, double limit, int max)
     {
-        if (!(probability(most) < limit))
+        if (!(probability(max) < limit))
         {
             return null;
         }
 
-        var (low, high) = (-1, most);
+        var (low, high) = (-1, max);
         while (high - low > 1)
         {
             var middle = low + (high - low) / 2;
@@ -91,9 +98,13 @@ public static class DoubleSpendOdds
         return high;
     }
 
-    /// <summary>Largest attacker share b that network delay leaves harmless: b = (1 - b)/(1 + (1 - b) lambda
-    /// delta).</summary>
-    /// <param name="blocksPerDelay">lambda delta: mean blocks produced within one network delay, at least 0.</param>
+    /// <summary>
+    /// Returns the largest attacker share b that the chain tolerates under network delay. It solves b = (1 - b)/(1 + (1
+    /// - b) lambda delta).
+    /// </summary>
+    /// <param name="blocksPerDelay">
+    /// Mean number of blocks produced within one network delay, lambda delta, at least 0.
+    /// </param>
     /// <remarks>Source: Dembo and others, "Everything is a race and Nakamoto always wins", arXiv:2005.10484.</remarks>
     public static double ShareTolerated(double blocksPerDelay)
     {

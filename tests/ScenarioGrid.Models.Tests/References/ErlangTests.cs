@@ -10,7 +10,7 @@ public class ErlangTests
     [InlineData("Q2", 5, 4)]
     [InlineData("Q4", 20, 18)]
     [InlineData("Q5", 100, 90)]
-    public void Share_that_waits_and_its_wait_equal_the_closed_form(string id, int servers, double load) =>
+    public void The_waiting_probability_and_mean_wait_match_the_closed_form(string id, int servers, double load) =>
         ReferenceCases.Check(id, Erlang.Waiting(servers, load), Erlang.MeanWait(servers, load, 1));
 
     [Fact]
@@ -22,18 +22,18 @@ public class ErlangTests
         ReferenceCases.Check("Q6", Erlang.WaitQuantile(8, 7.2, 1, 0.99));
 
     [Fact]
-    public void Just_so_many_wait_longer_than_the_quantile() =>
+    public void The_expected_share_of_requests_waits_longer_than_the_quantile() =>
         Assert.Equal(0.01, Erlang.Waiting(8, 7.2) * Math.Exp(-0.8 * Erlang.WaitQuantile(8, 7.2, 1, 0.99)), 1e-14);
 
     [Fact]
-    public void One_server_is_the_single_server()
+    public void One_server_matches_the_single_server_formula()
     {
         Assert.Equal(Math.Exp(-0.3 * 2), Erlang.TimeTail(1, 0.7, 1, 2), 1e-14);
         Assert.Equal(SingleServer.WaitOverService(0.8, 1), Erlang.MeanWait(1, 0.8, 1), 1e-12);
     }
 
     [Fact]
-    public void The_tail_of_the_time_integrates_to_its_mean()
+    public void The_tail_of_the_sojourn_time_integrates_to_its_mean()
     {
         var sum = 0.0;
         for (var i = 0; i < 40_000; i++)
@@ -45,11 +45,11 @@ public class ErlangTests
     }
 
     [Fact]
-    public void The_tail_has_no_hole_where_slack_equals_service() =>
+    public void The_tail_is_continuous_where_spare_capacity_equals_the_service_rate() =>
         Assert.Equal(Erlang.TimeTail(4, 3.000001, 1, 2), Erlang.TimeTail(4, 3, 1, 2), 1e-5);
 
     [Fact]
-    public void A_plan_meets_its_target_with_its_failures_and_not_with_one_server_less() =>
+    public void The_planned_server_count_is_the_smallest_that_meets_the_target() =>
         Gen.Select(Gen.Double[1, 5000], Gen.Double[1, 200], Gen.Int[0, 4]).Sample((arrivals, service, failures) =>
         {
             var seconds = 8 / service;
@@ -59,11 +59,11 @@ public class ErlangTests
         }, iter: 100);
 
     [Fact]
-    public void No_number_of_servers_makes_service_itself_faster() =>
+    public void A_target_that_the_service_time_alone_misses_is_rejected() =>
         Assert.Throws<ArgumentOutOfRangeException>(() => Erlang.ServersFor(1, 1, 1, 0.01, 0));
 
     [Fact]
-    public void Overload_has_no_wait()
+    public void The_wait_is_infinite_under_overload_and_zero_under_light_load()
     {
         Assert.Equal(1, Erlang.Waiting(3, 3));
         Assert.Equal(double.PositiveInfinity, Erlang.MeanWait(3, 4, 1));

@@ -4,13 +4,14 @@ using ScenarioGrid.Models.Kernel;
 namespace ScenarioGrid.Models.Tests.References;
 
 /// <summary>
-/// The chance that a diffusing price falls to a barrier: a liquidation threshold, a knock-out, a depeg trigger.
+/// The probability that a geometric Brownian motion falls to a barrier, such as a liquidation price, a knock-out level
+/// or a depeg trigger.
 /// </summary>
 /// <remarks>
 /// <code>
 /// nu = mu - sigma^2/2,   b = ln(B/S)
 /// P(tau &lt;= T) = N((b - nu T)/(sigma sqrt T)) + exp(2 nu b / sigma^2) N((b + nu T)/(sigma sqrt T))
-/// watched only every D years:   b - 0.5826 sigma sqrt D in place of b
+/// if the price is monitored only every D years, replace b with b - 0.5826 sigma sqrt D
 /// </code>
 /// <para>Source: reflection principle with drift (Karatzas and Shreve, "Brownian Motion and Stochastic Calculus",
 /// 3.5.C); Broadie, Glasserman and Kou, "A continuity correction for discrete barrier options", Mathematical Finance 7
@@ -19,13 +20,15 @@ namespace ScenarioGrid.Models.Tests.References;
 public static class FirstPassage
 {
     /// <summary>
-    /// -zeta(1/2)/sqrt(2 pi): mean overshoot of a normal random walk, in standard deviations of a step.
+    /// Mean overshoot of a Gaussian random walk, -zeta(1/2)/sqrt(2 pi), in standard deviations of a step.
     /// </summary>
     public const double Overshoot = 0.58259715793901;
 
-    /// <summary>Probability that the price is at or below the barrier at some time until the horizon.</summary>
-    /// <param name="spot">Price now, above 0.</param>
-    /// <param name="barrier">Barrier, above 0; at or above the spot it is hit at once.</param>
+    /// <summary>
+    /// Returns the probability that the price is at or below the barrier at any time up to the horizon.
+    /// </summary>
+    /// <param name="spot">Current price, above 0.</param>
+    /// <param name="barrier">Barrier, above 0. A barrier at or above the spot is hit immediately.</param>
     /// <param name="drift">Growth of the expected price per year.</param>
     /// <param name="volatility">Volatility, above 0.</param>
     /// <param name="years">Horizon in years, at least 0.</param>
@@ -53,13 +56,16 @@ public static class FirstPassage
             + LaneMath.Exp(2 * nu * b / (volatility * volatility)) * Gaussian.Cdf((b + nu * years) / scale);
     }
 
-    /// <summary>The same when the price is looked at only every <paramref name="interval"/>.</summary>
-    /// <param name="spot">Price now, above 0.</param>
+    /// <summary>
+    /// Returns the probability of hitting the barrier if the price is monitored only once per
+    /// <paramref name="interval"/>.
+    /// </summary>
+    /// <param name="spot">Current price, above 0.</param>
     /// <param name="barrier">Barrier, above 0.</param>
     /// <param name="drift">Growth of the expected price per year.</param>
     /// <param name="volatility">Volatility, above 0.</param>
     /// <param name="years">Horizon in years, at least 0.</param>
-    /// <param name="interval">Years between two looks, at least 0.</param>
+    /// <param name="interval">Years between two observations, at least 0.</param>
     /// <exception cref="ArgumentOutOfRangeException">An argument is outside its range.</exception>
     public static double BelowWatched(
         double spot, double barrier, double drift, double volatility, double years, double interval)

@@ -24,7 +24,7 @@ public class FirstPassageTests
             });
 
     [Fact]
-    public void Watching_less_often_sees_fewer_hits()
+    public void Less_frequent_monitoring_lowers_the_probability()
     {
         double[] hits = [.. new[] { 0, 1.0 / 8760, 1.0 / 365, 1.0 / 52 }
             .Select(interval => FirstPassage.BelowWatched(100, 75, 0.05, 0.6, 0.25, interval))];
@@ -35,7 +35,7 @@ public class FirstPassageTests
     }
 
     [Fact]
-    public void A_barrier_at_the_spot_is_hit_at_once_and_no_time_hits_no_other()
+    public void With_a_horizon_of_zero_only_a_barrier_at_the_spot_is_hit()
     {
         Assert.Equal(1, FirstPassage.Below(100, 100, 0, 0.5, 0));
         Assert.Equal(0, FirstPassage.Below(100, 99, 0, 0.5, 0));

@@ -1,23 +1,28 @@
 namespace ScenarioGrid.Models.Tests.References;
 
-/// <summary>A limit on the value that leaves a bridge in any 24 hours; what is over it, or big, is held.</summary>
+/// <summary>
+/// The Wormhole governor, which limits the value that leaves a bridge in any 24 hours. It delays large transfers and
+/// transfers that exceed the limit.
+/// </summary>
 /// <remarks>
 /// <code>
-/// at or above big:                       held 24 h, released uncounted once 24 h have passed
-/// else window sum + value at most limit: released at once and counted
-/// else:                                  held; tested again every minute in order of arrival;
-///                                        released uncounted when more than 24 h have passed
+/// large transfer             held for 24 h, then released without being counted
+/// fits within the limit      released immediately and counted
+/// exceeds the limit          held and retested every minute in order of arrival,
+///                            released without being counted after more than 24 h
 /// </code>
-/// <para>A counted transfer leaves the window when it is older than 24 hours. A newcomer does not wait behind those
-/// held.</para>
+/// <para>
+/// A counted transfer leaves the window when it is more than 24 hours old. A new transfer does not queue behind held
+/// ones.
+/// </para>
 /// <para>Source: wormhole-foundation/wormhole, node/pkg/governor/governor.go, CheckPendingForTime and
 /// TrimAndSumValue.</para>
 /// </remarks>
 /// <param name="limit">Value allowed in 24 hours, in dollars.</param>
-/// <param name="big">Value from which a transfer is held, in dollars.</param>
+/// <param name="big">Value from which a transfer counts as large, in dollars.</param>
 public sealed class Governor(long limit, long big)
 {
-    /// <summary>Minutes of the window and of the hold.</summary>
+    /// <summary>Length of the window and of the holding period, in minutes.</summary>
     public const long DayMinutes = 1440;
 
     private readonly Queue<(long Minute, long Value)> _window = new();
@@ -28,10 +33,10 @@ public sealed class Governor(long limit, long big)
     /// <summary>Value counted in the last 24 hours.</summary>
     public long Counted => _sum;
 
-    /// <summary>Transfers held.</summary>
+    /// <summary>Number of held transfers.</summary>
     public int Held => _held.Count;
 
-    /// <summary>Takes a transfer at a minute; returns its number, and whether it went out at once.</summary>
+    /// <summary>Submits a transfer at a given minute. Returns its ID and whether it was released immediately.</summary>
     public (int Id, bool IsReleased) Submit(long minute, long value)
     {
         Trim(minute);
@@ -46,8 +51,9 @@ public sealed class Governor(long limit, long big)
         return (id, true);
     }
 
-    /// <summary>Tests everything held at a minute; returns the numbers of those released, in order of
-    /// arrival.</summary>
+    /// <summary>
+    /// Retests all held transfers at a given minute. Returns the IDs of those released, in order of arrival.
+    /// </summary>
     public IReadOnlyList<int> Check(long minute)
     {
         Trim(minute);
@@ -56,19 +62,19 @@ public sealed class Governor(long limit, long big)
         {
             var age = minute - transfer.Minute;
             var isBig = transfer.Value >= big;
-            var isOut = isBig ? age >= DayMinutes : age > DayMinutes;
-            if (!isOut && !isBig && _sum + transfer.Value <= limit)
+            var isReleased = isBig ? age >= DayMinutes : age > DayMinutes;
+            if (!isReleased && !isBig && _sum + transfer.Value <= limit)
             {
                 Count(minute, transfer.Value);
-                isOut = true;
+                isReleased = true;
             }
 
-            if (isOut)
+            if (isReleased)
             {
                 released.Add(transfer.Id);
             }
 
-            return isOut;
+            return isReleased;
         });
         return released;
     }

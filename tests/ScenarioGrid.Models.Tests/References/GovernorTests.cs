@@ -4,9 +4,10 @@ namespace ScenarioGrid.Models.Tests.References;
 public class GovernorTests
 {
     [Fact]
-    public void Transfers_leave_at_the_minutes_of_the_rules()
+    public void Transfers_are_released_at_the_times_that_the_rules_prescribe()
     {
-        // XC-8: limit 1,000,000, big 100,000; rules of wormhole-foundation/wormhole at 640e184.
+        // The limit is 1,000,000, and transfers from 100,000 are large. Source: wormhole-foundation/wormhole at
+        // 640e184.
         var arrivals = new List<(long Minute, long Value)> { (0, 90_000), (10, 99_999), (20, 100_000) };
         arrivals.AddRange(Enumerable.Range(0, 12).Select(j => (30L + 5 * j, 95_000L)));
         var expected = new long[] { 0, 10, 1460, 30, 35, 40, 45, 50, 55, 60, 65, 1441, 1451, 1471, 1476 };
@@ -14,7 +15,7 @@ public class GovernorTests
     }
 
     [Fact]
-    public void What_never_fits_leaves_after_more_than_a_day() =>
+    public void A_transfer_that_never_fits_is_released_after_more_than_a_day() =>
         Assert.Equal([0L, 1442L], Run(100, 1000, [(0, 100), (1, 900)]));
 
     [Fact]

@@ -3,7 +3,7 @@ using ScenarioGrid.Models.Kernel;
 
 namespace ScenarioGrid.Models.Tests.References;
 
-/// <summary>Mean and variance of a square-root variance after a time.</summary>
+/// <summary>The conditional mean and variance of the square-root variance process of the Heston model.</summary>
 /// <remarks>
 /// <code>
 /// E V   = theta + (v - theta) e^(-k T)
@@ -14,23 +14,23 @@ namespace ScenarioGrid.Models.Tests.References;
 /// </remarks>
 public static class HestonVariance
 {
-    /// <summary>Expected variance.</summary>
+    /// <summary>Returns the expected variance after the given time.</summary>
     /// <param name="years">Time, at least 0.</param>
     /// <param name="variance">Variance at the start.</param>
-    /// <param name="reversion">Speed of the return to the mean, per year, above 0.</param>
-    /// <param name="mean">Mean variance.</param>
+    /// <param name="reversion">Speed of mean reversion per year, above 0.</param>
+    /// <param name="mean">Long-run mean of the variance.</param>
     public static double Mean(double years, double variance, double reversion, double mean) =>
         mean + (variance - mean) * LaneMath.Exp(-reversion * years);
 
-    /// <summary>Variance of the variance.</summary>
+    /// <summary>Returns the variance of the variance after the given time.</summary>
     /// <param name="years">Time, at least 0.</param>
     /// <param name="variance">Variance at the start.</param>
-    /// <param name="reversion">Speed of the return to the mean, per year, above 0.</param>
-    /// <param name="mean">Mean variance.</param>
+    /// <param name="reversion">Speed of mean reversion per year, above 0.</param>
+    /// <param name="mean">Long-run mean of the variance.</param>
     /// <param name="volatility">Volatility of the variance.</param>
     public static double Spread(double years, double variance, double reversion, double mean, double volatility)
     {
-        var gone = -LaneMath.Expm1(-reversion * years);
-        return volatility * volatility * gone * (variance * (1 - gone) + mean * gone / 2) / reversion;
+        var decayed = -LaneMath.Expm1(-reversion * years);
+        return volatility * volatility * decayed * (variance * (1 - decayed) + mean * decayed / 2) / reversion;
     }
 }

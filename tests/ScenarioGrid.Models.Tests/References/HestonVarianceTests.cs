@@ -10,7 +10,7 @@ public class HestonVarianceTests
         HestonVariance.Mean(0.25, 0.64, 3, 0.7), HestonVariance.Spread(0.25, 0.64, 3, 0.7, 1.5));
 
     [Fact]
-    public void It_starts_certain_and_ends_where_the_start_is_forgotten()
+    public void The_variance_starts_at_its_initial_value_and_converges_to_its_stationary_moments()
     {
         Assert.Equal((0.64, 0.0), (HestonVariance.Mean(0, 0.64, 3, 0.7), HestonVariance.Spread(0, 0.64, 3, 0.7, 1.5)));
         Assert.Equal(0.7, HestonVariance.Mean(100, 0.64, 3, 0.7), 1e-12);

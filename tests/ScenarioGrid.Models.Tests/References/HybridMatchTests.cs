@@ -33,7 +33,7 @@ public class HybridMatchTests
     }
 
     [Fact]
-    public void Ranges_of_liquidity_are_crossed()
+    public void A_purchase_can_cross_several_liquidity_ranges()
     {
         var pool = new LiquidityCurve(
             Math.Sqrt(2000), 0.9995, [Math.Sqrt(1800), Math.Sqrt(1950), Math.Sqrt(2050), Math.Sqrt(2300)],
@@ -57,7 +57,7 @@ public class HybridMatchTests
     }
 
     [Fact]
-    public void An_order_too_small_to_move_the_price_is_filled_at_the_price()
+    public void An_order_too_small_to_move_the_price_is_filled_at_the_marginal_price()
     {
         var pool = Pool(0.003);
         foreach (var amount in new[] { 1e-18, 1e-15, 1e-12 })
@@ -68,18 +68,18 @@ public class HybridMatchTests
     }
 
     [Fact]
-    public void No_split_by_hand_is_cheaper() =>
+    public void No_other_split_gives_a_better_price() =>
         Gen.Select(Gen.Double[0.1, 80], Gen.Double[0, 0.01], Gen.Double[0, 1]).Sample((amount, fee, share) =>
         {
             var best = HybridMatch.Buy(amount, Pool(fee), Asks);
             Assert.Equal(amount, best.Curve + best.Book, 1e-9);
             var byCurve = Math.Max(amount * share, amount - Asks.Sum(a => a.Size));
             var cost = Pool(fee).BuyUpTo(double.PositiveInfinity, byCurve).Quote;
-            var left = amount - byCurve;
+            var remaining = amount - byCurve;
             foreach (var ask in Asks)
             {
-                cost += Math.Min(left, ask.Size) * ask.Price;
-                left -= Math.Min(left, ask.Size);
+                cost += Math.Min(remaining, ask.Size) * ask.Price;
+                remaining -= Math.Min(remaining, ask.Size);
             }
 
             Assert.True(best.Value <= cost * (1 + 1e-12), $"{best.Value:R} above {cost:R}");
@@ -87,26 +87,26 @@ public class HybridMatchTests
             best = HybridMatch.Sell(amount, Pool(fee), Bids);
             var given = Math.Max(amount * share, amount - Bids.Sum(b => b.Size));
             var paid = Pool(fee).SellDownTo(0, given).Quote;
-            left = amount - given;
+            remaining = amount - given;
             foreach (var bid in Bids)
             {
-                paid += Math.Min(left, bid.Size) * bid.Price;
-                left -= Math.Min(left, bid.Size);
+                paid += Math.Min(remaining, bid.Size) * bid.Price;
+                remaining -= Math.Min(remaining, bid.Size);
             }
 
             Assert.True(best.Value >= paid * (1 - 1e-12), $"{best.Value:R} below {paid:R}");
         });
 
     [Fact]
-    public void Legs_that_are_both_used_end_at_one_price() => Gen.Double[0.1, 200].Sample(amount =>
+    public void The_book_and_the_curve_end_at_the_same_marginal_price() => Gen.Double[0.1, 200].Sample(amount =>
     {
         var pool = Pool(0.0005);
         var fill = HybridMatch.Buy(amount, pool, Asks);
 
         // KKT: the pool's ask is the price of the last level used, unless the order ended between two levels.
         var full = 0.0;
-        var isWhole = Asks.Any(a => Math.Abs((full += a.Size) - fill.Book) < 1e-9);
-        if (fill.Curve > 0 && fill.Book > 0 && !isWhole)
+        var endsBetweenLevels = Asks.Any(a => Math.Abs((full += a.Size) - fill.Book) < 1e-9);
+        if (fill.Curve > 0 && fill.Book > 0 && !endsBetweenLevels)
         {
             Assert.Equal(fill.Marginal, pool.Ask, 1e-9 * fill.Marginal);
         }

@@ -14,7 +14,7 @@ public class KouCumulantsTests
     }
 
     [Fact]
-    public void Jumps_up_as_likely_and_large_as_down_have_no_skew()
+    public void Symmetric_jumps_give_no_skewness()
     {
         var day = KouCumulants.Of(1, 0, 0.7, 15, 0.5, 12, 12);
 

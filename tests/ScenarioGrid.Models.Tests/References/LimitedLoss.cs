@@ -2,20 +2,26 @@ using ScenarioGrid.Models.Kernel;
 
 namespace ScenarioGrid.Models.Tests.References;
 
-/// <summary>What a thief takes through a rate limit before detection and response stop it.</summary>
+/// <summary>
+/// The amount that an attacker withdraws through a rate limit before the attack is detected and stopped.
+/// </summary>
 public static class LimitedLoss
 {
-    /// <summary>min(value, burst + rate x (detection + response)): loss in USD for a known detection time.</summary>
+    /// <summary>
+    /// Returns the loss in USD for a known detection time, min(value, burst + rate (detection + response)).
+    /// </summary>
     public static double Loss(double value, double burst, double rate, double detection, double response) =>
         Math.Min(value, burst + rate * (detection + response));
 
-    /// <summary>Mean loss in USD when the detection time is exponential.</summary>
-    /// <param name="value">Value at risk, USD.</param>
-    /// <param name="burst">What the limit lets through at once, USD.</param>
-    /// <param name="rate">What it lets through afterwards, USD per second.</param>
-    /// <param name="detection">Mean time to detection, seconds.</param>
-    /// <param name="response">Time from detection to the stop, seconds.</param>
-    /// <remarks>b + r tau (1 - exp(-(V - b)/(r tau))), b = burst + r T_r, and V where b already exceeds it.</remarks>
+    /// <summary>Returns the mean loss in USD for an exponential detection time.</summary>
+    /// <param name="value">Value exposed to the attack, in USD.</param>
+    /// <param name="burst">Amount that the limit allows immediately, in USD.</param>
+    /// <param name="rate">Amount that the limit allows afterwards, in USD per second.</param>
+    /// <param name="detection">Mean time to detection, in seconds.</param>
+    /// <param name="response">Time from detection until the attack is stopped, in seconds.</param>
+    /// <remarks>
+    /// The mean is b + r tau (1 - exp(-(V - b)/(r tau))) with b = burst + r T_r. It is V if b already exceeds V.
+    /// </remarks>
     public static double Mean(double value, double burst, double rate, double detection, double response)
     {
         var certain = burst + rate * response;

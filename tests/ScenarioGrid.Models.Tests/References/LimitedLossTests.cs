@@ -5,11 +5,12 @@ namespace ScenarioGrid.Models.Tests.References;
 
 public class LimitedLossTests
 {
-    /// <summary>XC-9: closed form, independent evaluation.</summary>
+    /// <summary>The expected values come from an independent evaluation of the closed form.</summary>
     [Theory]
     [InlineData(5e6, 1e7 / 86_400, 1_800, 600, 5_277_777.77778)]
     [InlineData(1e6, 50, 3_600, 300, 1_195_000.0)]
-    public void Mean_losses_XC_9(double burst, double rate, double detection, double response, double expected) =>
+    public void The_mean_loss_matches_the_closed_form(
+        double burst, double rate, double detection, double response, double expected) =>
         Reference.AssertClose(expected, LimitedLoss.Mean(1e8, burst, rate, detection, response), 1e-12);
 
     [Fact]
@@ -31,7 +32,7 @@ public class LimitedLossTests
             }, iter: 50);
 
     [Fact]
-    public void It_lies_between_the_certain_loss_and_the_value() =>
+    public void The_mean_lies_between_the_certain_loss_and_the_exposed_value() =>
         Gen.Select(Gen.Double[0, 1e6], Gen.Double[0, 1e6], Gen.Double[0, 500], Gen.Double[0, 5_000]).Sample(
             (value, burst, rate, detection) =>
             {

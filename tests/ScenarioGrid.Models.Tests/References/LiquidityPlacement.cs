@@ -2,18 +2,20 @@ using ScenarioGrid.Models.Formulas.Pricing;
 
 namespace ScenarioGrid.Models.Tests.References;
 
-/// <summary>Where to put liquidity L when venue v meets the demand f and a trade f costs f^2/L.</summary>
+/// <summary>
+/// The optimal allocation of liquidity L across venues, if venue v has the demand f and the trading cost f^2/L_v.
+/// </summary>
 /// <remarks>
 /// <code>
 /// minimise sum f^2/L_v with sum L_v = L:   L_v = L f/sum f,   cost (sum f)^2/L
 /// </code>
-/// <para>For random demand, f stands for the square root of its mean square. Source: Cauchy and Schwarz.</para>
+/// <para>For random demand, f is its root mean square. Source: the Cauchy-Schwarz inequality.</para>
 /// </remarks>
 public static class LiquidityPlacement
 {
-    /// <summary>The best placement.</summary>
+    /// <summary>Returns the allocation with the lowest cost.</summary>
     /// <param name="demand">Demand of each venue, at least 0, not all 0.</param>
-    /// <param name="liquidity">Liquidity to place.</param>
+    /// <param name="liquidity">Total liquidity to allocate.</param>
     public static double[] Optimal(IReadOnlyList<double> demand, double liquidity)
     {
         var total = Total(demand);
@@ -26,7 +28,7 @@ public static class LiquidityPlacement
         return placed;
     }
 
-    /// <summary>Cost of meeting the demand with a placement.</summary>
+    /// <summary>Returns the total trading cost of an allocation.</summary>
     public static double Cost(IReadOnlyList<double> demand, IReadOnlyList<double> placed)
     {
         var cost = 0.0;

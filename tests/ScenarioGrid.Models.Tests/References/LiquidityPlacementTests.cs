@@ -6,7 +6,7 @@ namespace ScenarioGrid.Models.Tests.References;
 public class LiquidityPlacementTests
 {
     [Fact]
-    public void Liquidity_goes_where_the_demand_is()
+    public void Liquidity_is_allocated_in_proportion_to_demand()
     {
         double[] demand = [5, 3, 1, 1];
         var placed = LiquidityPlacement.Optimal(demand, 100);

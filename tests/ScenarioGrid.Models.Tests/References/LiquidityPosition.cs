@@ -21,11 +21,11 @@ public static class LiquidityPosition
     /// <summary>ln 1.0001.</summary>
     private const double LogBase = 9.9995000333308353e-05;
 
-    /// <summary>Value of a position in quote.</summary>
-    /// <param name="root">Root of the price.</param>
-    /// <param name="low">Root of the lowest price of the range.</param>
-    /// <param name="high">Root of its highest price.</param>
-    /// <param name="liquidity">Depth L.</param>
+    /// <summary>Returns the value of a position in the quote asset.</summary>
+    /// <param name="root">Square root of the price.</param>
+    /// <param name="low">Square root of the lowest price of the range.</param>
+    /// <param name="high">Square root of the highest price of the range.</param>
+    /// <param name="liquidity">Liquidity L.</param>
     public static double Value(double root, double low, double high, double liquidity)
     {
         var at = Math.Clamp(root, low, high);
@@ -33,17 +33,22 @@ public static class LiquidityPosition
             + LiquidityGrid.QuoteBetween(low, at, liquidity)[0];
     }
 
-    /// <summary>Loss versus rebalancing per year as a share of the position's value; 0 out of range.</summary>
+    /// <summary>
+    /// Returns the loss-versus-rebalancing per year as a share of the position's value. It is 0 out of range.
+    /// </summary>
     /// <inheritdoc cref="Value"/>
     public static double LossRate(double volatility, double root, double low, double high) =>
         root > low && root < high ? volatility * volatility * root / (4 * Value(root, low, high, 1)) : 0;
 
-    /// <summary>How many times the value of a position a pool over all prices of the same depth holds.</summary>
+    /// <summary>
+    /// Returns the capital efficiency, which is the value of a full-range position with the same liquidity divided by
+    /// the value of this position.
+    /// </summary>
     /// <inheritdoc cref="Value"/>
     public static double Efficiency(double root, double low, double high) => 2 * root / Value(root, low, high, 1);
 
-    /// <summary>Root of the price at a tick; error below 1e-14.</summary>
-    /// <exception cref="ArgumentOutOfRangeException">The tick is beyond those of Uniswap v3.</exception>
+    /// <summary>Returns the square root of the price at a tick, with an error below 1e-14.</summary>
+    /// <exception cref="ArgumentOutOfRangeException">The tick is outside the range of Uniswap v3.</exception>
     public static double RootAt(int tick)
     {
         ArgumentOutOfRangeException.ThrowIfLessThan(tick, TickMin);
@@ -51,7 +56,7 @@ public static class LiquidityPosition
         return LaneMath.Exp(0.5 * LogBase * tick);
     }
 
-    /// <summary>Highest tick whose price is not above that of the root.</summary>
+    /// <summary>Returns the highest tick whose square-root price does not exceed <paramref name="root"/>.</summary>
     public static int TickAt(double root)
     {
         var tick = Math.Clamp((int)Math.Floor(2 / LogBase * LaneMath.Log(root)), TickMin, TickMax);

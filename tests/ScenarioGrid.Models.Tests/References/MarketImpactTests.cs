@@ -7,7 +7,7 @@ public class MarketImpactTests
         MarketImpact.PowerDepthMarginal(25, 1e4, 2), MarketImpact.PowerDepthAverage(25, 1e4, 2));
 
     [Fact]
-    public void The_average_displacement_is_the_mean_of_the_marginal_ones() =>
+    public void The_average_impact_is_the_mean_of_the_marginal_impacts() =>
         Gen.Select(Gen.Double[1, 1e4], Gen.Double[0.5, 4]).Sample((size, power) =>
         {
             const int Steps = 20_000;

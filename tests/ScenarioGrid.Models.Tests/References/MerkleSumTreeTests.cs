@@ -8,9 +8,9 @@ public class MerkleSumTreeTests
     private static readonly Gen<long[]> Balances = Gen.Long[0, 1_000_000_000].Array[1, 40];
 
     [Fact]
-    public void Root_is_that_of_another_program()
+    public void The_root_matches_an_independent_implementation()
     {
-        // Python, hashlib and struct: owners 1 to 5.
+        // The expected hash was computed in Python with hashlib and struct, for owners 1 to 5.
         var root = Tree(100, 250, 0, 5000, 49).Root;
         Assert.Equal(5399, root.Sum);
         Assert.Equal(
@@ -18,7 +18,7 @@ public class MerkleSumTreeTests
     }
 
     [Fact]
-    public void Every_owner_finds_his_balance_and_no_other() => Balances.Sample(balances =>
+    public void A_proof_verifies_only_for_the_correct_owner_and_balance() => Balances.Sample(balances =>
     {
         var tree = Tree(balances);
         Assert.Equal(balances.Sum(), tree.Root.Sum);
@@ -32,17 +32,17 @@ public class MerkleSumTreeTests
     });
 
     [Fact]
-    public void One_altered_balance_is_seen_by_its_owner_alone() => Balances.Sample(balances =>
+    public void An_altered_balance_is_detected_only_by_its_owner() => Balances.Sample(balances =>
     {
-        var told = balances.ToArray();
-        told[^1]++;
-        var tree = Tree(told);
+        var reported = balances.ToArray();
+        reported[^1]++;
+        var tree = Tree(reported);
         Assert.Equal(Enumerable.Range(0, balances.Length - 1), Enumerable.Range(0, balances.Length)
             .Where(a => MerkleSumTree.Holds(tree.Root, (ulong)a + 1, balances[a], tree.Proof(a))));
     });
 
     [Fact]
-    public void Money_that_is_owed_cannot_be_hidden_by_a_negative_account()
+    public void A_negative_account_cannot_hide_liabilities()
     {
         var tree = Tree(500, -400, 300, 0);
         Assert.Equal(400, tree.Root.Sum);
@@ -50,28 +50,29 @@ public class MerkleSumTreeTests
     }
 
     [Fact]
-    public void Who_leaves_accounts_out_is_found_as_often_as_a_custodian_of_a_campaign()
+    public void Omitted_accounts_are_detected_as_often_as_the_custodian_model_predicts()
     {
-        // 64 accounts of a million each, 8 of them left out, and one owner in ten checks.
-        const int Accounts = 64, Gone = 8, Proofs = 4000;
-        var tree = new MerkleSumTree([.. Enumerable.Range(Gone, Accounts - Gone).Select(o => ((ulong)o, 1_000_000L))]);
-        bool[] misses = [.. Enumerable.Range(0, Accounts).Select(owner => !Enumerable.Range(0, Accounts - Gone)
+        // There are 64 accounts of a million each, and 8 are omitted. Each owner verifies with a probability of 10 %.
+        const int Accounts = 64, Omitted = 8, Proofs = 4000;
+        var tree = new MerkleSumTree(
+            [.. Enumerable.Range(Omitted, Accounts - Omitted).Select(o => ((ulong)o, 1_000_000L))]);
+        bool[] misses = [.. Enumerable.Range(0, Accounts).Select(owner => !Enumerable.Range(0, Accounts - Omitted)
             .Any(place => MerkleSumTree.Holds(tree.Root, (ulong)owner, 1_000_000, tree.Proof(place))))];
         var random = new Random(7);
         var found = Enumerable.Range(0, Proofs).Count(_ => misses.Count(m => random.NextDouble() < 0.1 && m) > 0);
 
         var custodian = new Custodian(new()
         {
-            Owed = new(Accounts * 1e6), Ventured = new(Gone / (double)Accounts), Chase = new(0), Checkers = new(0.1),
+            Owed = new(Accounts * 1e6), Ventured = new(Omitted / (double)Accounts), Chase = new(0), Checkers = new(0.1),
             LargestAccount = new(1e6), LeakRate = new(0),
         });
         new Harness(custodian).Set(custodian.MarketPrice, 1).Start().Set(custodian.MarketPrice, 0).Step();
-        var odds = custodian.Odds.Span[0];
-        Assert.Equal(1 - Math.Pow(0.9, Gone), odds, 1e-12);
-        Assert.Equal(odds, (double)found / Proofs, 4 * Math.Sqrt(odds * (1 - odds) / Proofs));
+        var risk = custodian.Odds.Span[0];
+        Assert.Equal(1 - Math.Pow(0.9, Omitted), risk, 1e-12);
+        Assert.Equal(risk, (double)found / Proofs, 4 * Math.Sqrt(risk * (1 - risk) / Proofs));
     }
 
-    /// <summary>Owners 1, 2, 3, ...</summary>
+    /// <summary>Builds a tree whose owners are numbered from 1.</summary>
     private static MerkleSumTree Tree(params long[] balances) =>
         new([.. balances.Select((b, i) => ((ulong)i + 1, b))]);
 }

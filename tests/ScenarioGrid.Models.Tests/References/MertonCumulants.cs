@@ -1,6 +1,6 @@
 namespace ScenarioGrid.Models.Tests.References;
 
-/// <summary>Cumulants of the log-return of a jump diffusion with normal jumps.</summary>
+/// <summary>Cumulants of the log return of Merton's jump diffusion, whose log jumps are normal.</summary>
 /// <remarks>
 /// <code>
 /// k  = exp(m + d^2/2) - 1                          expected relative jump
@@ -9,12 +9,14 @@ namespace ScenarioGrid.Models.Tests.References;
 /// c3 = lambda (m^3 + 3 m d^2) T
 /// c4 = lambda (m^4 + 6 m^2 d^2 + 3 d^4) T
 /// </code>
-/// <para>Source: R. C. Merton, "Option pricing when underlying stock returns are discontinuous", Journal of Financial
-/// Economics 3 (1976); the cumulants of a compound Poisson sum are intensity times the moments of one jump.</para>
+/// <para>
+/// Source: R. C. Merton, "Option pricing when underlying stock returns are discontinuous", Journal of Financial
+/// Economics 3 (1976). The cumulants of a compound Poisson sum are the intensity times the moments of one jump.
+/// </para>
 /// </remarks>
 public static class MertonCumulants
 {
-    /// <summary>Cumulants over a time.</summary>
+    /// <summary>Computes the cumulants over the given time.</summary>
     /// <param name="years">Time in years of 365 days.</param>
     /// <param name="drift">Growth of the expected price per year.</param>
     /// <param name="volatility">Volatility of the diffusion, per square root of a year.</param>
@@ -26,14 +28,14 @@ public static class MertonCumulants
     {
         double m = mean, d2 = deviation * deviation;
         var diffusion = volatility * volatility;
-        return new Cumulants(
-            (drift - diffusion / 2 - intensity * Growth(mean, deviation) + intensity * m) * years,
-            (diffusion + intensity * (m * m + d2)) * years,
-            intensity * (m * m * m + 3 * m * d2) * years,
-            intensity * (m * m * m * m + 6 * m * m * d2 + 3 * d2 * d2) * years);
+        var first = (drift - diffusion / 2 - intensity * Growth(mean, deviation) + intensity * m) * years;
+        var second = (diffusion + intensity * (m * m + d2)) * years;
+        var third = intensity * (m * m * m + 3 * m * d2) * years;
+        var fourth = intensity * (m * m * m * m + 6 * m * m * d2 + 3 * d2 * d2) * years;
+        return new Cumulants(first, second, third, fourth);
     }
 
-    /// <summary>Expected relative change of the price at a jump: exp(m + d^2/2) - 1.</summary>
+    /// <summary>Returns the expected relative price change of a jump, exp(m + d^2/2) - 1.</summary>
     public static double Growth(double mean, double deviation) =>
         Models.Kernel.LaneMath.Expm1(mean + deviation * deviation / 2);
 }

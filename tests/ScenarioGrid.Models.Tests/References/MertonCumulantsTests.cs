@@ -23,7 +23,7 @@ public class MertonCumulantsTests
         });
 
     [Fact]
-    public void Cumulants_of_two_times_add_up()
+    public void Cumulants_of_consecutive_periods_add_up()
     {
         var (a, b, both) = (At(0.2), At(0.7), At(0.9));
 

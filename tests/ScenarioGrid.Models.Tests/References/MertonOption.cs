@@ -3,32 +3,38 @@ using ScenarioGrid.Models.Kernel;
 
 namespace ScenarioGrid.Models.Tests.References;
 
-/// <summary>European options on a price that diffuses and jumps.</summary>
+/// <summary>Merton's series for European options under a jump diffusion.</summary>
 /// <remarks>
 /// <code>
 /// C   = e^(-r T) sum over n of e^(-lambda T) (lambda T)^n / n!  Black(F_n, K, s_n)
 /// F_n = S exp((r - lambda k) T + n (m + d^2/2)),   s_n^2 = sigma^2 T + n d^2,   k = exp(m + d^2/2) - 1
 /// Black(F, K, s) = F N(d1) - K N(d1 - s),   d1 = (ln(F/K) + s^2/2) / s
 /// </code>
-/// <para>Given n jumps the log-price is normal, so the sum is exact; terms are added until they no longer count.</para>
+/// <para>
+/// Given n jumps, the log price is normal, so the series is exact. Terms are added until they become negligible.
+/// </para>
 /// <para>Source: R. C. Merton, "Option pricing when underlying stock returns are discontinuous", Journal of Financial
 /// Economics 3 (1976), equation 16.</para>
 /// </remarks>
 public static class MertonOption
 {
-    /// <summary>Largest expected number of jumps until maturity: beyond it the first weight underflows.</summary>
+    /// <summary>
+    /// Largest expected number of jumps until maturity. Beyond it, the first Poisson weight underflows.
+    /// </summary>
     public const double JumpsMax = 700;
 
-    /// <summary>Price of a call.</summary>
-    /// <param name="spot">Price now, above 0.</param>
+    /// <summary>Returns the price of a call.</summary>
+    /// <param name="spot">Current price, above 0.</param>
     /// <param name="strike">Strike, above 0, in the unit of the spot.</param>
     /// <param name="years">Time to maturity in years, at least 0.</param>
-    /// <param name="rate">Riskless rate, continuously compounded, per year.</param>
+    /// <param name="rate">Risk-free rate per year, continuously compounded.</param>
     /// <param name="volatility">Volatility of the diffusion, at least 0.</param>
     /// <param name="intensity">Expected jumps per year, at least 0.</param>
     /// <param name="mean">Mean of the log of a jump.</param>
     /// <param name="deviation">Standard deviation of the log of a jump, at least 0.</param>
-    /// <exception cref="ArgumentOutOfRangeException">An argument is out of range, or jumps are too many.</exception>
+    /// <exception cref="ArgumentOutOfRangeException">
+    /// An argument is out of range, or too many jumps are expected.
+    /// </exception>
     public static double Call(
         double spot, double strike, double years, double rate, double volatility, double intensity, double mean,
         double deviation)
@@ -58,7 +64,7 @@ public static class MertonOption
         return LaneMath.Exp(-rate * years) * strike * sum;
     }
 
-    /// <summary>Price of a put, by parity with the call.</summary>
+    /// <summary>Returns the price of a put, from put-call parity.</summary>
     /// <inheritdoc cref="Call"/>
     public static double Put(
         double spot, double strike, double years, double rate, double volatility, double intensity, double mean,
@@ -67,7 +73,8 @@ public static class MertonOption
             - spot + strike * LaneMath.Exp(-rate * years);
 
     /// <summary>
-    /// Undiscounted call over the strike, from the log of forward over strike and the deviation of the log-price.
+    /// Returns the undiscounted Black call price divided by the strike, given ln(forward / strike) and the standard
+    /// deviation of the log price.
     /// </summary>
     private static double Black(double logForward, double deviation)
     {

@@ -9,13 +9,13 @@ public class MertonOptionTests
     [InlineData("E1", 80, 0.10, 1, 0.25)]
     [InlineData("E2", 90, 0.25, 1, 0.25)]
     [InlineData("E3", 100, 0.50, 1, 0.25)]
-    public void A_call_has_the_price_of_the_series_for_the_table_of_Haug(
+    public void Calls_from_Haugs_table_match_the_high_precision_values(
         string row, double strike, double years, double intensity, double share) =>
         ReferenceCases.Check(row, Haug(strike, years, intensity, share));
 
     /// <summary>
-    /// The table as printed: Haug, "Option pricing formulas" (1998), page 9, as corrected in QuantLib,
-    /// test-suite/jumpdiffusion.cpp. Share is the part of the variance that comes from jumps.
+    /// Source: Haug, "Option pricing formulas" (1998), page 9, as corrected in QuantLib, test-suite/jumpdiffusion.cpp.
+    /// The share is the part of the variance that comes from jumps.
     /// </summary>
     [Theory]
     [InlineData(80, 0.10, 1, 0.25, 20.67)]
@@ -25,14 +25,14 @@ public class MertonOptionTests
     [InlineData(100, 0.10, 5, 0.50, 3.39)]
     [InlineData(110, 0.25, 1, 0.75, 1.69)]
     [InlineData(120, 0.50, 10, 0.75, 2.23)]
-    public void A_call_has_the_price_of_the_table_of_Haug(
+    public void Calls_match_the_printed_values_of_Haugs_table(
         double strike, double years, double intensity, double share, double expected) =>
         Assert.Equal(expected, Haug(strike, years, intensity, share), 1e-2);
 
     [Theory]
     [InlineData("E4", 100, 100, 1, 0.05, 0.2, 1, -0.1, 0.15)]
     [InlineData("E5", 2000, 1800, 30.0 / 365, 0, 0.7, 12, -0.03, 0.07)]
-    public void A_call_has_the_price_of_the_series(
+    public void Calls_match_the_high_precision_values(
         string row, double spot, double strike, double years, double rate, double volatility, double intensity,
         double mean, double deviation) => ReferenceCases.Check(
             row, MertonOption.Call(spot, strike, years, rate, volatility, intensity, mean, deviation));
@@ -47,7 +47,7 @@ public class MertonOptionTests
         });
 
     [Fact]
-    public void A_put_and_a_call_are_in_parity()
+    public void Put_call_parity_holds()
     {
         var call = MertonOption.Call(100, 110, 0.5, 0.05, 0.3, 5, -0.1, 0.2);
         var put = MertonOption.Put(100, 110, 0.5, 0.05, 0.3, 5, -0.1, 0.2);
@@ -56,7 +56,7 @@ public class MertonOptionTests
     }
 
     [Fact]
-    public void Jumps_that_come_often_and_small_are_a_diffusion()
+    public void Frequent_small_jumps_approximate_a_diffusion()
     {
         var jumps = MertonOption.Call(100, 105, 0.5, 0.02, 0, 1200, 0, 0.5 / Math.Sqrt(1200));
         var diffusion = MertonOption.Call(100, 105, 0.5, 0.02, 0.5, 0, 0, 0);
@@ -65,7 +65,7 @@ public class MertonOptionTests
     }
 
     [Fact]
-    public void More_jumps_than_the_series_holds_are_refused() =>
+    public void Too_many_expected_jumps_are_rejected() =>
         Assert.Throws<ArgumentOutOfRangeException>(() => MertonOption.Call(100, 100, 1, 0, 0.5, 701, 0, 0.1));
 
     private static double Haug(double strike, double years, double intensity, double share)

@@ -4,12 +4,14 @@ using ScenarioGrid.Models.Kernel;
 
 namespace ScenarioGrid.Models.Tests.References;
 
-/// <summary>What deviating from the protocol earns or costs a block producer.</summary>
+/// <summary>The gains and costs of a block producer that deviates from the protocol.</summary>
 public static class MiningIncentives
 {
-    /// <summary>Share of the rewards of a selfish miner.</summary>
-    /// <param name="alpha">Its share of the block production, in [0, 1/2).</param>
-    /// <param name="gamma">Share of the honest miners that build on its block in a tie, in [0, 1].</param>
+    /// <summary>Returns a selfish miner's share of the block rewards.</summary>
+    /// <param name="alpha">The miner's share of block production, in [0, 1/2).</param>
+    /// <param name="gamma">
+    /// Share of the honest miners that build on the selfish miner's block in a tie, in [0, 1].
+    /// </param>
     /// <remarks>Source: Eyal and Sirer, "Majority is not enough" (2014), equation 8.</remarks>
     public static double SelfishRevenue(double alpha, double gamma)
     {
@@ -18,22 +20,25 @@ public static class MiningIncentives
         return gain / (1 - alpha * (1 + (2 - alpha) * alpha));
     }
 
-    /// <summary>Share above which selfish mining pays: (1 - gamma)/(3 - 2 gamma).</summary>
+    /// <summary>Returns the share above which selfish mining is profitable, (1 - gamma)/(3 - 2 gamma).</summary>
     /// <remarks>Source: as <see cref="SelfishRevenue"/>, equation 9.</remarks>
     public static double SelfishThreshold(double gamma) => (1 - gamma) / (3 - 2 * gamma);
 
-    /// <summary>Largest payment that the cost of a majority attack protects: ratio x time x reward of a
-    /// block.</summary>
+    /// <summary>
+    /// Returns the largest payment for which a majority attack is unprofitable. It is the hash-rate ratio times the
+    /// attack's duration times the block reward.
+    /// </summary>
     /// <remarks>Source: Budish, "Trust at scale: the economic limits of cryptocurrencies and blockchains"
     /// (2022).</remarks>
     public static double ValueDeterred(double ratio, int escrow, double blockReward) =>
         ratio * BlockRace.MajorityTime(ratio, escrow) * blockReward;
 
-    /// <summary>Chance that a proposer with share p gets at least one run of <paramref name="run"/> slots in a
-    /// row.</summary>
+    /// <summary>
+    /// Returns the probability that a proposer with share p gets at least <paramref name="run"/> consecutive slots.
+    /// </summary>
     /// <param name="run">Length of the run, at least 1.</param>
-    /// <param name="slots">Slots looked at.</param>
-    /// <param name="p">Chance of proposing a slot, independent.</param>
+    /// <param name="slots">Total number of slots.</param>
+    /// <param name="p">Independent probability of proposing each slot.</param>
     /// <remarks>
     /// f_i = f_(i-1) + (1 - f_(i-run-1)) (1 - p) p^run. Source: Feller, "An Introduction to Probability Theory and Its
     /// Applications" I, section XIII.7.
@@ -42,24 +47,27 @@ public static class MiningIncentives
     {
         ArgumentOutOfRangeException.ThrowIfLessThan(run, 1);
         ArgumentOutOfRangeException.ThrowIfNegative(slots);
-        var whole = 1.0;
+        var fullRun = 1.0;
         for (var i = 0; i < run; i++)
         {
-            whole *= p;
+            fullRun *= p;
         }
 
-        var seen = new double[slots + 1];
+        var reached = new double[slots + 1];
         for (var i = run; i <= slots; i++)
         {
-            seen[i] = i == run ? whole : seen[i - 1] + (1 - seen[i - run - 1]) * (1 - p) * whole;
+            reached[i] = i == run ? fullRun : reached[i - 1] + (1 - reached[i - run - 1]) * (1 - p) * fullRun;
         }
 
-        return seen[slots];
+        return reached[slots];
     }
 
-    /// <summary>Mean seconds from a transaction to its finality by two-epoch checkpoints: two and a half
-    /// epochs.</summary>
-    /// <remarks>Half an epoch until its own ends, two more to justify and finalise (Ethereum consensus
-    /// specification).</remarks>
+    /// <summary>
+    /// Returns the mean time in seconds from a transaction to its finality, which is two and a half epochs.
+    /// </summary>
+    /// <remarks>
+    /// The transaction's epoch ends after half an epoch on average. Justification and finalisation take two more
+    /// (Ethereum consensus specification).
+    /// </remarks>
     public static double FinalityTime(int slotsPerEpoch, double slotSeconds) => 2.5 * slotsPerEpoch * slotSeconds;
 }

@@ -5,26 +5,30 @@ namespace ScenarioGrid.Models.Tests.References;
 
 public class MiningIncentivesTests
 {
-    /// <summary>BC-7: Eyal and Sirer 2014, equations 8 and 9; independent evaluation.</summary>
+    /// <summary>Source: Eyal and Sirer (2014), equations 8 and 9, evaluated independently.</summary>
     [Fact]
-    public void Selfish_mining_BC_7() => Reference.AssertAllClose(
+    public void Selfish_mining_matches_Eyal_and_Sirer() => Reference.AssertAllClose(
         [0.483720930233, 0.525581395349, 1.0 / 3, 0.25],
         [MiningIncentives.SelfishRevenue(0.4, 0), MiningIncentives.SelfishRevenue(0.4, 0.5),
             MiningIncentives.SelfishThreshold(0), MiningIncentives.SelfishThreshold(0.5)],
         2e-12);
 
-    /// <summary>BC-8: closed form, confirmed there by 200,000 simulated attacks.</summary>
+    /// <summary>
+    /// The expected values come from the closed form, which was confirmed by 200,000 simulated attacks.
+    /// </summary>
     [Fact]
-    public void Majority_attacks_BC_8() => Reference.AssertAllClose(
+    public void Majority_attacks_match_the_closed_form() => Reference.AssertAllClose(
         [13.2406784963, 7.8392589271, 0.5, 3_177_762.83911],
         [BlockRace.MajorityTime(1.2, 6), BlockRace.MajorityTime(1.5, 6), BlockRace.MajorityTime(3, 0),
             MiningIncentives.ValueDeterred(1.2, 6, 200_000)],
         1e-11);
 
-    /// <summary>BC-12: Feller's recursion, independent evaluation; finality of two and a half epochs of 32 slots of 12
-    /// s.</summary>
+    /// <summary>
+    /// The run probability is an independent evaluation of Feller's recursion. Finality takes two and a half epochs of
+    /// 32 slots of 12 s.
+    /// </summary>
     [Fact]
-    public void Runs_of_proposals_and_finality_BC_12()
+    public void Proposer_runs_and_finality_match_the_reference_values()
     {
         Reference.AssertClose(0.248938183284, MiningIncentives.ProposerRun(2, 32, 0.1), 2e-12);
         Assert.Equal(960, MiningIncentives.FinalityTime(32, 12));
@@ -38,7 +42,7 @@ public class MiningIncentivesTests
     });
 
     [Fact]
-    public void Runs_are_counted_as_in_all_sequences() =>
+    public void The_run_probability_matches_an_enumeration_of_all_sequences() =>
         Gen.Select(Gen.Int[1, 5], Gen.Int[0, 12], Gen.Double[0, 1]).Sample((run, slots, p) =>
         {
             var expected = 0.0;
@@ -47,10 +51,10 @@ public class MiningIncentivesTests
                 var (longest, current, probability) = (0, 0, 1.0);
                 for (var i = 0; i < slots; i++)
                 {
-                    var own = (sequence >> i & 1) == 1;
-                    current = own ? current + 1 : 0;
+                    var proposes = (sequence >> i & 1) == 1;
+                    current = proposes ? current + 1 : 0;
                     longest = Math.Max(longest, current);
-                    probability *= own ? p : 1 - p;
+                    probability *= proposes ? p : 1 - p;
                 }
 
                 expected += longest >= run ? probability : 0;
@@ -70,6 +74,6 @@ public class MiningIncentivesTests
         });
 
     [Fact]
-    public void A_minority_is_refused() =>
+    public void A_majority_attack_without_a_majority_is_rejected() =>
         Assert.Throws<ArgumentOutOfRangeException>(() => BlockRace.MajorityTime(1, 6));
 }

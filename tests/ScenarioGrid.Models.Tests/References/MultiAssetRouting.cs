@@ -3,18 +3,26 @@ using ScenarioGrid.Models.Kernel;
 
 namespace ScenarioGrid.Models.Tests.References;
 
-/// <summary>Orders in several tokens, over pools of any two of them, into one: what the best trades pay.</summary>
+/// <summary>
+/// Optimal routing of a sale of several tokens into one target token, across a network of two-token pools.
+/// </summary>
 /// <remarks>
-/// <para>The dual of maximising what is received of the target token, over prices n of all tokens in it:</para>
+/// <para>
+/// The solver minimises the dual of maximising the amount received. The dual variables n are the prices of all tokens
+/// in the target token.
+/// </para>
 /// <code>
 /// minimise over n (n of the target is 1)   sum h n + sum over pools of arb(n)
-/// arb: of a pool with reserves (Ra, Rb) and g = 1 - fee, a comes in for b where s = na/nb is below g Rb/Ra:
+/// arb: a pool with reserves (Ra, Rb) and g = 1 - fee takes a for b if s = na/nb is below g Rb/Ra
 ///      in = (sqrt(g Ra Rb/s) - Ra)/g     out = Rb - sqrt(Ra Rb s/g)
-/// gradient: endowment h plus what the pools pay less what they take, token by token; 0 at the optimum
+/// gradient: for each token, endowment h + pool outputs - pool inputs      0 at the optimum
 /// </code>
-/// <para>A fixed number of Newton steps on the convex dual, damped more where it did not fall and less where it did
-/// (Levenberg and Marquardt). Meant for setting up and auditing scenarios: scalar, up to ten tokens. Inside a tick,
-/// paths of pools are composed into one pool (<see cref="Compose"/>) and split by <see cref="OptimalSplit"/>.</para>
+/// <para>
+/// The convex dual is solved by a fixed number of Newton steps with Levenberg-Marquardt damping. The solver is scalar
+/// and handles up to ten tokens, so it suits the preparation and auditing of scenarios. Within a tick, a route through
+/// several pools is instead composed into one pool (<see cref="Compose"/>), and orders are split by
+/// <see cref="OptimalSplit"/>.
+/// </para>
 /// <para>Sources: Angeris, Chitra, Evans and Boyd, "Optimal routing for constant function market makers" (2022);
 /// Diamandis, Resnick, Chitra and Angeris, "An efficient algorithm for optimal routing" (2023).</para>
 /// </remarks>
@@ -23,9 +31,11 @@ public static class MultiAssetRouting
     private const int Steps = 200;
     private const double Rounding = 1e-15;
 
-    /// <summary>Two pools one after the other as one pool: out = g a Q/(R + g a) again.</summary>
-    /// <param name="first">Pool that the input goes to.</param>
-    /// <param name="second">Pool that its output goes to.</param>
+    /// <summary>
+    /// Composes two consecutive pools into one equivalent pool, whose output again has the form g a Q/(R + g a).
+    /// </summary>
+    /// <param name="first">Pool that receives the input.</param>
+    /// <param name="second">Pool that receives the output of the first.</param>
     public static Leg Compose(Leg first, Leg second)
     {
         var between = second.In + second.Gamma * first.Out;
@@ -33,14 +43,17 @@ public static class MultiAssetRouting
     }
 
     /// <summary>Sells an endowment into one token.</summary>
-    /// <param name="pools">Pools; together they must connect every token that is sold with the target.</param>
-    /// <param name="endowment">What is sold of each token, at least 0; that of the target is kept.</param>
-    /// <param name="target">Token that is wanted.</param>
-    /// <exception cref="ArgumentException">A pool names a token that is none, or has no reserves; or a token is cut off
-    /// from the target.</exception>
+    /// <param name="pools">Pools, which together must connect every token to the target.</param>
+    /// <param name="endowment">
+    /// Amount to sell of each token, at least 0. The amount of the target token is kept.
+    /// </param>
+    /// <param name="target">Index of the token to receive.</param>
+    /// <exception cref="ArgumentException">
+    /// A pool has an invalid token or no reserves, or a token is not connected to the target.
+    /// </exception>
     public static Solution Solve(IReadOnlyList<Pool> pools, IReadOnlyList<double> endowment, int target)
     {
-        var prices = Start(pools, endowment.Count, target);
+        var prices = InitialPrices(pools, endowment.Count, target);
         var gradient = new double[prices.Length];
         var curvature = new double[prices.Length, prices.Length];
         var value = Dual(pools, endowment, prices);
@@ -48,31 +61,31 @@ public static class MultiAssetRouting
         var damping = 1e-6;
         for (var step = 0; step < Steps; step++)
         {
-            var off = Differentiate(pools, endowment, prices, gradient, curvature, target);
+            var residual = Differentiate(pools, endowment, prices, gradient, curvature, target);
             var direction = Newton(gradient, curvature, Stiffness(pools, prices, damping), target);
             var next = prices.Select((n, j) => Math.Max(n + direction[j], 0.1 * n)).ToArray();
-            var there = Dual(pools, endowment, next);
+            var nextValue = Dual(pools, endowment, next);
 
-            // At the end the dual no longer falls by more than rounding, but its gradient still does.
-            var falls = there < value - noise || (there < value + noise
-                && Differentiate(pools, endowment, next, gradient, curvature, target) < off);
+            // Near the optimum, changes of the dual are lost in rounding, so the gradient decides instead.
+            var falls = nextValue < value - noise || (nextValue < value + noise
+                && Differentiate(pools, endowment, next, gradient, curvature, target) < residual);
             damping = falls ? Math.Max(0.1 * damping, 1e-15) : 10 * damping;
-            (prices, value) = falls ? (next, there) : (prices, value);
+            (prices, value) = falls ? (next, nextValue) : (prices, value);
         }
 
         var unsold = Differentiate(pools, endowment, prices, gradient, curvature, target);
         return new Solution(gradient[target], prices, unsold);
     }
 
-    /// <summary>Prices along the first pools that lead from the target to each token.</summary>
-    private static double[] Start(IReadOnlyList<Pool> pools, int tokens, int target)
+    /// <summary>Returns initial prices from the first route found from the target to each token.</summary>
+    private static double[] InitialPrices(IReadOnlyList<Pool> pools, int tokens, int target)
     {
         foreach (var pool in pools)
         {
             if (pool.A < 0 || pool.B < 0 || pool.A >= tokens || pool.B >= tokens || pool.A == pool.B
                 || !(pool.ReserveA > 0 && pool.ReserveB > 0 && pool.Gamma is > 0 and <= 1))
             {
-                throw new ArgumentException($"{pool} is no pool of two of {tokens} tokens", nameof(pools));
+                throw new ArgumentException($"{pool} is not a valid pool for {tokens} tokens", nameof(pools));
             }
         }
 
@@ -93,8 +106,8 @@ public static class MultiAssetRouting
             }
         }
 
-        var lost = Array.IndexOf(prices, 0);
-        return lost < 0 ? prices : throw new ArgumentException($"no pools lead from token {lost} to {target}");
+        var missing = Array.IndexOf(prices, 0);
+        return missing < 0 ? prices : throw new ArgumentException($"no pools lead from token {missing} to {target}");
     }
 
     private static double Dual(IReadOnlyList<Pool> pools, IReadOnlyList<double> endowment, double[] prices)
@@ -109,7 +122,9 @@ public static class MultiAssetRouting
         return total;
     }
 
-    /// <summary>Gradient and curvature of the dual; returns the value of what is left or missing of a token.</summary>
+    /// <summary>
+    /// Computes the gradient and Hessian of the dual. Returns the largest value of any token's surplus or deficit.
+    /// </summary>
     private static double Differentiate(IReadOnlyList<Pool> pools, IReadOnlyList<double> endowment, double[] prices,
         double[] gradient, double[,] curvature, int target)
     {
@@ -126,7 +141,7 @@ public static class MultiAssetRouting
             gradient[pool.B] += b;
             if (isActive)
             {
-                // What is received is homogeneous of degree 0 in the prices.
+                // The amounts received are homogeneous of degree 0 in the prices.
                 double na = prices[pool.A], nb = prices[pool.B];
                 curvature[pool.A, pool.A] += slope * nb / na;
                 curvature[pool.B, pool.B] += slope * na / nb;
@@ -138,7 +153,9 @@ public static class MultiAssetRouting
         return gradient.Select((g, j) => j == target ? 0 : Math.Abs(g) * prices[j]).Max();
     }
 
-    /// <summary>What is added to the diagonal: a share of the curvature that pools have where they trade.</summary>
+    /// <summary>
+    /// Returns the damping terms for the diagonal. They are proportional to the curvature of the pools when they trade.
+    /// </summary>
     private static double[] Stiffness(IReadOnlyList<Pool> pools, double[] prices, double damping)
     {
         var stiffness = new double[prices.Length];
@@ -153,7 +170,7 @@ public static class MultiAssetRouting
         return stiffness;
     }
 
-    /// <summary>The damped Newton step, by elimination.</summary>
+    /// <summary>Solves for the damped Newton step by Gaussian elimination.</summary>
     private static double[] Newton(double[] gradient, double[,] curvature, double[] stiffness, int target)
     {
         var n = gradient.Length;
@@ -196,22 +213,24 @@ public static class MultiAssetRouting
         return step;
     }
 
-    /// <summary>One way through a pool.</summary>
-    /// <param name="In">Reserve that the input goes to.</param>
-    /// <param name="Out">Reserve that pays.</param>
+    /// <summary>One trading direction of a pool.</summary>
+    /// <param name="In">Reserve of the input token.</param>
+    /// <param name="Out">Reserve of the output token.</param>
     /// <param name="Gamma">1 - fee.</param>
     public readonly record struct Leg(Vec In, Vec Out, Vec Gamma);
 
     /// <summary>A pool of two tokens.</summary>
-    /// <param name="A">Number of the one token, from 0.</param>
-    /// <param name="B">Number of the other.</param>
-    /// <param name="ReserveA">Reserve of the one, positive.</param>
-    /// <param name="ReserveB">Reserve of the other, positive.</param>
+    /// <param name="A">Zero-based index of the first token.</param>
+    /// <param name="B">Zero-based index of the second token.</param>
+    /// <param name="ReserveA">Reserve of the first token, positive.</param>
+    /// <param name="ReserveB">Reserve of the second token, positive.</param>
     /// <param name="Gamma">1 - fee, in (0, 1].</param>
     public sealed record Pool(int A, int B, double ReserveA, double ReserveB, double Gamma)
     {
-        /// <summary>What the best trade at these prices receives of both tokens (negative: pays in), and how much less
-        /// of A for a rise of the price of B.</summary>
+        /// <summary>
+        /// Returns the amounts of both tokens that the optimal trade at these prices receives, which are negative for
+        /// inputs. The slope is the decrease of the amount of A per unit rise in the price of B.
+        /// </summary>
         internal (double OfA, double OfB, double Slope, bool IsActive) Trade(double[] prices)
         {
             double na = prices[A], nb = prices[B], ratio = na / nb;
@@ -232,9 +251,11 @@ public static class MultiAssetRouting
         }
     }
 
-    /// <summary>The best trades.</summary>
+    /// <summary>The result of the optimal trades.</summary>
     /// <param name="Received">Amount of the target, its endowment included.</param>
-    /// <param name="Prices">Price of each token in the target, at the margin.</param>
-    /// <param name="Unsold">Largest value of a token that is left or missing: the error of the solution.</param>
+    /// <param name="Prices">Marginal price of each token in the target token.</param>
+    /// <param name="Unsold">
+    /// Largest value of any token's surplus or deficit, which measures the error of the solution.
+    /// </param>
     public sealed record Solution(double Received, IReadOnlyList<double> Prices, double Unsold);
 }

@@ -19,7 +19,7 @@ public class MultiAssetRoutingTests
     }
 
     [Fact]
-    public void With_one_token_sold_for_another_it_is_the_optimal_split() =>
+    public void Selling_one_token_for_another_matches_the_optimal_split() =>
         Gen.Select(Gen.Double[1, 1e4].Array[4], Gen.Double[0.5, 2].Array[4], Gen.Double[0.95, 1].Array[4],
             Gen.Double[0.1, 1e3]).Sample((reserves, prices, gammas, order) =>
         {
@@ -31,7 +31,7 @@ public class MultiAssetRoutingTests
                 split.Set(v, pools[v].ReserveB, pools[v].ReserveA, gammas[v], new Vec(1.0) > Vec.Zero);
             }
 
-            // Pools apart by more than their fees are traded against each other first: only the sum is the same then.
+            // If pool prices differ by more than their fees, the solver also arbitrages them and can receive more.
             var mu = split.Optimal(order)[0];
             var best = split.TotalOut()[0];
             var solution = MultiAssetRouting.Solve(pools, [0, order], 0);
@@ -46,7 +46,7 @@ public class MultiAssetRoutingTests
         });
 
     [Fact]
-    public void Two_pools_in_a_row_are_one_pool() =>
+    public void Two_consecutive_pools_are_equivalent_to_their_composition() =>
         Gen.Select(Gen.Double[1, 1e4].Array[4], Gen.Double[0.9, 1].Array[2], Gen.Double[0.01, 1e5]).Sample(
             (r, gamma, order) =>
             {
@@ -59,9 +59,10 @@ public class MultiAssetRoutingTests
             });
 
     [Fact]
-    public void Paths_split_by_water_filling_are_the_optimum_of_the_dual() => Gen.Double[0.1, 300].Sample(order =>
+    public void Splitting_across_routes_by_water_filling_matches_the_dual_optimum() =>
+        Gen.Double[0.1, 300].Sample(order =>
     {
-        // Token 2 into token 0, at once or through token 1: the two ways share no pool.
+        // Token 2 is sold for token 0, directly or through token 1. The two routes share no pool.
         Pool[] pools = [new(0, 2, 1000, 1000, 0.997), new(0, 1, 800, 400, 0.997), new(1, 2, 500, 1000, 0.9995)];
         var path = MultiAssetRouting.Compose(new(1000.0, 500.0, 0.9995), new(400.0, 800.0, 0.997));
         var split = new OptimalSplit(2, new Vec[2 * OptimalSplit.ScratchPerVenue]);
@@ -72,7 +73,7 @@ public class MultiAssetRoutingTests
     });
 
     [Fact]
-    public void Bad_pools_are_refused()
+    public void Invalid_pools_are_rejected()
     {
         Assert.Contains("no pools lead from token 2 to 0", Assert.Throws<ArgumentException>(
             () => MultiAssetRouting.Solve(Triangle[..1], [0, 1, 1], 0)).Message, StringComparison.Ordinal);

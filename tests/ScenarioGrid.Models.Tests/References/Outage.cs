@@ -1,31 +1,31 @@
 using ScenarioGrid.Models.Formulas.Queueing;
 namespace ScenarioGrid.Models.Tests.References;
 
-/// <summary>Requests that pile up while nothing is served, and what it takes to work them off: a fluid.</summary>
+/// <summary>A fluid model of the backlog that builds up during an outage and drains afterwards.</summary>
 /// <remarks>
 /// <code>
 /// backlog = lambda D,   drain = lambda D / (C - lambda),   affected = lambda (D + drain)
 /// total delay = lambda D^2 C / (2 (C - lambda)),           mean delay of the affected = D/2
 /// </code>
-/// <para>Source: own derivation, areas under two straight lines.</para>
+/// <para>Source: derived for this library from the area under the piecewise linear backlog.</para>
 /// </remarks>
-/// <param name="Arrivals">Requests a second, below the capacity.</param>
-/// <param name="Capacity">Requests a second that can be served.</param>
+/// <param name="Arrivals">Arrival rate per second, below the capacity.</param>
+/// <param name="Capacity">Service rate per second.</param>
 /// <param name="Seconds">Length of the outage.</param>
 public readonly record struct Outage(double Arrivals, double Capacity, double Seconds)
 {
-    /// <summary>Requests that wait when the outage ends.</summary>
+    /// <summary>Number of queued requests at the end of the outage.</summary>
     public double Backlog => Arrivals * Seconds;
 
-    /// <summary>Seconds from the end of the outage until nothing waits; infinite at full load.</summary>
+    /// <summary>Seconds from the end of the outage until the queue is empty. It is infinite at full load.</summary>
     public double Drain => Arrivals < Capacity ? Backlog / (Capacity - Arrivals) : double.PositiveInfinity;
 
-    /// <summary>Requests that are late.</summary>
+    /// <summary>Number of delayed requests.</summary>
     public double Affected => Arrivals * (Seconds + Drain);
 
-    /// <summary>Seconds of delay of all requests together.</summary>
+    /// <summary>Total delay of all requests, in seconds.</summary>
     public double TotalDelay => Backlog * (Seconds + Drain) / 2;
 
-    /// <summary>Mean delay of those that are late.</summary>
+    /// <summary>Mean delay of the delayed requests.</summary>
     public double MeanDelay => TotalDelay / Affected;
 }

@@ -6,7 +6,7 @@ namespace ScenarioGrid.Models.Tests.References;
 public class OutageTests
 {
     [Fact]
-    public void The_outage_of_78_minutes_equals_its_areas()
+    public void An_outage_of_78_minutes_matches_the_reference_values()
     {
         var outage = new Outage(40, 100, 4680);
         ReferenceCases.Check("Q21", outage.Backlog, outage.Drain, outage.Affected, outage.MeanDelay);
@@ -18,5 +18,6 @@ public class OutageTests
             Assert.Equal(seconds / 2, new Outage(load * 100, 100, seconds).MeanDelay, seconds * 1e-12));
 
     [Fact]
-    public void Full_load_never_drains() => Assert.Equal(double.PositiveInfinity, new Outage(100, 100, 1).Drain);
+    public void The_backlog_never_drains_at_full_load() =>
+        Assert.Equal(double.PositiveInfinity, new Outage(100, 100, 1).Drain);
 }

@@ -5,12 +5,14 @@ namespace ScenarioGrid.Models.Tests.References;
 /// <summary>An option in a portfolio.</summary>
 public readonly record struct HeldOption(double Amount, double Strike, double Sign, double Volatility);
 
-/// <summary>A scalar implementation of Derive's portfolio margin (v2-core, PMRM2), independent of the product's. One
-/// expiry, distinct strikes, all feeds trusted, and no collateral but dollars.</summary>
-/// <param name="Up">Share of itself by which the volatility rises, 30 days from expiry.</param>
-/// <param name="Down">Share by which it falls.</param>
-/// <param name="Least">What it rises to at least.</param>
-/// <param name="Far">Far prices over that of now, and the share of their loss that counts.</param>
+/// <summary>
+/// An independent scalar implementation of Derive's portfolio margin (v2-core, PMRM2). It assumes one expiry, distinct
+/// strikes, trusted feeds and only dollar collateral.
+/// </summary>
+/// <param name="Up">Relative upward volatility shock at 30 days to expiry.</param>
+/// <param name="Down">Relative downward volatility shock at 30 days to expiry.</param>
+/// <param name="Least">Minimum volatility after the upward shock.</param>
+/// <param name="Far">Tail scenarios, each with a multiple of the current price and the weight of its loss.</param>
 public sealed record PortfolioMarginRules(double Up, double Down, double Least, (double Multiple, double Weight)[] Far)
 {
     /// <summary>The parameters of Derive's tests.</summary>
@@ -19,7 +21,10 @@ public sealed record PortfolioMarginRules(double Up, double Down, double Least, 
         (0.34, 0.0545454545454545), (0.67, 0.109090909090909), (1.5, 0.072), (2, 0.036), (3, 0.018), (4, 0.012),
     ]);
 
-    /// <summary>Worth of a portfolio less its margins, maintenance and initial, and the worst scenario.</summary>
+    /// <summary>
+    /// Computes the portfolio's value net of maintenance margin, its value net of initial margin, and its result in the
+    /// worst scenario.
+    /// </summary>
     public (double Maintenance, double Initial, double Worst) Of(double price, double forward, double seconds,
         double rate, HeldOption[] held, double perpetuals = 0, double perpetualPrice = 0, double cash = 0)
     {
@@ -34,7 +39,7 @@ public sealed record PortfolioMarginRules(double Up, double Down, double Least, 
 
         var now = Value(1, o => o.Volatility);
         var scenarios = Scenarios().Select(s => s.Weight * (perpetuals * perpetualPrice * (s.Multiple - 1)
-            + Counted(Value(s.Multiple, o => Moved(o.Volatility, seconds, s.Volatility))) - now));
+            + Counted(Value(s.Multiple, o => Shocked(o.Volatility, seconds, s.Volatility))) - now));
         var (cap, reach) = (0.15 - 0.05 * Math.Sqrt(years),
             Math.Max(0.01, Math.Sqrt(years) * 4 * (0.6 - 0.1 * Math.Sqrt(years))));
         double Skewed(double k) => 1 + Math.Clamp(k * cap / reach, -cap, cap);
@@ -55,7 +60,7 @@ public sealed record PortfolioMarginRules(double Up, double Down, double Least, 
             .Concat([(0.82, 1, 1), (1.18, 1, 1)])
             .Concat(Far.Select(f => (f.Multiple, 1, f.Weight)));
 
-    private double Moved(double volatility, double seconds, int direction)
+    private double Shocked(double volatility, double seconds, int direction)
     {
         var days = Math.Max(seconds / 86_400, 1);
         var scale = Math.Pow(30 / days, days <= 30 ? 0.3 : 0.13);

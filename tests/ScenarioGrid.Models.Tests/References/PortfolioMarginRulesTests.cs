@@ -7,7 +7,7 @@ public class PortfolioMarginRulesTests
     private const double Bitcoin = 95_663.50604850;
 
     [Fact]
-    public void Short_options_need_what_was_published()
+    public void The_margin_of_short_options_matches_the_published_cases()
     {
         Check((-11_824.8587039591, -14_604.0481201448), -12_939.3120204433,
             Bitcoin, 95_776.67392708939, 794_852, 0.15, new HeldOption(-1, 100_000, 1, 0.453803924321583));
@@ -19,18 +19,20 @@ public class PortfolioMarginRulesTests
     }
 
     [Fact]
-    public void A_perpetual_needs_what_was_published()
+    public void The_margin_of_a_perpetual_matches_the_published_case()
     {
-        var (kept, first, worst) = PortfolioMarginRules.Tested.Of(3000, 3000, 794_852, 0, [], 1, 3100, cash: 10);
-        Assert.Equal((-481.4, -608, -558), (Math.Round(kept, 9), Math.Round(first, 9), Math.Round(worst, 9)));
+        var margin = PortfolioMarginRules.Tested.Of(3000, 3000, 794_852, 0, [], 1, 3100, cash: 10);
+        Assert.Equal(
+            (-481.4, -608, -558),
+            (Math.Round(margin.Maintenance, 9), Math.Round(margin.Initial, 9), Math.Round(margin.Worst, 9)));
     }
 
     private static void Check((double Maintenance, double Initial) expected, double expectedWorst, double price,
         double forward, double seconds, double rate, params HeldOption[] held)
     {
-        var (kept, first, worst) = PortfolioMarginRules.Tested.Of(price, forward, seconds, rate, held);
-        Assert.Equal(expected.Maintenance, kept, 1e-8);
-        Assert.Equal(expected.Initial, first, 1e-8);
+        var (maintenance, initial, worst) = PortfolioMarginRules.Tested.Of(price, forward, seconds, rate, held);
+        Assert.Equal(expected.Maintenance, maintenance, 1e-8);
+        Assert.Equal(expected.Initial, initial, 1e-8);
         Assert.Equal(expectedWorst, worst, 1e-8);
     }
 }

@@ -3,7 +3,7 @@ using ScenarioGrid.Models.Kernel;
 
 namespace ScenarioGrid.Models.Tests.References;
 
-/// <summary>Characteristic functions E exp(i z X) of the log of the price over its forward.</summary>
+/// <summary>Characteristic functions E exp(i z X) of X = ln(price / forward).</summary>
 /// <remarks>
 /// <code>
 /// jumps:   exp(T (-sigma^2 (z^2 + i z)/2 + lambda (f(z) - 1 - i z k))),   k = f(-i) - 1
@@ -13,13 +13,15 @@ namespace ScenarioGrid.Models.Tests.References;
 ///          exp(kappa theta/xi^2 ((b - d) T - 2 ln((1 - g h)/(1 - g))) + v (b - d)/xi^2 (1 - h)/(1 - g h))
 /// Bates:   the product of Heston and normal jumps without diffusion
 /// </code>
-/// <para>Source: R. Cont and P. Tankov, "Financial Modelling with Jump Processes" (2004), section 4.3; Heston in the
-/// form without cuts: H. Albrecher, P. Mayer, W. Schoutens and J. Tistaert, "The little Heston trap", Wilmott
-/// (2007).</para>
+/// <para>
+/// Source: R. Cont and P. Tankov, "Financial Modelling with Jump Processes" (2004), section 4.3. The Heston form that
+/// avoids branch cuts is from H. Albrecher, P. Mayer, W. Schoutens and J. Tistaert, "The little Heston trap", Wilmott
+/// (2007).
+/// </para>
 /// </remarks>
 public static class PriceCharacteristics
 {
-    /// <summary>Diffusion with jumps whose logs are normal.</summary>
+    /// <summary>Evaluates the characteristic function of Merton's jump diffusion, whose log jumps are normal.</summary>
     /// <param name="z">Argument.</param>
     /// <param name="years">Time, at least 0.</param>
     /// <param name="volatility">Volatility of the diffusion.</param>
@@ -34,14 +36,16 @@ public static class PriceCharacteristics
         return Jumps(iz, years, volatility, intensity, jump, MertonCumulants.Growth(mean, deviation));
     }
 
-    /// <summary>Diffusion with doubly exponential jumps.</summary>
+    /// <summary>
+    /// Evaluates the characteristic function of Kou's jump diffusion, which has double-exponential jumps.
+    /// </summary>
     /// <param name="z">Argument.</param>
     /// <param name="years">Time, at least 0.</param>
     /// <param name="volatility">Volatility of the diffusion.</param>
     /// <param name="intensity">Expected jumps per year.</param>
-    /// <param name="upShare">Share of the jumps that go up.</param>
-    /// <param name="upRate">One over the mean log of a jump up, above 1.</param>
-    /// <param name="downRate">One over the mean log of a jump down, above 0.</param>
+    /// <param name="upShare">Probability that a jump is upward.</param>
+    /// <param name="upRate">Reciprocal of the mean log size of an upward jump, above 1.</param>
+    /// <param name="downRate">Reciprocal of the mean log size of a downward jump, above 0.</param>
     public static ComplexNumber Kou(
         ComplexNumber z, double years, double volatility, double intensity, double upShare, double upRate,
         double downRate)
@@ -51,12 +55,12 @@ public static class PriceCharacteristics
         return Jumps(iz, years, volatility, intensity, jump, KouCumulants.Growth(upShare, upRate, downRate));
     }
 
-    /// <summary>Square-root variance.</summary>
+    /// <summary>Evaluates the characteristic function of the Heston model.</summary>
     /// <param name="z">Argument.</param>
     /// <param name="years">Time, at least 0.</param>
     /// <param name="variance">Variance per year at the start.</param>
-    /// <param name="reversion">Speed of the return to the mean, per year.</param>
-    /// <param name="mean">Mean variance per year.</param>
+    /// <param name="reversion">Speed of mean reversion per year.</param>
+    /// <param name="mean">Long-run mean of the variance per year.</param>
     /// <param name="volatility">Volatility of the variance, above 0.</param>
     /// <param name="correlation">Correlation of variance and price.</param>
     public static ComplexNumber Heston(
@@ -69,8 +73,8 @@ public static class PriceCharacteristics
         var d = ComplexNumber.Sqrt(b * b + squared * (iz - iz * iz));
         var g = (b - d) / (b + d);
         var h = ComplexNumber.Exp(-d * years);
-        var turned = ComplexNumber.Log((1 - g * h) / (1 - g));
-        var c = reversion * mean / squared * ((b - d) * years - 2 * turned);
+        var logRatio = ComplexNumber.Log((1 - g * h) / (1 - g));
+        var c = reversion * mean / squared * ((b - d) * years - 2 * logRatio);
         return ComplexNumber.Exp(c + variance / squared * (b - d) * (1 - h) / (1 - g * h));
     }
 

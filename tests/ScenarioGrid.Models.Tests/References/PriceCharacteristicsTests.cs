@@ -16,7 +16,7 @@ public class PriceCharacteristicsTests
     [InlineData(0)]
     [InlineData(1)]
     [InlineData(2)]
-    public void It_is_1_at_0_and_the_expected_price_is_the_forward(int model)
+    public void The_function_is_1_at_0_and_the_expected_price_is_the_forward(int model)
     {
         foreach (var z in new[] { new ComplexNumber(0, 0), new ComplexNumber(0, -1) })
         {
@@ -30,7 +30,7 @@ public class PriceCharacteristicsTests
     [InlineData(0)]
     [InlineData(1)]
     [InlineData(2)]
-    public void It_is_never_above_1_and_mirrors_at_0(int model) => Gen.Double[0, 200].Sample(u =>
+    public void The_function_is_bounded_by_1_and_conjugate_symmetric(int model) => Gen.Double[0, 200].Sample(u =>
     {
         var (right, left) = (Models[model](u), Models[model](-u));
         Assert.True(right.Norm <= 1 + 1e-13);
@@ -39,7 +39,7 @@ public class PriceCharacteristicsTests
     });
 
     [Fact]
-    public void A_variance_that_hardly_moves_is_a_diffusion() => Gen.Double[0, 20].Sample(u =>
+    public void Heston_with_nearly_constant_variance_approximates_a_diffusion() => Gen.Double[0, 20].Sample(u =>
     {
         var heston = PriceCharacteristics.Heston(u, 0.5, 0.49, 2, 0.49, 1e-4, -0.3);
         var diffusion = PriceCharacteristics.Merton(u, 0.5, 0.7, 0, 0, 0);
@@ -48,7 +48,7 @@ public class PriceCharacteristicsTests
     });
 
     [Fact]
-    public void Its_derivatives_at_0_are_the_cumulants()
+    public void The_expansion_of_the_log_at_0_gives_the_cumulants()
     {
         // The log is i u c1 - u^2 c2/2 - i u^3 c3/6 + u^4 c4/24.
         const double u = 0.05;

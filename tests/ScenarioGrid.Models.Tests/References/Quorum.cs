@@ -2,10 +2,10 @@ using ScenarioGrid.Models.Formulas.Probability;
 
 namespace ScenarioGrid.Models.Tests.References;
 
-/// <summary>k-of-n signers: what a quorum needs, how likely it is stolen, how likely and how fast it signs.</summary>
+/// <summary>Formulas for k-of-n signers: quorum size, probability of compromise, liveness and signing time.</summary>
 public static class Quorum
 {
-    /// <summary>Signatures a two-thirds quorum needs: floor(2 n / 3) + 1.</summary>
+    /// <summary>Returns the number of signatures in a two-thirds quorum, floor(2 n / 3) + 1.</summary>
     /// <remarks>Source: Wormhole, whitepaper and node code (wormhole-foundation/wormhole @640e184,
     /// CalculateQuorum).</remarks>
     public static int TwoThirds(int n)
@@ -14,25 +14,39 @@ public static class Quorum
         return (int)(2L * n / 3) + 1;
     }
 
-    /// <summary>Chance that at least k of n signers are compromised, each with chance p and pairwise
-    /// correlation.</summary>
-    /// <remarks>Correlation 0: binomial; above: beta-binomial (<see cref="BetaBinomialTail"/>).</remarks>
+    /// <summary>
+    /// Returns the probability that at least k of n signers are compromised, each with probability p and the given
+    /// pairwise correlation.
+    /// </summary>
+    /// <remarks>
+    /// The count is binomial for a correlation of 0, and beta-binomial otherwise (<see cref="BetaBinomialTail"/>).
+    /// </remarks>
     public static double Theft(int n, int k, double p, double correlation = 0) =>
         BetaBinomialTail.AtLeast(n, k, p, correlation);
 
-    /// <summary>Chance that independent organisations, each holding some keys, together lose at least k keys.</summary>
-    /// <param name="keys">Keys held by each organisation: lost all at once.</param>
-    /// <param name="p">Chance that each organisation is compromised.</param>
-    /// <param name="k">Keys needed.</param>
+    /// <summary>
+    /// Returns the probability that at least k keys are compromised, if independent organisations each hold several
+    /// keys.
+    /// </summary>
+    /// <param name="keys">Number of keys of each organisation. They are compromised together.</param>
+    /// <param name="p">Probability that each organisation is compromised.</param>
+    /// <param name="k">Number of keys that the attacker needs.</param>
     public static double TheftByOrganisation(ReadOnlySpan<int> keys, ReadOnlySpan<double> p, int k) =>
         WeightedTail.AtLeast(keys, p, k);
 
-    /// <summary>Chance that at least k of n signers are online, each with the given availability.</summary>
+    /// <summary>
+    /// Returns the probability that at least k of n signers are online, each with the given availability.
+    /// </summary>
     public static double Liveness(int n, int k, double availability) => BinomialTail.AtLeast(n, k, availability);
 
-    /// <summary>Mean time to the k-th of n signatures, each exponential with the given mean. Unit: that of the
-    /// mean.</summary>
-    /// <remarks>mean (H_n - H_(n-k)), H the harmonic numbers: order statistics of exponentials.</remarks>
+    /// <summary>
+    /// Returns the mean time to the k-th of n signatures, in the unit of the mean. Each signing time is exponential
+    /// with the given mean.
+    /// </summary>
+    /// <remarks>
+    /// By the order statistics of exponentials, the result is mean (H_n - H_(n-k)), where H_n is the n-th harmonic
+    /// number.
+    /// </remarks>
     public static double SigningTime(int n, int k, double mean)
     {
         ArgumentOutOfRangeException.ThrowIfGreaterThan(k, n);

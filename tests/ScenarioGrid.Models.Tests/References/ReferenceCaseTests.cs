@@ -10,7 +10,7 @@ public class ReferenceCaseTests
         .Single();
 
     [Fact]
-    public void A_line_is_read_cell_by_cell()
+    public void A_line_is_parsed_into_its_columns()
     {
         Assert.Equal(("X1", "two and three", "own"), (Sample.Id, Sample.Case, Sample.Source));
         Assert.Equal(["twap-oracle", "optimal-router"], Sample.Kinds);
@@ -19,7 +19,7 @@ public class ReferenceCaseTests
     }
 
     [Fact]
-    public void The_largest_relative_error_counts()
+    public void The_error_is_the_largest_relative_error()
     {
         Assert.Equal(0.5, Sample.ErrorOf([3, 3.3]), 1e-12);
         Assert.Equal(0, Sample.ErrorOf([2, 3]));
@@ -27,26 +27,29 @@ public class ReferenceCaseTests
     }
 
     [Fact]
-    public void A_line_without_all_columns_is_refused() =>
+    public void A_line_with_missing_columns_is_rejected() =>
         Assert.Contains("8 columns, not 2",
             Assert.Throws<FormatException>(() => ReferenceCase.Parse(["A | b"])).Message, StringComparison.Ordinal);
 
     [Fact]
-    public void Every_case_is_called_once_and_rests_under_a_kind_that_exists()
+    public void Every_case_has_a_unique_id_and_names_existing_kinds()
     {
         var rows = Rows();
         Assert.Equal(rows.Length, rows.DistinctBy(r => r.Id).Count());
         Assert.All(rows, r => Assert.All(r.Kinds, k => Assert.Contains(k, ComponentCatalog.Default.Components.Keys)));
     }
-    /// <summary>Two records of prices that may not be shipped: the statistics are held against other numbers by their
-    /// own tests, these numbers by whoever has the files.</summary>
-    [Fact]
-    public void Only_what_needs_files_of_others_is_not_reached_here_and_says_how_to_check_it()
-    {
-        var unreached = Rows().Where(r => r.Error is null).ToArray();
 
-        Assert.Equal(["E20", "E21"], unreached.Select(r => r.Id));
-        Assert.All(unreached, r => Assert.Contains("scenariogrid series", r.Case, StringComparison.Ordinal));
+    /// <summary>
+    /// Two cases use price data that cannot be redistributed. Other tests verify the statistics code, and users who
+    /// have the data can verify these values.
+    /// </summary>
+    [Fact]
+    public void Only_cases_with_third_party_data_are_unverified_and_they_explain_how_to_check_them()
+    {
+        var unverified = Rows().Where(r => r.Error is null).ToArray();
+
+        Assert.Equal(["E20", "E21"], unverified.Select(r => r.Id));
+        Assert.All(unverified, r => Assert.Contains("scenariogrid series", r.Case, StringComparison.Ordinal));
     }
 
     private static ReferenceCase[] Rows() => [.. Directory

@@ -2,26 +2,36 @@ using ScenarioGrid.Models.Kernel;
 
 namespace ScenarioGrid.Models.Tests.References;
 
-/// <summary>Load of a server whose clients try again when an answer takes too long, while it goes on working on what
-/// they gave up.</summary>
+/// <summary>
+/// The equilibrium load of a server whose clients retry after a timeout, while it keeps processing the abandoned
+/// requests.
+/// </summary>
 /// <remarks>
 /// <code>
-/// lambda = lambda0 (1 + p + .. + p^r),   p = exp(-(mu - lambda) timeout), 1 from lambda = mu on
+/// lambda = lambda0 (1 + p + .. + p^r),   p = exp(-(mu - lambda) timeout), or 1 if lambda is at least mu
 /// </code>
-/// <para>Either two loads below mu keep themselves up, a stable lower and an unstable upper one, or none does and the
-/// load goes to lambda0 (r + 1). Between the roots retries die out; above the upper one they feed themselves even when
-/// what set them off is gone. lambda0 as a function of lambda has one maximum, where the roots meet: S = lambda timeout
-/// S1 with S = sum p^k and S1 = sum k p^k. Source: own derivation; the phenomenon in Bronson et al., "Metastable
-/// failures in distributed systems" (2021).</para>
+/// <para>
+/// The equation has either two roots below mu or none. With two roots, the lower one is stable and the upper one
+/// unstable. Retries subside from any load below the upper root. Above it, they are self-sustaining even after the
+/// trigger has ended. Without roots, the load rises to lambda0 (r + 1).
+/// </para>
+/// <para>
+/// As a function of lambda, lambda0 has one maximum, at which the roots coincide. There, S = lambda timeout S1, with S
+/// = sum p^k and S1 = sum k p^k.
+/// </para>
+/// <para>
+/// Source: derived for this library. Bronson et al., "Metastable failures in distributed systems" (2021), describe the
+/// phenomenon.
+/// </para>
 /// </remarks>
-/// <param name="Service">Requests a second, mu.</param>
-/// <param name="Timeout">Seconds until a client gives up.</param>
-/// <param name="Retries">Tries after the first, r.</param>
+/// <param name="Service">Service rate mu per second.</param>
+/// <param name="Timeout">Client timeout in seconds.</param>
+/// <param name="Retries">Maximum number of retries r.</param>
 public readonly record struct RetryLoad(double Service, double Timeout, int Retries)
 {
     private const int Bisections = 60;
 
-    /// <summary>Load at which the two roots meet; the service rate when there is only one root.</summary>
+    /// <summary>Load at which the two roots coincide. It is the service rate if there is only one root.</summary>
     public double TippingLoad
     {
         get
@@ -38,28 +48,29 @@ public readonly record struct RetryLoad(double Service, double Timeout, int Retr
         }
     }
 
-    /// <summary>Largest fresh load that can last.</summary>
+    /// <summary>Largest sustainable rate of new requests.</summary>
     public double FreshMost => Fresh(TippingLoad);
 
-    /// <summary>Chance that a try times out at a load.</summary>
+    /// <summary>Returns the probability that an attempt times out at the given load.</summary>
     public double TimeoutShare(double load) => LaneMath.Exp(Math.Min(load - Service, 0) * Timeout);
 
-    /// <summary>Load with all tries when every one of them times out.</summary>
-    public double Saturated(double fresh) => fresh * (Retries + 1);
+    /// <summary>Returns the total load if every attempt times out.</summary>
+    public double Saturated(double requestRate) => requestRate * (Retries + 1);
 
-    /// <summary>The load at which retries settle, or null when there is none.</summary>
-    public double? Stable(double fresh) => Root(fresh, 0, TippingLoad, rising: true);
+    /// <summary>Returns the stable equilibrium load, or null if there is none.</summary>
+    public double? Stable(double requestRate) => Root(requestRate, 0, TippingLoad, rising: true);
 
-    /// <summary>The load above which retries feed themselves, or null when there is none below the service
-    /// rate.</summary>
-    public double? Unstable(double fresh) => Root(fresh, TippingLoad, Service, rising: false);
+    /// <summary>
+    /// Returns the load above which retries are self-sustaining, or null if there is none below the service rate.
+    /// </summary>
+    public double? Unstable(double requestRate) => Root(requestRate, TippingLoad, Service, rising: false);
 
-    /// <summary>Fresh load that a load with its retries comes from.</summary>
+    /// <summary>Returns the rate of new requests that produces the given total load, including retries.</summary>
     public double Fresh(double load) => load / Sums(load).Sum;
 
-    private double? Root(double fresh, double low, double high, bool rising)
+    private double? Root(double requestRate, double low, double high, bool rising)
     {
-        if (fresh > FreshMost || (!rising && fresh < Fresh(high)))
+        if (requestRate > FreshMost || (!rising && requestRate < Fresh(high)))
         {
             return null;
         }
@@ -67,7 +78,7 @@ public readonly record struct RetryLoad(double Service, double Timeout, int Retr
         for (var i = 0; i < Bisections; i++)
         {
             var middle = (low + high) / 2;
-            (low, high) = Fresh(middle) < fresh == rising ? (middle, high) : (low, middle);
+            (low, high) = Fresh(middle) < requestRate == rising ? (middle, high) : (low, middle);
         }
 
         return (low + high) / 2;

@@ -7,7 +7,7 @@ public class RetryLoadTests
     private static readonly RetryLoad Server = new(100, 0.1, 3);
 
     [Fact]
-    public void Both_roots_equal_the_fixed_points()
+    public void Both_equilibria_match_the_reference_values()
     {
         var stable = Server.Stable(65)!.Value;
         ReferenceCases.Check("Q17", stable, Server.Unstable(65)!.Value);
@@ -15,17 +15,17 @@ public class RetryLoadTests
     }
 
     [Fact]
-    public void The_roots_meet_at_the_tangency() =>
+    public void The_equilibria_coincide_at_the_tipping_point() =>
         ReferenceCases.Check("Q18", Server.FreshMost, Server.TippingLoad);
 
     [Fact]
-    public void Beyond_it_nothing_stops_the_retries()
+    public void Beyond_the_tipping_point_every_attempt_times_out()
     {
         Assert.Null(Server.Stable(70));
         Assert.Null(Server.Unstable(70));
         ReferenceCases.Check("Q19", Server.Saturated(70));
 
-        // The map of the fixed point climbs until every try times out.
+        // The fixed-point iteration rises until every attempt times out.
         var load = 70.0;
         for (var i = 0; i < 200; i++)
         {
@@ -36,7 +36,7 @@ public class RetryLoadTests
     }
 
     [Fact]
-    public void A_transient_comes_back_from_below_the_upper_root_only()
+    public void The_load_recovers_only_from_below_the_unstable_equilibrium()
     {
         var upper = Server.Unstable(65)!.Value;
         Assert.Equal(Server.Stable(65)!.Value, Settle(upper - 0.5), 1e-6);
@@ -54,7 +54,7 @@ public class RetryLoadTests
     }
 
     [Fact]
-    public void Without_retries_the_load_is_the_fresh_one()
+    public void Without_retries_the_load_equals_the_rate_of_new_requests()
     {
         var server = new RetryLoad(100, 0.1, 0);
         Assert.Equal(65, server.Stable(65)!.Value, 1e-9);

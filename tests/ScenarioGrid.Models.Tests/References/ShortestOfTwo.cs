@@ -1,24 +1,31 @@
 using ScenarioGrid.Models.Formulas.Queueing;
 namespace ScenarioGrid.Models.Tests.References;
 
-/// <summary>Two equal servers with a line each; every request joins the shorter line.</summary>
+/// <summary>Two identical servers with separate queues, where every request joins the shorter queue.</summary>
 /// <remarks>
-/// <para>Markov chain of (n, d): n requests in all, lines that differ by d. With arrivals 2 rho and service 1:</para>
+/// <para>
+/// The state of the Markov chain is (n, d), where n is the total number of requests and d is the difference between the
+/// queue lengths. The arrival rate is 2 rho and the service rate is 1.
+/// </para>
 /// <code>
-/// arrival: d -> d - 1, or 1 from 0;   service: d -> d - 1 (longer line), d + 1 (shorter line, if not empty)
+/// arrival: d -> d - 1, or 1 from 0;   service: d -> d - 1 (longer queue), d + 1 (shorter queue, if not empty)
 /// pi_(n+1) = pi_n R_n,   R_(n-1) = A_(n-1) (D_n - R_n B_(n+1))^-1      from the top level down
 /// </code>
-/// <para>A: arrivals out of a level, B: services, D: total rates. Cut at 480 requests and a difference of 40, whose
-/// weight is below 1e-10 up to a load of 0.95. Source: own elimination of a level-dependent birth and death
-/// process.</para>
+/// <para>
+/// A holds the arrival rates of a level, B its service rates and D its total rates. The chain is truncated at 480
+/// requests and a difference of 40. The omitted probability is below 1e-10 for loads up to 0.95.
+/// </para>
+/// <para>Source: derived for this library by level elimination of a level-dependent quasi-birth-death process.</para>
 /// </remarks>
 public static class ShortestOfTwo
 {
     private const int Levels = 480, Phases = 41;
 
-    /// <summary>Mean time from arrival to end of service, in mean service times.</summary>
-    /// <param name="load">Arrivals over capacity, in (0, 0.95].</param>
-    /// <exception cref="ArgumentOutOfRangeException">The chain is cut too low for that load.</exception>
+    /// <summary>Returns the mean sojourn time, in mean service times.</summary>
+    /// <param name="load">Arrival rate divided by capacity, in (0, 0.95].</param>
+    /// <exception cref="ArgumentOutOfRangeException">
+    /// The load is not positive, or is too high for the truncated chain.
+    /// </exception>
     public static double MeanTime(double load)
     {
         ArgumentOutOfRangeException.ThrowIfNegativeOrZero(load);
@@ -27,20 +34,20 @@ public static class ShortestOfTwo
         var above = new double[Phases, Phases];
         for (var n = Levels; n > 0; n--)
         {
-            var matrix = Leaving(n, load, n == Levels);
+            var matrix = TotalRates(n, load, n == Levels);
             if (n < Levels)
             {
                 SubtractReturns(matrix, above, n);
             }
 
-            steps[n - 1] = above = UpTo(n, matrix, load);
+            steps[n - 1] = above = RateMatrix(n, matrix, load);
         }
 
-        return Sum(steps) / (2 * load);
+        return MeanRequests(steps) / (2 * load);
     }
 
-    /// <summary>Mean number of requests.</summary>
-    private static double Sum(double[][,] steps)
+    /// <summary>Returns the mean number of requests.</summary>
+    private static double MeanRequests(double[][,] steps)
     {
         var weights = new double[Phases];
         weights[0] = 1;
@@ -65,18 +72,19 @@ public static class ShortestOfTwo
         return mean / total;
     }
 
-    private static double[,] Leaving(int n, double load, bool isTop)
+    private static double[,] TotalRates(int n, double load, bool isTop)
     {
         var matrix = new double[Phases, Phases];
+        var arrivalRate = isTop ? 0 : 2 * load;
         for (var d = 0; d < Phases; d++)
         {
-            matrix[d, d] = Exists(n, d) ? (isTop ? 0 : 2 * load) + Shorter(n, d) + Longer(n, d) : 1;
+            matrix[d, d] = Exists(n, d) ? arrivalRate + ShorterRate(n, d) + LongerRate(n, d) : 1;
         }
 
         return matrix;
     }
 
-    /// <summary>Less what climbs a level by R and comes back by a service.</summary>
+    /// <summary>Subtracts R B, the flow that moves up one level and returns through a service.</summary>
     private static void SubtractReturns(double[,] matrix, double[,] climbs, int n)
     {
         for (var from = 0; from < Phases; from++)
@@ -88,14 +96,14 @@ public static class ShortestOfTwo
                     continue;
                 }
 
-                matrix[from, Math.Abs(d - 1)] -= climbs[from, d] * Longer(n + 1, d);
-                matrix[from, Math.Min(d + 1, Phases - 1)] -= climbs[from, d] * Shorter(n + 1, d);
+                matrix[from, Math.Abs(d - 1)] -= climbs[from, d] * LongerRate(n + 1, d);
+                matrix[from, Math.Min(d + 1, Phases - 1)] -= climbs[from, d] * ShorterRate(n + 1, d);
             }
         }
     }
 
-    /// <summary>Arrivals into level n times the inverse of the matrix.</summary>
-    private static double[,] UpTo(int n, double[,] matrix, double load)
+    /// <summary>Returns R, the arrival rates into level n times the inverse of the matrix.</summary>
+    private static double[,] RateMatrix(int n, double[,] matrix, double load)
     {
         var inverse = Inverse(matrix);
         var climbs = new double[Phases, Phases];
@@ -115,7 +123,9 @@ public static class ShortestOfTwo
         return climbs;
     }
 
-    /// <summary>Gauss and Jordan without pivots: the matrix is dominated by its diagonal.</summary>
+    /// <summary>
+    /// Inverts a matrix by Gauss-Jordan elimination. The matrix is diagonally dominant, so it needs no pivoting.
+    /// </summary>
     private static double[,] Inverse(double[,] matrix)
     {
         var inverse = new double[Phases, Phases];
@@ -154,7 +164,12 @@ public static class ShortestOfTwo
 
     private static bool Exists(int n, int d) => d <= n && (n - d) % 2 == 0;
 
-    private static double Shorter(int n, int d) => d < n && d > 0 && d < Phases - 1 ? 1 : 0;
+    private static double ShorterRate(int n, int d) => d < n && d > 0 && d < Phases - 1 ? 1 : 0;
 
-    private static double Longer(int n, int d) => n == 0 ? 0 : d == 0 ? 2 : 1;
+    private static double LongerRate(int n, int d) => (n, d) switch
+    {
+        (0, _) => 0,
+        (_, 0) => 2,
+        _ => 1,
+    };
 }

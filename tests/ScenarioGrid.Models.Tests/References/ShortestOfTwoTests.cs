@@ -10,7 +10,7 @@ public class ShortestOfTwoTests
         ReferenceCases.Check("Q12", ShortestOfTwo.MeanTime(0.7), ShortestOfTwo.MeanTime(0.9));
 
     [Fact]
-    public void The_shorter_line_lies_between_one_line_and_turns()
+    public void The_sojourn_time_lies_between_a_central_queue_and_round_robin()
     {
         foreach (var load in new[] { 0.1, 0.5, 0.8, 0.95 })
         {
@@ -20,7 +20,7 @@ public class ShortestOfTwoTests
     }
 
     [Fact]
-    public void A_load_beyond_its_cut_is_refused()
+    public void A_load_outside_the_supported_range_is_rejected()
     {
         Assert.Throws<ArgumentOutOfRangeException>(() => ShortestOfTwo.MeanTime(0.96));
         Assert.Throws<ArgumentOutOfRangeException>(() => ShortestOfTwo.MeanTime(0));

@@ -12,20 +12,22 @@ namespace ScenarioGrid.Models.Tests.References;
 /// </remarks>
 public static class SingleServer
 {
-    /// <summary>Mean time from arrival to end of service; infinite when the server cannot keep up.</summary>
-    /// <param name="arrivals">Per second.</param>
-    /// <param name="service">Requests a second while busy.</param>
+    /// <summary>Returns the mean sojourn time. It is infinite if the server is overloaded.</summary>
+    /// <param name="arrivals">Arrival rate per second.</param>
+    /// <param name="service">Service rate per second.</param>
     public static double MeanTime(double arrivals, double service) =>
         arrivals < service ? 1 / (service - arrivals) : double.PositiveInfinity;
 
-    /// <summary>Share of requests turned away by a system that holds at most <paramref name="room"/> of them.</summary>
-    /// <param name="load">Arrivals over service rate, at least 0.</param>
-    /// <param name="room">Requests that fit, the one in service included.</param>
-    public static double Loss(double load, int room)
+    /// <summary>
+    /// Returns the blocking probability of a system that holds at most <paramref name="capacity"/> requests.
+    /// </summary>
+    /// <param name="load">Arrival rate divided by service rate, at least 0.</param>
+    /// <param name="capacity">Maximum number of requests, including the one in service.</param>
+    public static double Loss(double load, int capacity)
     {
-        // The sum of powers instead of the quotient has no hole at a load of 1.
+        // Unlike the quotient, the sum of powers has no singularity at a load of 1.
         var (sum, power) = (1.0, 1.0);
-        for (var i = 0; i < room; i++)
+        for (var i = 0; i < capacity; i++)
         {
             power *= load;
             sum += power;
@@ -34,8 +36,8 @@ public static class SingleServer
         return power / sum;
     }
 
-    /// <summary>Mean wait before service, in mean service times.</summary>
-    /// <param name="load">Arrivals over service rate, below 1; else infinite.</param>
+    /// <summary>Returns the mean wait before service, in mean service times.</summary>
+    /// <param name="load">Arrival rate divided by service rate. The wait is infinite unless it is below 1.</param>
     /// <param name="variability">Squared coefficient of variation of the service time.</param>
     public static double WaitOverService(double load, double variability) =>
         load < 1 ? load / (1 - load) * (1 + variability) / 2 : double.PositiveInfinity;

@@ -3,7 +3,9 @@ using ScenarioGrid.Models.Kernel;
 
 namespace ScenarioGrid.Models.Tests.References;
 
-/// <summary>The stableswap pool of two to eight coins at par 1, coin by coin.</summary>
+/// <summary>
+/// A scalar reference implementation of a stableswap pool with two to eight coins that have a par value of 1.
+/// </summary>
 /// <remarks>
 /// <code>
 /// Ann S + D = Ann D + D^(n+1) / (n^n product of x)         S = sum of x,  Ann = A n,  D_P = D^(n+1)/(n^n product of x)
@@ -15,10 +17,10 @@ namespace ScenarioGrid.Models.Tests.References;
 /// </remarks>
 public static class StableBalances
 {
-    /// <summary>A step this small is the last.</summary>
-    private const double LastStep = 1e-8;
+    /// <summary>Relative step size at which the Newton iteration stops.</summary>
+    private const double Tolerance = 1e-8;
 
-    /// <summary>The invariant D of two to eight balances; not a number where it does not converge.</summary>
+    /// <summary>Returns the invariant D of two to eight balances, or NaN if the iteration does not converge.</summary>
     /// <param name="balances">Balances at par, positive.</param>
     /// <param name="ann">A n, above 1.</param>
     /// <exception cref="ArgumentException">A balance is not positive, or there are fewer than 2 or more than 8.
@@ -32,7 +34,7 @@ public static class StableBalances
         {
             var dp = ProductTerm(balances, d);
             var next = (ann * sum + n * dp) * d / ((ann - 1) * d + (n + 1) * dp);
-            if (Math.Abs(next - d) <= LastStep * next)
+            if (Math.Abs(next - d) <= Tolerance * next)
             {
                 return next;
             }
@@ -43,7 +45,7 @@ public static class StableBalances
         return double.NaN;
     }
 
-    /// <summary>Balance of one coin, given those of all others and D.</summary>
+    /// <summary>Returns the balance of one coin, given D and the balances of all other coins.</summary>
     public static double Balance(ReadOnlySpan<double> others, double d, double ann)
     {
         var n = others.Length + 1;
@@ -58,7 +60,9 @@ public static class StableBalances
         return StableSwap.PositiveRoot(sum + d / ann - d, c)[0];
     }
 
-    /// <summary>Coins of <paramref name="j"/> paid out for <paramref name="input"/> coins of i, before fee.</summary>
+    /// <summary>
+    /// Returns the output of coin <paramref name="j"/> for an <paramref name="input"/> of coin i, before the fee.
+    /// </summary>
     public static double Out(ReadOnlySpan<double> balances, int i, int j, double input, double ann)
     {
         var d = Invariant(balances, ann);
@@ -74,7 +78,7 @@ public static class StableBalances
         return balances[j] - Balance(others, d, ann);
     }
 
-    /// <summary>Price of coin i in coins of j, before fee.</summary>
+    /// <summary>Returns the price of coin i in units of coin j, before the fee.</summary>
     public static double Price(ReadOnlySpan<double> balances, int i, int j, double ann)
     {
         var dp = ProductTerm(balances, Invariant(balances, ann));

@@ -1,14 +1,19 @@
 using ScenarioGrid.Models.Formulas.Probability;
 namespace ScenarioGrid.Models.Tests.References;
 
-/// <summary>Runs of successes in independent trials: consecutive blocks of one proposer.</summary>
+/// <summary>Runs of successes in independent trials, such as consecutive blocks of one proposer.</summary>
 public static class SuccessRuns
 {
-    /// <summary>Probability of at least one run of <paramref name="length"/> successes in a number of trials.</summary>
+    /// <summary>
+    /// Returns the probability of at least one run of <paramref name="length"/> successes in a number of trials.
+    /// </summary>
     /// <param name="share">Probability of success of one trial, in [0, 1].</param>
     /// <param name="length">Length of the run, at least 1.</param>
     /// <param name="trials">Number of trials, at least 0.</param>
-    /// <remarks>Exact: the chain of the current run, st(j+1) += s st(j), st(0) += (1 - s) st(j).</remarks>
+    /// <remarks>
+    /// The result is exact. It uses a Markov chain on the length j of the current run, which moves to j + 1 with
+    /// probability s and to 0 otherwise.
+    /// </remarks>
     public static double Probability(double share, int length, int trials)
     {
         ArgumentOutOfRangeException.ThrowIfLessThan(length, 1);
@@ -17,10 +22,10 @@ public static class SuccessRuns
         var reached = 0.0;
         for (var trial = 0; trial < trials; trial++)
         {
-            var broken = 0.0;
+            var unfinished = 0.0;
             foreach (var weight in state)
             {
-                broken += weight;
+                unfinished += weight;
             }
 
             reached += share * state[length - 1];
@@ -29,13 +34,13 @@ public static class SuccessRuns
                 state[j] = share * state[j - 1];
             }
 
-            state[0] = (1 - share) * broken;
+            state[0] = (1 - share) * unfinished;
         }
 
         return reached;
     }
 
-    /// <summary>Mean number of trials until the first run: (1 - s^k) / ((1 - s) s^k).</summary>
+    /// <summary>Returns the mean number of trials until the first run, (1 - s^k) / ((1 - s) s^k).</summary>
     public static double MeanTrials(double share, int length)
     {
         var power = 1.0;

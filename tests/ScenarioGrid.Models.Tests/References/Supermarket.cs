@@ -3,9 +3,11 @@ using ScenarioGrid.Models.Kernel;
 
 namespace ScenarioGrid.Models.Tests.References;
 
-/// <summary>Each request looks at d servers at random and joins the shortest line, with very many servers.</summary>
+/// <summary>
+/// The supermarket model, in which each request samples d of infinitely many servers and joins the shortest queue.
+/// </summary>
 /// <remarks>
-/// <para>s_k is the share of servers with at least k requests; time in mean service times:</para>
+/// <para>s_k is the share of servers with at least k requests. Time is measured in mean service times.</para>
 /// <code>
 /// ds_k/dt = lambda (s_(k-1)^d - s_k^d) - (s_k - s_(k+1))
 /// s_k     = lambda^((d^k - 1)/(d - 1)),   E T = sum over k >= 1 of lambda^((d^k - d)/(d - 1))
@@ -15,12 +17,12 @@ namespace ScenarioGrid.Models.Tests.References;
 /// </remarks>
 public static class Supermarket
 {
-    private const int LevelsMost = 100_000;
+    private const int MaxLevels = 100_000;
 
-    /// <summary>Share of servers with at least <paramref name="level"/> requests in the long run.</summary>
-    /// <param name="load">Arrivals over capacity, in [0, 1).</param>
-    /// <param name="choices">Servers looked at, at least 1.</param>
-    /// <param name="level">Requests, at least 0.</param>
+    /// <summary>Returns the stationary share of servers with at least <paramref name="level"/> requests.</summary>
+    /// <param name="load">Arrival rate divided by capacity, in [0, 1).</param>
+    /// <param name="choices">Number of servers sampled, at least 1.</param>
+    /// <param name="level">Number of requests, at least 0.</param>
     public static double Tail(double load, int choices, int level)
     {
         var exponent = 0.0;
@@ -32,8 +34,7 @@ public static class Supermarket
         return LaneMath.Pow(load, exponent);
     }
 
-    /// <summary>Mean time from arrival to end of service, in mean service times; infinite from a load of 1
-    /// on.</summary>
+    /// <summary>Returns the mean sojourn time, in mean service times. It is infinite for a load of 1 or more.</summary>
     public static double MeanTime(double load, int choices)
     {
         if (load >= 1)
@@ -42,7 +43,7 @@ public static class Supermarket
         }
 
         var (sum, exponent) = (0.0, 0.0);
-        for (var k = 0; k < LevelsMost; k++)
+        for (var k = 0; k < MaxLevels; k++)
         {
             var term = LaneMath.Pow(load, exponent);
             if (sum + term == sum)

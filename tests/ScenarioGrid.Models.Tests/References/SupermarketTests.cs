@@ -20,12 +20,13 @@ public class SupermarketTests
         "Q10", [.. Enumerable.Range(1, 6).Select(k => Supermarket.Tail(0.95, 2, k))]);
 
     [Fact]
-    public void One_choice_is_a_single_server() => Gen.Double[0.01, 0.97].Sample(load =>
+    public void One_choice_matches_the_single_server_formula() => Gen.Double[0.01, 0.97].Sample(load =>
         Assert.Equal(SingleServer.MeanTime(load, 1), Supermarket.MeanTime(load, 1), 1e-9));
 
-    // The runs here are of 4e7 and 8e7 events: by thirty seeds of 2e7 each, their standard errors are .00088 and .0030.
+    // The simulations have 4e7 and 8e7 events. Their standard errors, estimated from thirty seeds of 2e7 events each,
+    // are 0.00088 and 0.0030.
     [Fact]
-    public void A_hundred_servers_are_a_little_slower_than_very_many()
+    public void A_hundred_servers_are_slightly_slower_than_the_mean_field_limit()
     {
         var (half, full) = (
             ChoiceSimulation.MeanTime(100, 2, 0.5, 40_000_000), ChoiceSimulation.MeanTime(100, 2, 0.9, 80_000_000));
@@ -35,5 +36,6 @@ public class SupermarketTests
     }
 
     [Fact]
-    public void Full_load_has_no_mean() => Assert.Equal(double.PositiveInfinity, Supermarket.MeanTime(1, 2));
+    public void The_mean_time_is_infinite_at_full_load() =>
+        Assert.Equal(double.PositiveInfinity, Supermarket.MeanTime(1, 2));
 }

@@ -3,16 +3,20 @@ using System.Numerics;
 
 namespace ScenarioGrid.Models.Tests.References;
 
-/// <summary>The oracle of a Uniswap v3 pool in its own integers: a ring of cumulative ticks, written at the first touch
-/// of a block and read by interpolation.</summary>
-/// <remarks>Source: Uniswap v3-core @d8b1c635, libraries/Oracle.sol. Times do not wrap here.</remarks>
+/// <summary>
+/// The oracle of a Uniswap v3 pool, in the integer arithmetic of the contract. It is a ring buffer of cumulative ticks,
+/// which is written by the first interaction in a block and read by interpolation.
+/// </summary>
+/// <remarks>
+/// Source: Uniswap v3-core @d8b1c635, libraries/Oracle.sol. Unlike in the contract, timestamps do not overflow.
+/// </remarks>
 public sealed class TickAccumulator
 {
     private readonly List<Observation> _observations = [];
     private int _newest;
     private int _cardinalityNext = 1;
 
-    /// <summary>Starts the ring with one observation.</summary>
+    /// <summary>Initialises the buffer with one observation.</summary>
     /// <param name="time">Time of the block, in seconds.</param>
     /// <param name="tick">Tick of the pool.</param>
     /// <param name="liquidity">Liquidity in range.</param>
@@ -22,16 +26,22 @@ public sealed class TickAccumulator
         _observations.Add(new Observation(time, 0, 0));
     }
 
-    /// <summary>Tick that the pool stands at.</summary>
+    /// <summary>Current tick of the pool.</summary>
     public int Tick { get; private set; }
 
-    /// <summary>Liquidity that the pool stands at.</summary>
+    /// <summary>Current liquidity of the pool.</summary>
     public UInt128 Liquidity { get; private set; }
 
-    /// <summary>Allows the ring this many observations once it comes round to them.</summary>
+    /// <summary>
+    /// Increases the number of observations that the buffer can store. It takes effect when the write position reaches
+    /// the end.
+    /// </summary>
     public void Grow(int cardinality) => _cardinalityNext = Math.Max(_cardinalityNext, cardinality);
 
-    /// <summary>A touch of the pool: the price it had so far is accumulated, then it moves.</summary>
+    /// <summary>
+    /// Records an interaction with the pool. It accumulates the previous tick, and then applies the new tick and
+    /// liquidity.
+    /// </summary>
     public void Touch(long time, int tick, UInt128 liquidity)
     {
         var last = _observations[_newest];
@@ -54,8 +64,13 @@ public sealed class TickAccumulator
         (Tick, Liquidity) = (tick, liquidity);
     }
 
-    /// <summary>Cumulative tick, and seconds per liquidity in 128 fraction bits, some seconds before a time.</summary>
-    /// <exception cref="InvalidOperationException">The oldest observation is younger: the pool answers OLD.</exception>
+    /// <summary>
+    /// Returns the cumulative tick and the seconds per liquidity (with 128 fractional bits) at a given number of
+    /// seconds before a time.
+    /// </summary>
+    /// <exception cref="InvalidOperationException">
+    /// The time precedes the oldest observation. The contract reverts with OLD in this case.
+    /// </exception>
     public (long Tick, BigInteger SecondsPerLiquidity) Observe(long time, long secondsAgo)
     {
         var newest = _observations[_newest];
@@ -71,7 +86,7 @@ public sealed class TickAccumulator
         if (target < oldest.Time)
         {
             throw new InvalidOperationException(
-                $"OLD: asked for time {target}, the oldest observation is of {oldest.Time}");
+                $"OLD: time {target} precedes the oldest observation, at {oldest.Time}");
         }
 
         var k = 1;
@@ -85,7 +100,7 @@ public sealed class TickAccumulator
         return Between(before, after, target);
     }
 
-    /// <summary>Mean tick over a period that ends now, rounded down.</summary>
+    /// <summary>Returns the mean tick over a period that ends now, rounded down.</summary>
     public static long MeanTick(long cumulativeThen, long cumulativeNow, long seconds)
     {
         var difference = cumulativeNow - cumulativeThen;
@@ -101,7 +116,7 @@ public sealed class TickAccumulator
             return (after.CumulativeTick, after.SecondsPerLiquidity);
         }
 
-        // The contract divides first; the mean tick between two touches is whole, so nothing is lost.
+        // The contract divides first. The mean tick between two observations is an integer, so this is exact.
         var span = after.Time - before.Time;
         var part = target - before.Time;
         return (before.CumulativeTick + (after.CumulativeTick - before.CumulativeTick) / span * part,

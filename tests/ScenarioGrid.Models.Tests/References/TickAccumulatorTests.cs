@@ -7,7 +7,7 @@ namespace ScenarioGrid.Models.Tests.References;
 public class TickAccumulatorTests
 {
     [Fact]
-    public void Observation_at_now_and_before_equals_the_published_vector()
+    public void Current_and_past_observations_match_the_published_vector()
     {
         var oracle = new TickAccumulator(5, 2, 4);
         var ((now, nowPerLiquidity), (before, beforePerLiquidity)) = (oracle.Observe(8, 0), oracle.Observe(8, 1));
@@ -36,14 +36,14 @@ public class TickAccumulatorTests
     }
 
     [Fact]
-    public void Mean_tick_is_rounded_down()
+    public void The_mean_tick_is_rounded_down()
     {
         ReferenceCases.Check("T8", TickAccumulator.MeanTick(-10, -12, 4), TickAccumulator.MeanTick(12, 12, 3));
         Assert.Equal(-3, TickAccumulator.MeanTick(0, -12, 4));
     }
 
     [Fact]
-    public void A_full_ring_forgets_its_oldest_observation()
+    public void A_full_buffer_overwrites_its_oldest_observation()
     {
         var oracle = new TickAccumulator(0, 1, 1);
         oracle.Grow(3);
@@ -57,7 +57,7 @@ public class TickAccumulatorTests
     }
 
     [Fact]
-    public void Reading_between_touches_equals_the_sum_of_ticks_over_seconds() =>
+    public void Interpolated_observations_equal_the_sum_of_ticks_per_second() =>
         Gen.Int[-100_000, 100_000].Array[2, 20].Sample(ticks =>
         {
             var oracle = new TickAccumulator(0, ticks[0], 1);

@@ -1,36 +1,38 @@
 namespace ScenarioGrid.Models.Tests.References;
 
-/// <summary>A token bucket that limits what a bridge lets through; immutable, in whole units and seconds.</summary>
+/// <summary>An immutable token bucket that limits the outflow of a bridge. Amounts and times are integers.</summary>
 /// <remarks>
 /// <code>
 /// tokens = min(capacity, tokens + (now - updated) rate)
-/// request above capacity: never;  above tokens: wait ceil((request - tokens) / rate)
+/// a request above the capacity never passes, and a request above the tokens waits ceil((request - tokens) / rate)
 /// </code>
 /// <para>Source: smartcontractkit/ccip at dee09c7, RateLimiter._consume.</para>
 /// </remarks>
-/// <param name="Capacity">Most tokens that it holds.</param>
-/// <param name="Rate">Tokens that come back per second; below the capacity.</param>
-/// <param name="Tokens">Tokens in it at <paramref name="Updated"/>.</param>
-/// <param name="Updated">Second of the last change.</param>
+/// <param name="Capacity">Maximum number of tokens.</param>
+/// <param name="Rate">Refill rate in tokens per second, below the capacity.</param>
+/// <param name="Tokens">Number of tokens at the time <paramref name="Updated"/>.</param>
+/// <param name="Updated">Time of the last update, in seconds.</param>
 public readonly record struct TokenBucket(long Capacity, long Rate, long Tokens, long Updated)
 {
-    /// <summary>A full bucket.</summary>
+    /// <summary>Creates a full bucket.</summary>
     public static TokenBucket Full(long capacity, long rate, long now = 0) => new(capacity, rate, capacity, now);
 
-    /// <summary>The bucket refilled up to a moment not before the last change.</summary>
-    /// <exception cref="ArgumentOutOfRangeException">The moment lies before the last change.</exception>
+    /// <summary>Returns the bucket after refilling it up to the given time.</summary>
+    /// <exception cref="ArgumentOutOfRangeException">The time precedes the last update.</exception>
     public TokenBucket At(long now)
     {
         ArgumentOutOfRangeException.ThrowIfLessThan(now, Updated);
 
-        // In 128 bits, as elapsed time and rate are free to be large.
+        // Use 128 bits, because the product of elapsed time and rate can overflow 64.
         var refilled = Int128.Min(Capacity, Tokens + (Int128)(now - Updated) * Rate);
         return this with { Tokens = (long)refilled, Updated = now };
     }
 
-    /// <summary>Asks for an amount at a moment.</summary>
-    /// <returns>The bucket afterwards, whether the amount went through, and seconds to wait: 0 if it did, null for
-    /// never.</returns>
+    /// <summary>Requests an amount at the given time.</summary>
+    /// <returns>
+    /// The updated bucket, whether the request passed, and the wait in seconds. The wait is 0 if the request passed,
+    /// and null if it can never pass.
+    /// </returns>
     public (TokenBucket Bucket, bool IsThrough, long? Wait) Request(long amount, long now)
     {
         ArgumentOutOfRangeException.ThrowIfNegative(amount);

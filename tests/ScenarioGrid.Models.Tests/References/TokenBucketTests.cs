@@ -4,9 +4,9 @@ namespace ScenarioGrid.Models.Tests.References;
 public class TokenBucketTests
 {
     [Fact]
-    public void Requests_are_answered_as_by_the_contract()
+    public void Requests_have_the_same_outcome_as_in_the_contract()
     {
-        // XC-7: capacity 100, rate 5; semantics of smartcontractkit/ccip at dee09c7.
+        // The capacity is 100 and the rate is 5. Source: smartcontractkit/ccip at dee09c7.
         var (bucket, through, _) = TokenBucket.Full(100, 5).Request(50, 0);
         Assert.True(through);
         Assert.Equal(50, bucket.Tokens);
@@ -19,7 +19,7 @@ public class TokenBucketTests
     }
 
     [Fact]
-    public void After_the_wait_the_request_goes_through_and_not_a_second_earlier() =>
+    public void A_request_passes_after_its_wait_and_not_a_second_earlier() =>
         Gen.Select(Gen.Long[1, 1000], Gen.Long[1, 50], Gen.Long[1, 1000]).Sample((capacity, rate, amount) =>
         {
             var empty = new TokenBucket(capacity, rate, 0, 0);
@@ -35,7 +35,7 @@ public class TokenBucketTests
         });
 
     [Fact]
-    public void What_passes_never_exceeds_capacity_plus_refill() =>
+    public void The_total_outflow_never_exceeds_capacity_plus_refill() =>
         Gen.Select(Gen.Long[1, 1000], Gen.Long[0, 50], Gen.Long[0, 400].Array[1, 50]).Sample((
             capacity, rate, amounts) =>
         {
@@ -51,6 +51,6 @@ public class TokenBucketTests
         });
 
     [Fact]
-    public void Time_does_not_run_backwards() =>
+    public void A_time_before_the_last_update_is_rejected() =>
         Assert.Throws<ArgumentOutOfRangeException>(() => TokenBucket.Full(1, 1, 10).At(9));
 }

@@ -2,13 +2,16 @@ using ScenarioGrid.Models.Formulas.Queueing;
 
 namespace ScenarioGrid.Models.Tests.References;
 
-/// <summary>Servers that get requests in turn: GI/M/1 with Erlang arrivals, T = 1/(mu (1 - sigma)).</summary>
+/// <summary>
+/// Servers under round robin. Each is a GI/M/1 queue with Erlang arrivals, whose mean sojourn time is T = 1/(mu (1 -
+/// sigma)).
+/// </summary>
 public static class TurnQueue
 {
-    /// <summary>Chance that a request finds its server busy.</summary>
+    /// <summary>Returns sigma, the probability that a request finds its server busy.</summary>
     public static double Root(double load, double servers) => RoundRobin.Root(load, servers, steps: 40)[0];
 
-    /// <summary>Mean time from arrival to end of service; infinite when the servers cannot keep up.</summary>
+    /// <summary>Returns the mean sojourn time. It is infinite if the servers are overloaded.</summary>
     public static double MeanTime(double load, double servers, double service) =>
         load < 1 ? 1 / (service * (1 - Root(load, servers))) : double.PositiveInfinity;
 }

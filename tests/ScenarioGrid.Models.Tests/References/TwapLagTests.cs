@@ -7,7 +7,7 @@ namespace ScenarioGrid.Models.Tests.References;
 public class TwapLagTests
 {
     [Fact]
-    public void Deviations_equal_the_closed_forms()
+    public void Standard_deviations_match_the_closed_forms()
     {
         double[] deviations = [TwapLag.Deviation(0.8, 600), TwapLag.Deviation(0.8, 1800)];
         ReferenceCases.Check("T11", [.. deviations, .. deviations.Select(TwapLag.MeanAbsolute)]);
@@ -15,9 +15,9 @@ public class TwapLagTests
         ReferenceCases.Check("T13", TwapLag.DeviationOfExponential(0.8, 600));
     }
 
-    // T13 by simulation: 2000 paths over 5 time constants in steps of 6 s (which take 0.5 % off the deviation).
+    // Simulates case T13 with 2000 paths over 5 time constants. The 6 s steps reduce the standard deviation by 0.5 %.
     [Fact]
-    public void Simulated_exponential_mean_has_the_deviation_of_the_closed_form()
+    public void A_simulated_exponential_average_matches_the_closed_form()
     {
         const int Paths = 2000;
         var errors = new double[Paths];
@@ -37,18 +37,18 @@ public class TwapLagTests
     }
 
     [Fact]
-    public void Push_times_equal_the_closed_forms()
+    public void Feed_update_intervals_match_the_closed_forms()
     {
         ReferenceCases.Check("T14", TwapLag.ExitSeconds(0.8, 0.005), TwapLag.PushSeconds(0.8, 0.005, 3600));
         Assert.Equal(1231.875, TwapLag.PushSeconds(0.8, 0.005, 1e9), 1e-3);
     }
 
     [Fact]
-    public void Blocks_grow_dense_into_the_window() =>
+    public void The_mean_of_many_short_blocks_converges_to_the_continuous_mean() =>
         Assert.Equal(TwapLag.Deviation(0.8, 1800), TwapLag.DeviationOfBlocks(0.8, 0.018, 100_000), 1e-7);
 
     [Fact]
-    public void A_jump_is_forgotten_after_the_window()
+    public void A_jump_has_no_effect_after_the_window()
     {
         Assert.Equal(0.3, TwapLag.ErrorOfJump(-0.3, 0, 1800));
         Assert.Equal(0.15, TwapLag.ErrorOfJump(-0.3, 900, 1800), 1e-15);
@@ -56,9 +56,9 @@ public class TwapLagTests
         Assert.Equal(0, TwapLag.ErrorOfJump(-0.3, 2000, 1800));
     }
 
-    // C23 holds this factor within its product: volatility 150 %, 1 h in all gives exp(-3.09 * 1.5 sqrt(3600/yr)).
+    // A window of 1800 s has the variance of 600 s of diffusion. The volatility is 150 %, and z is 3.09.
     [Fact]
-    public void Buffer_is_the_normal_quantile_of_the_lag() =>
+    public void The_threshold_buffer_is_the_normal_quantile_of_the_lag() =>
         Assert.Equal(
             Math.Exp(-3.09 * 1.5 * Math.Sqrt(600.0 / 31_536_000)), TwapLag.ThresholdBuffer(1.5, 1800, 3.09), 1e-15);
 }

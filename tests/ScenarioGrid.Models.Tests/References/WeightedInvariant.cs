@@ -2,11 +2,11 @@ using ScenarioGrid.Models.Kernel;
 
 namespace ScenarioGrid.Models.Tests.References;
 
-/// <summary>What a swap in a weighted pool without fee leaves as it is.</summary>
+/// <summary>The invariant of a weighted pool, which a swap without a fee leaves unchanged.</summary>
 /// <remarks>Source: Balancer v2 WeightedMath.</remarks>
 public static class WeightedInvariant
 {
-    /// <summary>Product of the balances to the power of their weights.</summary>
+    /// <summary>Computes the product of the balances, each raised to the power of its weight.</summary>
     /// <exception cref="ArgumentException">The counts differ, a balance is not positive, or the weights do not sum to
     /// 1.</exception>
     public static double Of(ReadOnlySpan<double> balances, ReadOnlySpan<double> weights)

@@ -1,19 +1,21 @@
 using ScenarioGrid.Models.Formulas.Probability;
 namespace ScenarioGrid.Models.Tests.References;
 
-/// <summary>Chance that independent events of unequal probability, each with a whole weight, together reach a
-/// threshold.</summary>
+/// <summary>
+/// The probability that the integer weights of independent events with unequal probabilities sum to at least a
+/// threshold.
+/// </summary>
 /// <remarks>
-/// Dynamic programming over the sum of weights, one event at a time; only additions and products of probabilities, so
-/// small
-/// tails keep their digits. With all weights 1 it is the Poisson-binomial tail. Cost: events x threshold.
+/// The distribution of the sum is built by dynamic programming, one event at a time. It uses only sums and products of
+/// probabilities, so small tails stay accurate. If all weights are 1, the result is the Poisson-binomial tail. The cost
+/// is proportional to the number of events times the threshold.
 /// </remarks>
 public static class WeightedTail
 {
-    /// <summary>P(sum of the weights of the events that happen &gt;= threshold).</summary>
+    /// <summary>Returns P(sum of the weights of the events that occur &gt;= threshold).</summary>
     /// <param name="weights">Weight of each event, at least 0.</param>
-    /// <param name="probabilities">Probability of each event, in [0, 1], as many as weights.</param>
-    /// <param name="threshold">Any whole number; up to 0 the answer is 1.</param>
+    /// <param name="probabilities">Probability of each event, in [0, 1], with one entry per weight.</param>
+    /// <param name="threshold">Threshold. The result is 1 if it is 0 or negative.</param>
     public static double AtLeast(ReadOnlySpan<int> weights, ReadOnlySpan<double> probabilities, int threshold)
     {
         if (weights.Length != probabilities.Length)
@@ -26,7 +28,7 @@ public static class WeightedTail
             return 1;
         }
 
-        // below[s] = P(sum so far = s) for s under the threshold; what crosses it stays across.
+        // below[s] = P(sum so far = s) for s below the threshold. Sums that reach the threshold are absorbed.
         var below = new double[threshold];
         below[0] = 1;
         var reached = 0.0;
@@ -38,7 +40,7 @@ public static class WeightedTail
         return reached;
     }
 
-    /// <summary>P(at least k of the independent events happen): the Poisson-binomial tail.</summary>
+    /// <summary>Returns the Poisson-binomial tail, P(at least k of the independent events occur).</summary>
     public static double AtLeast(ReadOnlySpan<double> probabilities, int k)
     {
         var ones = new int[probabilities.Length];
@@ -46,7 +48,9 @@ public static class WeightedTail
         return AtLeast(ones, probabilities, k);
     }
 
-    /// <summary>Adds one event to the distribution; returns the probability that it crosses the threshold.</summary>
+    /// <summary>
+    /// Adds one event to the distribution, and returns the probability that it takes the sum to the threshold.
+    /// </summary>
     private static double Add(double[] below, int weight, double probability)
     {
         ArgumentOutOfRangeException.ThrowIfNegative(weight);

@@ -9,7 +9,7 @@ public class WeightedTailTests
     private static readonly Gen<(int Weight, double Probability)> Event = Gen.Select(Gen.Int[0, 5], Gen.Double[0, 1]);
 
     [Fact]
-    public void It_is_the_sum_over_all_outcomes() =>
+    public void The_tail_matches_an_enumeration_of_all_outcomes() =>
         Gen.Select(Event.Array[0, 10], Gen.Int[-1, 25]).Sample((events, threshold) =>
         {
             var expected = 0.0;
@@ -32,14 +32,15 @@ public class WeightedTailTests
         });
 
     [Fact]
-    public void Equal_events_of_weight_one_make_the_binomial_tail() =>
-        Gen.Select(Gen.Int[1, 50], Gen.Int[1, 50], Gen.Double[0.001, 0.999]).Where((n, k, _) => k <= n)
-            .Sample((n, k, p) =>
-            Reference.AssertClose(
-                BinomialTail.AtLeast(n, k, p), WeightedTail.AtLeast(Enumerable.Repeat(p, n).ToArray(), k), 1e-12));
+    public void Identical_events_of_weight_one_give_the_binomial_tail()
+    {
+        var cases = Gen.Select(Gen.Int[1, 50], Gen.Int[1, 50], Gen.Double[0.001, 0.999]).Where((n, k, _) => k <= n);
+        cases.Sample((n, k, p) => Reference.AssertClose(
+            BinomialTail.AtLeast(n, k, p), WeightedTail.AtLeast(Enumerable.Repeat(p, n).ToArray(), k), 1e-12));
+    }
 
     [Fact]
-    public void Bad_input_is_refused()
+    public void Invalid_input_is_rejected()
     {
         Assert.Throws<ArgumentException>(() => WeightedTail.AtLeast([1], [0.5, 0.5], 1));
         Assert.Throws<ArgumentOutOfRangeException>(() => WeightedTail.AtLeast([1], [1.5], 1));

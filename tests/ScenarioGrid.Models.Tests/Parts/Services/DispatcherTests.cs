@@ -16,7 +16,8 @@ public class DispatcherTests
     [MemberData(nameof(Policies))]
     public void Every_request_goes_to_a_server_in_rotation(Dispatch policy)
     {
-        var balancer = new TestBalancer(new() { Policy = policy }, new(new() { Servers = new(8), SpeedSpread = new(0.5) }));
+        var balancer = new TestBalancer(
+            new() { Policy = policy }, new(new() { Servers = new(8), SpeedSpread = new(0.5) }));
         new Harness(balancer).Start().Set(balancer.Fleet.Listed, 0, 0).Set(balancer.Fleet.Listed, 5, 0).Step(200);
         for (var path = 0; path < 8; path++)
         {
@@ -32,7 +33,8 @@ public class DispatcherTests
     [InlineData(Dispatch.RoundRobin, new[] { 12.0, 12, 12, 12, 12 })]
     public void Round_robin_distributes_requests_exactly_by_weight(Dispatch policy, double[] expected)
     {
-        var balancer = new TestBalancer(new() { Policy = policy }, new(new() { Servers = new(5), SpeedSpread = new(0.5) }));
+        var balancer = new TestBalancer(
+            new() { Policy = policy }, new(new() { Servers = new(5), SpeedSpread = new(0.5) }));
         new Harness(balancer).Start().Step(60);
         Assert.Equal(expected, Enumerable.Range(0, 5).Select(row => balancer.Dispatcher.Jobs.Row(row)[0]));
     }
