@@ -8,7 +8,7 @@ namespace ScenarioGrid.Grains.Execution;
 /// draining nor fenced.
 /// </summary>
 public sealed class PartPlaces(
-    Neighbours cluster, ISiloStatusOracle members, ILocalSiloDetails local, SiloPulse pulse)
+    Neighbours cluster, ISiloStatusOracle members, ILocalSiloDetails local, SiloPulse heartbeat)
 {
     /// <summary>The address of this silo.</summary>
     public SiloAddress Own => local.SiloAddress;
@@ -27,6 +27,6 @@ public sealed class PartPlaces(
         }
 
         return [.. members.GetActiveSilos().Append(Own).Distinct().Order().Where(s =>
-            s.Equals(Own) || silos.MayHelp(s.ToParsableString(), pulse.Engine))];
+            s.Equals(Own) || silos.MayHelp(s.ToParsableString(), heartbeat.Engine))];
     }
 }

@@ -24,7 +24,7 @@ public sealed class CampaignFront(
     private const int MaxTextLength = 256 * 1024;
 
     private readonly CampaignNames _names = new(campaigns);
-    private readonly CheckService _checks = new(store, campaigns, grains, log, pulse.Engine);
+    private readonly CheckService _checks = new(store, campaigns, grains, log, heartbeat.Engine);
 
     public async Task<SubmitAnswer> Submit(CampaignSubmission submission, Caller caller)
     {
@@ -35,8 +35,8 @@ public sealed class CampaignFront(
             $"blockPaths is {submission.BlockPaths}; it must be {ScenarioPlan.BlockRule}");
         CheckName(submission.Id);
         submission = submission with { Id = await Guard(() => _names.ToKeep(submission.Id, caller)) };
-        var content = CampaignLedger.ContentOf(submission, caller.Name, pulse.Engine);
-        var response = await Guard(() => campaigns.Known(content, caller.Name, pulse.Engine));
+        var content = CampaignLedger.ContentOf(submission, caller.Name, heartbeat.Engine);
+        var response = await Guard(() => campaigns.Known(content, caller.Name, heartbeat.Engine));
         if (response is null)
         {
             var plan = await Guard(() => plans.CreateAsync(submission, caller.Name));
@@ -45,7 +45,7 @@ public sealed class CampaignFront(
             var problem = WorkerMemory.Problem(plan, heartbeat.WorkerBytes);
             Require(problem is null, problem!);
             response = await Guard(() => campaigns.Accept(submission, plan.Campaign.Name, plan.Cells.Count, caller.Name,
-                pulse.Engine, CellSize.Of(plan), content));
+                heartbeat.Engine, CellSize.Of(plan), content));
             plans.Keep(response.Campaign, content, submission, plan);
         }
 
@@ -86,7 +86,7 @@ public sealed class CampaignFront(
     public async Task<CampaignSubmission> Submission(string campaign, Caller caller)
     {
         var id = (await Known(campaign, caller)).Id;
-        var submission = (await Guard(() => campaigns.Submitted(id, pulse.Engine)))?.Submission ?? throw UnknownCampaign(campaign);
+        var submission = (await Guard(() => campaigns.Submitted(id, heartbeat.Engine)))?.Submission ?? throw UnknownCampaign(campaign);
         return submission with { Id = submission.Id is null ? null : CampaignNames.Shown(id, caller) };
     }
 
@@ -130,7 +130,7 @@ public sealed class CampaignFront(
         if (!await IsEngineAvailable(record.Engine))
         {
             throw new GridException("CONFLICT", $"campaign '{campaign}' needs engine {record.Engine}, which no silo is "
-                + $"running: submit it again for engine {pulse.Engine}");
+                + $"running: submit it again for engine {heartbeat.Engine}");
         }
 
         await Guard(() => campaigns.Retry(record.Id));
@@ -248,12 +248,12 @@ public sealed class CampaignFront(
         return status with
         {
             Reason = $"no silo is running engine {record.Engine}, so the campaign cannot progress: submit it again "
-                + $"for engine {pulse.Engine}, or cancel it",
+                + $"for engine {heartbeat.Engine}, or cancel it",
         };
     }
 
     /// <summary>Returns true if a live silo runs this engine version.</summary>
-    private async Task<bool> IsEngineAvailable(string engine) => engine == pulse.Engine
+    private async Task<bool> IsEngineAvailable(string engine) => engine == heartbeat.Engine
         || (await Guard(() => cluster.Look(Neighbours.FreshFor))).Silos.Have(engine);
 
     private static GridException UnknownCampaign(string campaign) =>

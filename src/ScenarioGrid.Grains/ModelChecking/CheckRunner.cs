@@ -13,12 +13,12 @@ namespace ScenarioGrid.Grains.ModelChecking;
 /// <param name="placement">The silos that may hold states.</param>
 /// <param name="compute">This silo's compute threads.</param>
 /// <param name="budget">The memory budget of this silo's checks.</param>
-/// <param name="pulse">The heartbeat service, which knows the version of this silo.</param>
+/// <param name="heartbeat">The heartbeat service, which knows the version of this silo.</param>
 /// <param name="time">The clock.</param>
 /// <param name="log">The silo's log.</param>
 public sealed class CheckRunner(
     CheckLedger checks, IGrainFactory grains, PartPlaces placement, ComputePool compute, CheckRoom budget,
-    SiloPulse pulse, TimeProvider time, ILogger<CheckRunner> log)
+    SiloPulse heartbeat, TimeProvider time, ILogger<CheckRunner> log)
 {
     private const int MaxRestarts = 5;
 
@@ -36,7 +36,7 @@ public sealed class CheckRunner(
             return;
         }
 
-        var job = record.Job with { Engine = pulse.Engine };
+        var job = record.Job with { Engine = heartbeat.Engine };
         try
         {
             var result = await ExploreAsync(request, job.Owner, progress, stop);

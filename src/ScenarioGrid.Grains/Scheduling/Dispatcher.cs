@@ -284,7 +284,7 @@ public sealed class Dispatcher(
         Volatile.Write(ref _changesSeen, Volatile.Read(ref _changes));
         try
         {
-            var records = (await campaigns.List(isActive: true)).Where(r => r.Engine == pulse.Engine).ToList();
+            var records = (await campaigns.List(isActive: true)).Where(r => r.Engine == heartbeat.Engine).ToList();
             UpdateCache(records, await Task.WhenAll(records.Select(r => campaigns.Counters(r.Id))));
         }
         finally

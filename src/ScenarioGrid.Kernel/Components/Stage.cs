@@ -1,7 +1,9 @@
 namespace ScenarioGrid.Kernel.Components;
 
-/// <summary>The order of a tick. An instance sees this tick's outputs of earlier stages, and last tick's of its own and
-/// later ones.</summary>
+/// <summary>
+/// The order in which instances are advanced within a tick. An instance reads the current tick's outputs from earlier
+/// stages, and the previous tick's outputs from its own and later stages.
+/// </summary>
 public enum Stage
 {
     Market,
