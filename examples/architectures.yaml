@@ -2,9 +2,9 @@
 version: 1
 campaign: architectures
 about: >-
-  An exchange of perpetual contracts may live on Ethereum itself, on a rollup with one sequencer, or on a chain of its own.
-  The faster it can liquidate, the more leverage it can give; but a sequencer stops, and a small chain has few to secure
-  it. Where should it live, and how much leverage can it offer there through a crash?
+  Should a perpetual futures exchange run on Ethereum, on a rollup with one sequencer or on its own chain, and how much
+  leverage can it offer there through a crash? Faster liquidation allows more leverage, but a sequencer can stop and a
+  small chain has few validators to secure it.
 seed: 20251201
 paths: 128
 scenario:

@@ -2,9 +2,9 @@
 version: 1
 campaign: bridge-design
 about: >-
-  Four settings of one bridge at once: how many of 19 signers, how much may leave in a day, how often keys are renewed,
-  and after how many blocks a deposit counts. Ten thousand designs, too many to run each: "scenariogrid balance" finds
-  the one to choose from a tenth of the work.
+  Which signature threshold (out of 19 signers), daily outflow limit, key rotation rate and number of confirmations
+  should a bridge use? The sweep has 10,000 configurations. "scenariogrid balance" searches them adaptively and finds
+  the recommended one with a tenth of the work.
 seed: 20220330
 paths: 128
 scenario:

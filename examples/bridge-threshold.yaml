@@ -2,9 +2,9 @@
 version: 1
 campaign: bridge-threshold
 about: >-
-  How many of 19 signers must sign a transfer, and how much value may leave in a day, when someone pays to steal the
-  keys? Few signatures make a theft likely and a high limit makes it large, while many signatures stop the bridge when
-  signers are out and a low limit makes customers wait.
+  How many of 19 signers should a transfer require, and what should the daily outflow limit be, when an attacker pays to
+  steal keys? A low signature threshold makes theft likely, and a high outflow limit makes it large. A high threshold
+  halts the bridge when signers are offline, and a low limit delays customers.
 seed: 20220329
 paths: 2048
 scenario:

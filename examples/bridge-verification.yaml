@@ -2,11 +2,11 @@
 version: 1
 campaign: bridge-verification
 about: >-
-  Which bridge for 300M USD of ether when the source chain can reorganise: signers, a window in which watchers may
-  object, the validators of the other chain, a proof of what they signed, or a pool that pays out at once? And after how
-  many blocks does a deposit count that is not final yet? Who waits for too few pays for deposits that the chain then
-  undoes; who always waits for finality stands still when validators fail. A lender takes what has crossed as
-  collateral.
+  Which bridge design should hold 300M USD of ether when the source chain can reorganise, and how many confirmations
+  should it require? The candidates are a multisig, an optimistic bridge, a light client, a light client with validity
+  proofs and a liquidity network. With too few confirmations, the bridge pays for deposits that a reorganisation
+  removes. A bridge that always waits for finality halts when validators fail. A lending market accepts the bridged
+  ether as collateral.
 seed: 20220802
 paths: 256
 scenario:
@@ -24,7 +24,7 @@ scenario:
                    council: council}
     proofs: {kind: light-client-bridge, chain: ethereum, market: eth, limit: none, stake: validators, prover: prover,
              council: council, executionDelay: 6h}
-    # Nothing is locked there: who crosses gets ether that is at home on the other chain.
+    # A liquidity network locks nothing. Users receive native ether on the destination chain.
     providers-20m: {kind: liquidity-network-bridge, chain: ethereum, liquidity: 20M USD}
     providers-60m: {kind: liquidity-network-bridge, chain: ethereum, liquidity: 60M USD}
     wrapped: {kind: peg-market, underlying: eth, bridge: signers, par: 2500 USD, spot: 2500 USD, supply: 120k token}
@@ -35,8 +35,8 @@ scenario:
     - {name: thieves, at: 10d, attack: bridge-key-compromise, target: signers, effort: 4 /yr, for: 40d, budget: 2M USD}
     - {name: censors, at: 10d, attack: challenge-censorship, target: watchers, budget: 20M USD, claim: 300M USD}
     - {at: 20d, shock: chain-halt, chain: ethereum, for: 5h}
-    # A fault of their software takes most validators off line: nothing is final, many want to leave, and in the end the
-    # chain drops half an hour of blocks.
+    # A client bug takes most validators offline. Finality stops, users rush to withdraw, and finally a reorganisation
+    # removes half an hour of blocks.
     - {at: 30d, shock: validators-offline, stake: validators, for: 36h}
     - {at: 30d, shock: bridge-run, bridge: wrapped.bridge, multiple: 10, for: 1d}
     - {at: 30d, shock: liquidity-flight, venue: pool}
@@ -51,7 +51,7 @@ current: {wrapped.bridge: signers, wrapped.bridge.confirmations: 64 blocks}
 across:
   chain-reorganisation.blocks: [600 blocks]
   bridge-run.multiple: [30]
-  # Without busier thieves signers are recommended, and not the light client; the confirmations stay the same.
+  # Without this stress case the multisig is recommended instead of the light client, with the same confirmations.
   thieves.effort: [6 /yr]
   validators.attackRate: [0.3 /yr]
 objectives:

@@ -3,9 +3,9 @@ version: 1
 campaign: challenge-window
 about: >-
   How long must the challenge window of an optimistic rollup be, and how many watchers does it need, when an attacker
-  pays block builders to leave the challenges out? Every hour of window costs locked capital and patience, so the
-  shortest window that outlasts the bribes, the bursts of censorship and the sleep of the watchers is the one to pick.
-  The honest side has put 1M USD aside for tips; with half of that no window of this sweep holds.
+  bribes block builders to censor challenges? A longer window locks capital and delays withdrawals, so the best window
+  is the shortest that outlasts the bribes, the bursts of censorship and the watchers' downtime. The defenders have 1M
+  USD for priority fees. With half of that, no window in this sweep passes.
 seed: 20240601
 paths: 2048
 scenario:

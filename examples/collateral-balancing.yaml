@@ -1,14 +1,14 @@
 # yaml-language-server: $schema=./scenariogrid.schema.json
 #
-# 12 March 2020 again: ether falls by half in a day, gas is six times as dear, the oracle is an hour late, and keepers
-# who set their gas by hand drop out of the auctions. How much collateral must a vault hold, and how should it be sold?
-# Owners do nothing for themselves, as most did nothing then: what they do is not the protocol's to set.
+# This replays 12 March 2020 (Black Thursday). Ether halves in a day, gas costs six times as much, the oracle is an hour
+# late, and keepers with fixed gas prices drop out of the auctions. Vault owners are passive, as most were that day,
+# because the protocol cannot control their behaviour.
 version: 1
 campaign: collateral-balancing
 about: >-
-  How much collateral per dollar of debt, and which kind of auction, keep a lender solvent through 12 March 2020, and
-  what does it cost owners? Bad debt is set against the loan that a dollar of collateral
-  raises: English auctions give a third of the lots away for nothing, Dutch ones none.
+  Which liquidation ratio and which auction type keep a lender solvent through 12 March 2020, and what do they cost
+  vault owners? The campaign trades bad debt against the amount that can be borrowed per dollar of collateral. English
+  auctions (flip) sell a third of the lots for a zero bid, while Dutch auctions (clip) have no zero bids.
 seed: 20200312
 paths: 512
 scenario:

@@ -2,10 +2,10 @@
 version: 1
 campaign: coupled-crisis
 about: >-
-  A price crash makes gas dear, dear gas makes liquidations late, a cloud region and a chain that stop make bridge and
-  rollup late, and attackers strike each of them meanwhile: which settings of the whole system hold together, and does
-  it help to pause lending while prices fall? What is safe for one part alone, a window or a threshold, is not when gas
-  is six times dearer and everything falls at once.
+  Which configuration of a lender, a bridge and a rollup survives a combined crisis, and does it help to pause lending
+  while prices fall? A crash raises gas prices, which delays liquidations. A cloud outage and a chain halt delay the
+  bridge and the rollup, and attackers target all three. An oracle window or liquidation threshold that is safe in
+  isolation can fail when gas costs six times as much and all prices fall together.
 seed: 20221108
 paths: 512
 scenario:

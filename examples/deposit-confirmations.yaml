@@ -2,10 +2,11 @@
 version: 1
 campaign: deposit-confirmations
 about: >-
-  When may a venue credit a deposit of 10M USD? Chains split by accident, and who has hash power can undo the blocks that
-  the venue waited for and spend the money twice. Of bitcoin's next to none is for rent, but a pool could turn. He does so
-  where it pays: for large deposits, few confirmations, and after a crash, when miners have switched off and a block
-  costs less. Who waits too long loses his customers.
+  How many confirmations should an exchange require before it credits a deposit of 10M USD? Chains fork by accident, and
+  an attacker with enough hash power can reorganise the confirming blocks and double-spend. Very little of Bitcoin's
+  hash power is for rent, but a mining pool could attack. An attack is most profitable with large deposits, with few
+  confirmations, and after a crash, when miners have switched off and blocks are cheaper. Long waits drive customers
+  away.
 seed: 20130312
 paths: 256
 scenario:

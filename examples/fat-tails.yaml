@@ -2,9 +2,9 @@
 version: 1
 campaign: fat-tails
 about: >-
-  How much too small is an insurance fund that was sized on lognormal prices? The variance is the same in every world,
-  but in three of them a third of it comes in 3, 12 or 48 jumps a year. In each month the chain stands still for half a
-  day, nobody is liquidated, and makers leave the venues.
+  How far short does an insurance fund fall if it was sized for lognormal prices? Every stress case has the variance of
+  the base case, but a third of it comes from 3, 12 or 48 jumps a year. During the simulated month the chain halts for
+  12 hours, which stops liquidations, and market makers leave the venues.
 seed: 19760101
 paths: 768
 scenario:
@@ -25,7 +25,7 @@ scenario:
     surface: {kind: option-surface, market: eth}
     exchange: {kind: portfolio-margin, chain: rollup, oracle: feed, surface: surface, router: venues, expiries: 2,
                strikes: 6, riskInterval: 6h, makerInterval: 1h}
-    # What the formula says: by these jumps the worst days of a position are 1.8 times those of a lognormal price.
+    # Analytical cross-check. With these jumps, a position's tail loss is 1.8 times that under a lognormal price.
     desk: {kind: tail-reserve, market: eth, volatility: 60 %/yr, jumpIntensity: 12 /yr, jumpMean: -0.05,
            jumpVolatility: 0.12}
   stress:

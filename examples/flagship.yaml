@@ -2,9 +2,9 @@
 version: 1
 campaign: flagship
 about: >-
-  A whole market over three chains, in the ten days of a crisis: lending on Ethereum and on a validity rollup, perpetual
-  contracts on an optimistic one, a bridge between them, and the validators, provers, councils and hosts behind it all.
-  What should be changed first, what does it cost, and what would still break it?
+  What should a market that spans three chains change first, what does the change cost, and what would still make it
+  fail? The campaign simulates a ten-day crisis. It covers lending on Ethereum and on a validity rollup, perpetual
+  futures on an optimistic rollup, a bridge, and the validators, provers, councils and hosts that they depend on.
 seed: 20260101
 paths: 128
 scenario:
@@ -22,7 +22,7 @@ scenario:
     prover: {kind: prover-fleet, chain: ethereum}
     optimistic: {kind: optimistic-rollup, chain: ethereum, host: region, council: council, tvl: 600M USD}
     validity: {kind: validity-rollup, chain: ethereum, prover: prover, council: council, tvl: 400M USD}
-    # Bitcoin comes over a bridge, and is as good as what lies there.
+    # Bitcoin arrives over a bridge. The wrapped token is worth only as much as the reserves that back it.
     bridge: {kind: multisig-bridge, chain: ethereum, market: btc, host: region, secondHost: region, signers: 9,
              threshold: 5, largestOrganisation: 4, tvl: 200M USD, limit: governor, keyCompromise: 0.3 /yr,
              detectionTime: 3h}
@@ -53,7 +53,7 @@ scenario:
     - {at: 2d, shock: liquidity-flight, venue: wrapped-pool, fraction: 60 %, for: 2d}
     - {at: 2d, shock: liquidity-flight, venue: perps-book, fraction: 60 %, for: 2d}
     - {name: outage, at: 54h, shock: pause, target: region, for: 6h}
-    # Who has taken over a host tells whoever believes it what he likes.
+    # An attacker who takes over the host can send false data to every service that relies on it.
     - {name: takeover, at: 6d, shock: host-takeover, host: region, for: 2h, severity: 0}
     - {name: halt, at: 50h, shock: chain-halt, chain: ethereum, for: 30m}
 ledger:
@@ -75,7 +75,7 @@ across:
   fall.size: [-45 %]
   outage.for: [15h]
   halt.for: [6h]
-  # Once in a hundred years or so, and then for everybody at once: it must be survived, not expected.
+  # A takeover is a once-a-century event that hits all services at once, so it is a stress case, not the base case.
   takeover.severity: [1]
 objectives:
   robustness: minimise ledger.mean
@@ -83,6 +83,6 @@ objectives:
   efficiency: maximise vaults.capitalEfficiency.mean
   margin: minimise perps.capitalPerNotional.mean
 thresholds:
-  # A thousandth of the two billion dollars at stake, a day.
+  # This is 0.1 % per day of the 2 billion USD at stake.
   - ledger.mean < 20M USD
   - vaults.haircut.mean < 1 %

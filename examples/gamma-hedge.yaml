@@ -2,16 +2,16 @@
 version: 1
 campaign: gamma-hedge
 about: >-
-  A vault is short of options. Hedging their delta does not help against a jump. Two things do: to sell fewer, and to
-  buy others from a desk, which costs a part of the premium. Which earns more, where the worst cases may cost no more
-  than a quarter?
+  Should a vault that sells options limit its jump risk by selling fewer, or by buying options from a market maker?
+  Delta hedging does not protect against jumps, and buying options costs part of the premium. The campaign finds the
+  most profitable mix whose expected shortfall (ES 95) stays below 25 %.
 seed: 20200312
 paths: 1024
 scenario:
   horizon: 91d
   tick: 4h
   instances:
-    # Four times a year ether falls by an eighth at once, on any day of the vault's calendar.
+    # Ether jumps down by about an eighth four times a year, at any point in the vault's option cycle.
     eth: {kind: bates-market, spot: 2900 USD, jumpIntensity: 4 /yr, jumpMean: -0.13, jumpVolatility: 0.06}
     rollup: {kind: proof-of-stake-chain, market: eth}
     venues: {kind: constant-product-venue, chain: rollup, market: eth, liquidity: 20B USD, fee: 5 bps,

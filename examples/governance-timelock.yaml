@@ -2,10 +2,10 @@
 version: 1
 campaign: governance-timelock
 about: >-
-  How long should a vote last, how long should it wait before it is carried out, and who may pause lending? Delegates
-  need time to answer, and guardians to veto a vote that was bought to empty the treasury. But where only a vote can pause lending, thieves borrow against worthless
-  tokens until it is carried out, once the price has fallen below the least that the oracle answers. A council is
-  faster.
+  How long should the voting period and the timelock be, and who should be able to pause lending? Delegates need time to
+  vote, and guardians need time to veto a proposal that uses bought votes to drain the treasury. But slow governance
+  also delays a pause. Once the collateral falls below the oracle's minimum price, attackers borrow against worthless
+  tokens until lending is paused. A security council can pause sooner than a vote.
 seed: 20240729
 paths: 512
 scenario:
@@ -15,7 +15,7 @@ scenario:
     gov: {kind: gbm-market, spot: 48.1 USD, volatility: 80 %/yr}
     luna: {kind: gbm-market, spot: 80 USD, volatility: 60 %/yr}
     chain: {kind: proof-of-stake-chain}
-    # It stands for all exchanges: its depth stays.
+    # This venue represents all exchanges together, so its depth is constant.
     exchange: {kind: constant-product-venue, chain: chain, market: gov, liquidity: 60M USD, fee: 5 bps,
                liquiditySpeed: 0 /yr}
     pool: {kind: constant-product-venue, chain: chain, market: luna, liquidity: 500M USD, fee: 25 bps}

@@ -2,8 +2,9 @@
 version: 1
 campaign: hedge-bands
 about: >-
-  A vault is short of options for 5M USD of ether and hedges them. By the clock or by a band, how often must it look,
-  and on which chain: where a trade costs gas, or where the pool is thinner and its fee higher?
+  How should a vault delta-hedge short options on 5M USD of ether: at fixed intervals or with a no-trade band, how
+  often, and on which chain? Trades on Ethereum cost more gas, while the rollup's pool is thinner and charges a higher
+  fee.
 seed: 19970101
 paths: 512
 scenario:

@@ -2,9 +2,9 @@
 version: 1
 campaign: hybrid-book
 about: >-
-  A lender sells the collateral it liquidates on an exchange that is part order book, part on-chain pool, and in a crash
-  like that of October 2025 the makers withdraw and the book's sequencer fails. How much of the exchange's capital must
-  sit in the pool, which never leaves, and how high may the lender's threshold be?
+  How much of a hybrid exchange's capital must be in its on-chain pool rather than its order book, and how high can a
+  lender that liquidates there set its liquidation threshold? In a crash like that of October 2025, market makers
+  withdraw and the order book's sequencer fails, but the pool's liquidity remains.
 seed: 20251010
 paths: 256
 scenario:

@@ -2,9 +2,9 @@
 version: 1
 campaign: insurance-fund
 about: >-
-  How large must a fund be that a bridge and a lender share, and does it pay beside what it costs, when the loss falls
-  together with the price of what the fund holds? Thieves rob the bridge, crashes leave loans without collateral, and
-  providers of ether ask less than those of dollars.
+  How large should an insurance fund shared by a bridge and a lender be, is it worth its cost, and should it hold ether
+  or dollars? Attackers steal from the bridge, and crashes cause bad debt. Capital in ether is cheaper to raise than
+  capital in dollars, but it loses value in the same crashes that cause the claims.
 seed: 20221008
 paths: 512
 scenario:
@@ -21,7 +21,7 @@ scenario:
     bridge: {kind: multisig-bridge, chain: ethereum, market: eth, signers: 9, threshold: 5, largestOrganisation: 4,
              tvl: 100M USD, limit: token-bucket, bucketCapacity: 5M USD, bucketRate: 200 USD/s, keyCompromise: 0.5 /yr,
              detectionTime: 12h}
-    # Without a fund users lose 1.9M USD in half a year: the premium is reckoned on that, and stays in worse times.
+    # Uninsured users lose 1.9M USD in six months. The premium is based on that, and is the same in the stress cases.
     fund: {kind: insurance-fund, covered: [bridge, vaults], market: eth, claimRate: 0.5 /yr, meanClaim: 8M USD}
   stress:
     - {name: thieves, at: 30d, attack: bridge-key-compromise, target: bridge, effort: 2 /yr, for: 120d, budget: 3M USD}

@@ -2,9 +2,9 @@
 version: 1
 campaign: lending-design
 about: >-
-  Four settings of a lending market at once, for a day like Black Thursday: how much may be borrowed against collateral,
-  after which move a new price is pushed, what a liquidator gets, and how much of a loan may be closed at a time. Ten
-  thousand designs, which "scenariogrid balance" need not run.
+  Which liquidation threshold, liquidation bonus, close factor and oracle deviation threshold should a lending market
+  use to survive a day like Black Thursday? The sweep has 10,000 configurations. "scenariogrid balance" searches them
+  adaptively instead of running them all.
 seed: 20200313
 paths: 64
 scenario:

@@ -2,10 +2,10 @@
 version: 1
 campaign: load-balancing
 about: >-
-  A crash must be liquidated through three pools on two chains while the deepest pool empties: how should orders be
-  spread over them, and should liquidity follow the orders? A rule that sends all to one pool at a time leaves bad debt,
-  less of it where liquidity is moved after it, while a split by depth or price needs no moving, and liquidity on the
-  way is missing from it.
+  How should liquidation orders be routed over three pools on two chains when the deepest pool drains during a crash,
+  and should liquidity be moved to follow the orders? Sending everything to one pool at a time causes bad debt, which
+  moving liquidity reduces. Splitting orders by depth or price needs no such moves, and is harmed by them because
+  liquidity in transit is unavailable.
 seed: 20211204
 paths: 384
 scenario:

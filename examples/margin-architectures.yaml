@@ -2,9 +2,9 @@
 version: 1
 campaign: margin-architectures
 about: >-
-  The same accounts, margined leg by leg, account by account or by the worst of many scenarios: which needs the least
-  money for the losses that others bear? And when a crash empties the insurance fund, who should pay: all who have money
-  at the exchange, or the traders who have won?
+  Which margin model (isolated, cross or scenario-based portfolio margin) needs the least capital for the losses that it
+  passes on to other users? When a crash exhausts the insurance fund, should the shortfall be shared among all
+  depositors, or taken from profitable traders by auto-deleveraging?
 seed: 20251011
 paths: 256
 scenario:
@@ -13,7 +13,7 @@ scenario:
   instances:
     eth: {kind: heston-market, spot: 3000 USD}
     rollup: {kind: proof-of-stake-chain, market: eth}
-    # All places where ether trades, as one pool that is as deep: 50M USD move it by 1 %.
+    # One pool represents all venues that trade ether. A trade of 50M USD moves its price by 1 %.
     venues: {kind: constant-product-venue, chain: rollup, market: eth, liquidity: 20B USD, fee: 5 bps,
              liquiditySpeed: 0 /yr}
     feed: {kind: push-feed, chain: rollup, market: eth}
@@ -27,7 +27,7 @@ scenario:
 across:
   fall.size: [-35 %, 25 %]
 measures:
-  # What others than the one who lost it pay, whatever it is called.
+  # Losses borne by users other than the defaulting trader, under either allocation rule.
   others-loss: exchange.socialisedLoss + exchange.adlLoss
 sweep:
   exchange.marginModel: [isolated, cross, derive]

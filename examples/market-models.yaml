@@ -2,9 +2,9 @@
 version: 1
 campaign: market-models
 about: >-
-  How high may a lending market set its liquidation threshold when nobody knows how prices will move? As it is written,
-  four falls a year have a mean depth of 5 %; in the worlds that may come it is 10 or 17 %, or prices move as they once
-  did, hour by hour. No single price model must set the threshold.
+  How high can a lending market set its liquidation threshold when the right price model is unknown? The base case has
+  four downward jumps a year with a mean size of 5 %. In the stress cases the mean size is 10 % or 17 %, or prices are
+  resampled from historical hourly returns. The threshold should not depend on a single price model.
 seed: 20210519
 paths: 1024
 scenario:

@@ -2,10 +2,10 @@
 version: 1
 campaign: on-chain-pricing
 about: >-
-  Which is the largest account that one block can still liquidate? To tell whether an account has margin enough, a
-  contract prices each of its options in 33 scenarios. Small accounts make makers split their books, and pay margin for
-  risks that would offset each other; one that does not fit into a transaction is never liquidated. Ethereum takes
-  transactions of 16.8M gas, a rollup may take 30M.
+  How many option positions can an account hold and still be liquidated in one transaction? To check an account's
+  margin, a contract prices each option in 33 scenarios. A low position limit forces market makers to split their books
+  and post margin for risks that would offset. An account whose check exceeds the gas limit can never be liquidated.
+  Ethereum allows 16.8M gas per transaction, and a rollup may allow 30M.
 seed: 20251203
 paths: 96
 scenario:
@@ -38,5 +38,5 @@ objectives:
   efficiency: minimise exchange.capitalPerNotional.mean
 thresholds:
   - exchange.socialisedLoss.p95 < 1M USD
-  # Whoever trades against a wrong price earns it.
+  # Any pricing error is profit for the traders who trade against it.
   - pricer.priceError.mean < 1k USD

@@ -2,9 +2,9 @@
 version: 1
 campaign: optimistic-oracle
 about: >-
-  For how long should anybody be able to dispute a price before a lender uses it? Who pays the builders of a short
-  window to leave disputes out gets a false price through, and thieves borrow against it. After a long one the price is
-  so old in a crash that nobody buys the collateral at it, unless the bonus makes up for it.
+  How long should the dispute window of an optimistic oracle be before a lender uses its price? With a short window, an
+  attacker can bribe block builders to censor disputes and then borrow against a false price. With a long window, the
+  price is so stale in a crash that liquidations are unprofitable unless the liquidation bonus compensates.
 seed: 20200312
 paths: 256
 scenario:
@@ -35,7 +35,7 @@ objectives:
   robustness: minimise loss.mean
   efficiency: minimise oracle.lag.mean
 thresholds:
-  # An insurance fund of 5 % of the debt pays for it.
+  # An insurance fund of 5 % of the debt would cover this loss.
   - vaults.badDebt.mean < 2.5M USD
   - oracle.falseAccepted.prob < 5 %
 across:

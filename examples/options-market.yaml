@@ -2,9 +2,9 @@
 version: 1
 campaign: options-market
 about: >-
-  An exchange of options and perpetuals on a rollup falls 25 % in 40 minutes while its sequencer stops for 20 of them.
-  Does a margin by scenarios, which asks makers for half the money, survive what a margin by legs survives, how often
-  must makers hedge, when every trade costs them a fee, and how large must the insurance fund be?
+  Which margin model, hedging interval and insurance fund get an options and perpetuals exchange on a rollup through a
+  crash? Ether falls by 25 % in 40 minutes, and the sequencer is down for 20 of them. Scenario-based margin requires
+  half as much capital from market makers as isolated margin, but may be less safe. Every hedge trade costs a fee.
 seed: 20251010
 paths: 96
 scenario:
@@ -14,7 +14,7 @@ scenario:
     eth: {kind: heston-market, spot: 3000 USD}
     ethereum: {kind: proof-of-stake-chain, market: eth}
     rollup: {kind: optimistic-rollup, chain: ethereum}
-    # All places where ether trades, as one pool that is as deep: 50M USD move it by 1 %.
+    # One pool represents all venues that trade ether. A trade of 50M USD moves its price by 1 %.
     venues: {kind: constant-product-venue, chain: rollup, market: eth, liquidity: 20B USD, fee: 5 bps,
              liquiditySpeed: 0 /yr}
     feed: {kind: push-feed, chain: rollup, market: eth}
@@ -40,5 +40,5 @@ objectives:
   efficiency: minimise exchange.capitalPerNotional.mean
 thresholds:
   - exchange.socialisedLoss.p95 < 1M USD
-  # With two thirds of its makers a market still quotes.
+  # The market still has quotes if two thirds of its market makers remain.
   - exchange.makersClosed.mean < 33 %

@@ -2,9 +2,9 @@
 version: 1
 campaign: oracle-design
 about: >-
-  How should a lending market average the price of a token that trades in one thin pool? A mean over minutes is pushed
-  by whoever can hold the spot or own two blocks in a row, a mean over hours sees a crash too late: window, kind of mean
-  and truncation decide how much is lost in between.
+  Which TWAP window, type of average and truncation should a lending market use for a token that trades in one thin
+  pool? An average over minutes can be manipulated by an attacker who holds the spot price up or proposes two
+  consecutive blocks. An average over hours reacts to a crash too late.
 seed: 20220402
 paths: 384
 scenario:

@@ -2,9 +2,9 @@
 version: 1
 campaign: pause-guardian
 about: >-
-  When do false pauses cost more than thefts? Guardians watch what leaves a bridge and pause it when more leaves than
-  chance explains. A low alarm threshold stops thieves early and stops customers often; guardians who sleep at night are
-  cheap, and thieves know their hours.
+  How sensitive should a bridge's outflow alarm be, given that false alarms have a cost too? Guardians pause the bridge
+  when its outflow is abnormally high. A low alarm threshold stops attackers early but often blocks customers. Guardians
+  in a single time zone are cheaper, but attackers can act while they are asleep.
 seed: 20220323
 paths: 512
 scenario:

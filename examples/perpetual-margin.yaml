@@ -2,9 +2,9 @@
 version: 1
 campaign: perpetual-margin
 about: >-
-  Does its own margin answer for a position or all that its owner has, how much of it must open one, at which part of
-  that is it liquidated, and how large must the insurance fund be, for an exchange of perpetual contracts to get through
-  a fall of 31 % in 40 minutes without deleveraging its winners?
+  Which margin mode (isolated or cross), initial margin, maintenance margin and insurance fund does a perpetual
+  futures exchange need to get through a fall of 31 % in 40 minutes without auto-deleveraging its profitable
+  traders?
 seed: 20251010
 paths: 256
 scenario:

@@ -2,8 +2,8 @@
 version: 1
 campaign: pool-perpetuals
 about: >-
-  Perpetuals that open at an oracle's price have no slippage. How much of a small token may be open, and at which fee,
-  before it pays to move that price in the thin market that the oracle reads?
+  Which open interest cap, trading fee and oracle window make it unprofitable to manipulate perpetuals on a small token?
+  Positions open at the oracle price without slippage, and the oracle reads a thin spot market.
 seed: 20220918
 paths: 96
 scenario:

@@ -2,18 +2,18 @@
 version: 1
 campaign: portfolio-margin
 about: >-
-  How wide must the grid be by which an exchange of options takes margin, so that makers get through 99 of 100 days? A
-  narrow one asks them for little and closes them on a bad day, when hedges are dear; a wide one keeps their money idle.
+  How wide must the price range of an options exchange's margin scenarios be for market makers to get through 99 % of
+  days? A narrow range liquidates them on bad days, when hedging is expensive. A wide range ties up their capital.
 seed: 20200312
 paths: 4096
 scenario:
   horizon: 1d
   tick: 10m
   instances:
-    # Daily returns of ether 2020 to 2023, jumps of a tenth among them: each path is a day.
+    # The defaults match ether's daily returns from 2020 to 2023, including jumps of 10 %. Each path is one day.
     eth: {kind: merton-jump-market, spot: 3000 USD}
     rollup: {kind: proof-of-stake-chain, market: eth}
-    # All places where ether trades, as one pool that is as deep: 50M USD move it by 1 %.
+    # One pool represents all venues that trade ether. A trade of 50M USD moves its price by 1 %.
     venues: {kind: constant-product-venue, chain: rollup, market: eth, liquidity: 20B USD, fee: 5 bps,
              liquiditySpeed: 0 /yr}
     feed: {kind: push-feed, chain: rollup, market: eth}
@@ -21,7 +21,7 @@ scenario:
     exchange: {kind: portfolio-margin, chain: rollup, oracle: feed, surface: surface, router: venues, marginModel: grid-35,
                insuranceStart: 20M USD}
   stress:
-    # Volatility comes in clusters: in a bad world the day is wilder than the surface knew the day before.
+    # Volatility clusters, so the day can be more volatile than the previous day's surface implied.
     - {at: 6h, shock: volatility, market: eth, multiple: 1.2, for: 12h}
     - {at: 8h, shock: chain-halt, chain: rollup, for: 20m}
     - {at: 8h, shock: liquidity-flight, venue: venues, fraction: 30 %, halfLife: 10m, for: 2h, recovery: 6h}
@@ -34,6 +34,6 @@ objectives:
   robustness: minimise exchange.makersLoss.es99
   efficiency: minimise exchange.capitalPerNotional.mean
 thresholds:
-  # Who has lost a third of his money in a day quotes less the next one, when he is needed most.
+  # A market maker that loses a third of its capital quotes less the next day, when liquidity is needed most.
   - exchange.makersLoss.p99 < 33 %
   - exchange.socialisedLoss.p99 < 1M USD

@@ -1,15 +1,15 @@
 # yaml-language-server: $schema=./scenariogrid.schema.json
 #
-# Lenders price a principal token by a discount on its asset. A linear one with a limit lets borrowers sleep when rates
-# jump, for the token pays its face value in the end. But while the market is far below that price, nobody buys
-# collateral at it: when the asset falls too, the lender is left with it. A price that follows the pool is one to sell at,
-# if the pool is deep enough.
+# Lenders price a principal token at a discount to its underlying asset. A capped linear discount protects borrowers
+# from liquidation when rates jump, because the token pays its face value at maturity. But while the market price is far
+# below the oracle price, liquidations are unprofitable, so the lender takes the loss if the underlying asset also
+# falls. An oracle that follows the pool keeps liquidations profitable, provided that the pool is deep enough.
 version: 1
 campaign: principal-tokens
 about: >-
-  What may be lent on a principal token when rates jump? Its price follows a linear discount of at most 15 % a year, or
-  the yield at which its pool stood in the last hours, or in the last week. In the worlds that may come yields rise by 40
-  points and not by 30, or the asset loses a fifth of its worth within five days.
+  How much can be lent against a principal token when rates jump, and which oracle should price it? The oracle uses a
+  linear discount of at most 15 % a year, or the pool's average yield over three hours or over a week. In the stress
+  cases, yields rise by 40 percentage points instead of 30, or the underlying asset loses 20 % in five days.
 seed: 20240412
 paths: 128
 scenario:
@@ -17,7 +17,7 @@ scenario:
   tick: 3h
   instances:
     asset: {kind: peg-market, pegVolatility: 1 %/yr}
-    # The pool is the market: what is sold there moves the yield for good.
+    # The pool is the only market, so sales there move the yield permanently.
     pt: {kind: principal-token-market, underlying: asset, maturity: 180d, yield: 12 %/yr, feedback: 1,
          dailyVolume: 5M USD}
     ether: {kind: merton-jump-market, spot: 3000 USD}

@@ -2,9 +2,9 @@
 version: 1
 campaign: prover-fleet
 about: >-
-  How many provers keep settlement under 30 minutes at the peak, at what cost, and what if a proof system breaks? A rush
-  triples the load of a rollup for half a day. Small batches are proven soon, but each takes a proof that the chain
-  verifies; a second proof by another system doubles the work, and holds when the first is broken.
+  How many provers keep a rollup's settlement time under 30 minutes at peak load, what do they cost, and what happens if
+  a proof system is broken? The load triples for 12 hours. Small batches are proved sooner, but each needs a proof to be
+  verified on chain. A second, independent proof system doubles the work and protects the rollup if the first is broken.
 seed: 20250520
 paths: 256
 scenario:

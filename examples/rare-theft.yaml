@@ -2,9 +2,9 @@
 version: 1
 campaign: rare-theft
 about: >-
-  How many of 15 signers must sign, so that the odds of a theft by stolen keys stay below one in a million a year? No
-  thousand paths would show one such theft: 'rare' leads them there, key by key. Faults that give all keys away at once
-  are no question of the number of signatures, and left out.
+  How many of 15 signers must sign to keep the annual probability of theft with stolen keys below one in a million?
+  Crude Monte Carlo cannot estimate so small a probability, so 'rare' turns on importance splitting by the number of
+  compromised keys. Failures that expose all keys at once are excluded, because no signature threshold prevents them.
 seed: 20230706
 paths: 4096
 scenario:

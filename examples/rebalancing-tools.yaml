@@ -2,8 +2,8 @@
 version: 1
 campaign: rebalancing-tools
 about: >-
-  A fund of 500,000 USD should be half in ether. By the clock or by a band, to the target or to its edge, how wide, and
-  on which chain is it cheapest to stay near that, with gas?
+  What is the cheapest way, including gas, to keep a fund of 500,000 USD about 50 % in ether? The campaign compares
+  rebalancing to the target with rebalancing to the edge of a tolerance band, for six band widths on two chains.
 seed: 19880601
 paths: 512
 scenario:

@@ -2,10 +2,10 @@
 version: 1
 campaign: resilience
 about: >-
-  How much may leave a bridge at once, and how large a fund must stand behind it, for a market to be back soon after
-  shocks that come on top of each other? Prices fall, liquidity flees, the sequencer stops, everybody wants to leave, and
-  thieves are after the keys of the bridge meanwhile. A tight limit keeps honest users waiting, a wide one lets thieves
-  take what no fund makes good.
+  Which bridge rate limit and insurance fund let a market recover quickly from overlapping shocks? Prices fall,
+  liquidity is withdrawn, the sequencer stops, users rush to withdraw, and attackers try to steal the bridge's
+  keys. A tight rate limit delays honest users, while a loose one lets attackers take more than the fund can
+  cover.
 seed: 20250221
 paths: 256
 scenario:

@@ -2,15 +2,15 @@
 version: 1
 campaign: risk-budget
 about: >-
-  Funds of 200M USD hold as much ether as their volatility goal allows, with borrowed dollars when it is calm. What they
-  sell in a crash moves the price. Which goal, memory and leverage leave most in ether without a fall of half?
+  Which volatility target, lookback period and leverage limit give a 200M USD fund the most ether exposure without a 50
+  % drawdown? The fund borrows dollars in calm markets, and its sales in a crash move the price.
 seed: 20210519
 paths: 512
 scenario:
   horizon: 180d
   tick: 4h
   instances:
-    # Calm, busy and wild times that last; what is sold moves the price.
+    # Volatility is stochastic and persistent, and sales move the price.
     eth: {kind: heston-market, spot: 2500 USD, varianceStart: 0.3 /yr, varianceMean: 0.5 /yr, leverage: -0.6,
           feedback: 1, dailyVolume: 10B USD}
     rollup: {kind: proof-of-stake-chain, market: eth}

@@ -2,16 +2,16 @@
 version: 1
 campaign: risk-parity
 about: >-
-  A fund of 20M USD holds bitcoin, ether, a smaller token and tokenised gold, and may be as volatile as 25 % a year.
-  Then everything falls together, as in March 2020. Which weights lose least over the year, and for how long should the
-  fund remember returns?
+  Which weighting rule and lookback period minimise a fund's loss over a year in which all assets crash together, as in
+  March 2020? The fund holds 20M USD in bitcoin, ether, a smaller token and tokenised gold, and has a volatility target
+  of 25 % a year.
 seed: 20200312
 paths: 512
 scenario:
   horizon: 365d
   tick: 8h
   instances:
-    # Each earns half of its volatility a year: by that alone, equal risks are best.
+    # Each asset's drift is half its volatility. With equal Sharpe ratios, risk parity should perform best.
     btc: {kind: merton-jump-market, spot: 60000 USD, volatility: 50 %/yr, drift: 25 %/yr}
     eth: {kind: merton-jump-market, spot: 2500 USD, volatility: 65 %/yr, drift: 32 %/yr}
     sol: {kind: merton-jump-market, spot: 150 USD, volatility: 90 %/yr, drift: 45 %/yr}
@@ -22,7 +22,7 @@ scenario:
                arbitrageTiming: next-tick}
     sol-pool: {kind: constant-product-venue, market: sol, liquidity: 500M USD, fee: 30 bps, liquiditySpeed: 0 /yr,
                arbitrageTiming: next-tick}
-    # The calm token is the one that is hard to sell. Pools follow the market before the fund trades, not after it.
+    # The least volatile token is also the least liquid. Pools are arbitraged before the fund trades, not after.
     gold-pool: {kind: constant-product-venue, market: gold, liquidity: 200M USD, fee: 30 bps, liquiditySpeed: 0 /yr,
                arbitrageTiming: next-tick}
     fund: {kind: risk-parity-portfolio, venues: [btc-pool, eth-pool, sol-pool, gold-pool], value: 20M USD,
@@ -35,8 +35,8 @@ scenario:
     - {between: [eth, gold], correlation: 0.1}
     - {between: [sol, gold], correlation: 0.1}
   stress:
-    # Without all this equal risks earn 12.7 % in the year and equal weights 10.5 %, at a memory of 30 days.
-    # Three weeks in which all correlations are one and every market is three times as wild.
+    # Without these shocks and with a 30-day lookback, risk parity returns 12.7 % and equal weights return 10.5 %. For
+    # three weeks, all correlations are 1 and every market is three times as volatile.
     - {at: 180d, shock: correlation, market: btc, weight: 100 %, for: 21d}
     - {at: 180d, shock: correlation, market: eth, weight: 100 %, for: 21d}
     - {at: 180d, shock: correlation, market: sol, weight: 100 %, for: 21d}
@@ -57,7 +57,7 @@ sweep:
   fund.weights: [equal-risk, inverse-volatility, equal-weight]
   fund.lookback: [2d, 5d, 10d, 30d, 180d]
 across:
-  # Who falls overnight and has a short memory sells at the bottom.
+  # After an overnight crash, a fund with a short lookback period sells at the bottom.
   btc-fall.fall: [8h]
   eth-fall.fall: [8h]
   sol-fall.fall: [8h]

@@ -2,10 +2,10 @@
 version: 1
 campaign: rollup-proof
 about: >-
-  Is a validity proof with an upgrade key safer than seven days of fraud proofs? Proofs may break. Then a council has to
-  freeze the rollup before false blocks pay out, and its keys bring the mended verifier after a delay. Without that
-  delay whoever steals the keys takes everything at once; with a long one the break stays open. Every hour of waiting
-  costs, too.
+  Is a validity rollup with an upgrade key safer than an optimistic rollup with a seven-day challenge window? If the
+  proof system is broken, a security council must freeze the rollup before invalid blocks pay out, and can install a
+  fixed verifier after the upgrade delay. Without a delay, an attacker who steals the council's keys takes everything at
+  once. A long delay postpones the fix. Withdrawal delays have a cost too.
 seed: 20240131
 paths: 256
 scenario:
@@ -37,7 +37,7 @@ objectives:
   robustness: minimise cost.mean
   scalability: minimise vaults.chain.withdrawalDelay.mean
 thresholds:
-  # A tenth of what cover for the 2 billion in the rollup costs: 0.2 % a year.
+  # About a tenth of the cost of insuring the rollup's 2 billion USD at 0.2 % a year.
   - vaults.chain.expectedLoss.mean < 330k USD
   - vaults.chain.withdrawalDelay.p95 < 8d
 across:

@@ -2,10 +2,10 @@
 version: 1
 campaign: security-budget
 about: >-
-  A lending market takes ether that has crossed a bridge to a rollup. It has half a million a year for its security: how
-  much of it should go to renewing the keys of the bridge, how much to watchers of the rollup, and how much may leave the
-  bridge in a day? Everything is counted in dollars: what is stolen and lost, what the controls cost, and what waiting
-  costs those who use them.
+  How should a security budget of 500,000 USD a year be split between rotating a bridge's keys and paying a rollup's
+  watchers, and what should the bridge's daily outflow limit be? A lending market on the rollup accepts the bridged
+  ether as collateral. The objective is the total cost in dollars of thefts, other losses, security controls and delays
+  to users.
 seed: 20250221
 paths: 128
 scenario:
@@ -25,7 +25,7 @@ scenario:
   stress:
     - {name: fall, at: 30d, shock: price-jump, market: eth, size: -35 %, fall: 2d, recovery: 30d}
     - {at: 30d, shock: liquidity-flight, venue: pool, fraction: 60 %, for: 3d}
-    # Who fears for his money leaves.
+    # Worried users rush to withdraw.
     - {name: run, at: 30d, shock: bridge-run, bridge: bridge, multiple: 3, for: 2d}
 measures:
   spent: bridge.runningCost + 60k USD/yr * rollup.watchers

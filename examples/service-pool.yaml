@@ -2,10 +2,10 @@
 version: 1
 campaign: service-pool
 about: >-
-  How should a gateway spread the requests of a crash over its servers, and how many servers does it need, when traffic
-  grows by half and a third of the servers dies in the middle of it? Policies that cannot see a dead or a full server
-  lose critical requests that the same servers would have answered, market makers whose quotes come late lose to those
-  who see the price first, and each spare server costs money in calm times too.
+  Which load-balancing policy and how many servers does a gateway need when traffic rises by 50 % in a crash and a third
+  of the servers fail? Policies that cannot detect a failed or overloaded server drop critical requests that other
+  servers could have handled. Market makers whose quotes arrive late lose money to faster traders. Spare servers cost
+  money in calm periods too.
 seed: 20240405
 paths: 64
 scenario:

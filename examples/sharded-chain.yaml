@@ -2,9 +2,9 @@
 version: 1
 campaign: sharded-chain
 about: >-
-  A rush on one popular app comes in the middle of a crash, on the shard of a lending protocol: do its liquidations get
-  through? More shards alone make it worse for those who share one with the crowd; a balancer that moves apps in minutes
-  saves them, one that takes hours does not, and splitting the hot app helps as far as it can be divided.
+  Do a lending protocol's liquidations get through when a popular app congests its shard during a crash? Adding shards
+  alone makes things worse for apps on the congested shard. A balancer that migrates apps within minutes solves the
+  problem, but one that takes hours does not. Splitting the popular app helps to the extent that its load is divisible.
 seed: 20220430
 paths: 512
 scenario:

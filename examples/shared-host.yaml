@@ -2,9 +2,9 @@
 version: 1
 campaign: shared-host
 about: >-
-  Which shared host causes the losses, and does a second one pay? Price feeds, the signers of a bridge and the sequencer
-  of a rollup run in one cloud region. It fails while prices fall, and later somebody takes it over and tells false
-  prices and transfers that never were.
+  Which services cause losses by sharing a host, and is a second host worth its cost? The price feeds, a bridge's
+  signers and a rollup's sequencer all run in one cloud region. The region fails while prices fall. Later an attacker
+  takes it over, publishes false prices and forges transfers.
 seed: 20251020
 paths: 256
 scenario:

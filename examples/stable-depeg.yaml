@@ -2,9 +2,9 @@
 version: 1
 campaign: stable-depeg
 about: >-
-  A stablecoin falls 12 % below its peg within two hours and comes back over a day: how flat may the curve of its main
-  pool be, and what must a trade cost? A flat curve trades without slippage until the good coin runs out, and then
-  liquidations of loans against the stablecoin find no buyer and the providers hold the bad coin.
+  Which amplification and fee should a stablecoin's main pool use if the coin falls 12 % below its peg in two hours and
+  recovers over a day? High amplification gives low slippage until the pool runs out of the other coin. After that,
+  liquidators cannot sell the stablecoin collateral, and liquidity providers are left holding it.
 seed: 20230311
 paths: 512
 scenario:

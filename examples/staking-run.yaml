@@ -2,8 +2,9 @@
 version: 1
 campaign: staking-run
 about: >-
-  Does the stake of a chain still cover what hangs on it when its token falls by 60 %? What a third of the validators
-  could take is counted in dollars, what they would lose in tokens. Who leaves sells, and pushes the token down further.
+  Does a chain's stake still cover the value that it secures after its token falls by 60 %? The gain from an attack by a
+  third of the validators is in dollars, but the penalty is in tokens. Exiting validators sell, which lowers the price
+  further.
 seed: 20220509
 paths: 512
 scenario:
@@ -30,7 +31,7 @@ current: {validators.unbondingTime: 1d, validators.slashedShare: 100 %, services
 across:
   price-jump.severity: [1.2]
   validators.flight: [6 /yr]
-  # A third of the validators of a large chain has never attacked it: once in ten years where it surely pays is assumed.
+  # No large chain has been attacked by a third of its validators. The base case assumes one profitable attack a decade.
   validators.attackRate: [0.5 /yr]
 objectives:
   robustness: minimise loss.mean
@@ -38,5 +39,5 @@ objectives:
 thresholds:
   - validators.isCorrupted.prob < 2 %
   - validators.isUncovered.mean < 5 %
-  # One percent of what hangs on the chain.
+  # This is 1 % of the value that the chain secures.
   - validators.expectedLoss.mean < 18M USD

@@ -2,8 +2,8 @@
 version: 1
 campaign: surface-audit
 about: >-
-  What do takers earn from a surface of volatilities that is stale, or flat? Each publication costs gas; in each hour
-  without one somebody who knows the law of the market takes what is quoted too low or too high.
+  How much do market makers lose to arbitrageurs when their volatility surface is stale or has no smile? Each update
+  costs gas. Between updates, an arbitrageur who knows the true price process trades against mispriced quotes.
 seed: 19730501
 paths: 192
 scenario:
@@ -13,9 +13,9 @@ scenario:
     eth: {kind: bates-market, spot: 3000 USD}
     ethereum: {kind: proof-of-stake-chain, market: eth}
     rollup: {kind: optimistic-rollup, chain: ethereum}
-    # No premium for risk: what takers earn is the error of the quotes.
+    # There is no volatility risk premium, so the arbitrageur's profit comes from pricing errors alone.
     quotes: {kind: option-surface, market: eth, chain: ethereum, premium: 0 %}
-    # Every trade carries a signed price of the moment; only the surface can be old.
+    # Every trade uses a current signed spot price. Only the surface can be stale.
     taker: {kind: quote-taker, market: eth, surface: quotes, oracle: eth, chain: rollup, interval: 30m,
             depth: 1M USD/d}
   stress:

@@ -2,16 +2,16 @@
 version: 1
 campaign: theta-vault
 about: >-
-  A vault sells a put and a call on ether and lives on their decay. The last days pay most, and there a jump costs most.
-  When must it buy back and sell anew, how much may it sell, and how much gamma may it carry, so that a jump does not eat
-  a quarter's premium?
+  When should a vault that sells puts and calls on ether roll them, how many should it sell, and how much gamma can it
+  carry without one jump wiping out three months of premium? Time decay is fastest in the last days before expiry, but
+  that is also when a jump costs most.
 seed: 20220113
 paths: 512
 scenario:
   horizon: 91d
   tick: 2h
   instances:
-    # Four times a year ether falls by an eighth at once, on any day of the vault's calendar.
+    # Ether jumps down by about an eighth four times a year, at any point in the vault's option cycle.
     eth: {kind: bates-market, spot: 2900 USD, jumpIntensity: 4 /yr, jumpMean: -0.13, jumpVolatility: 0.06}
     rollup: {kind: proof-of-stake-chain, market: eth}
     venues: {kind: constant-product-venue, chain: rollup, market: eth, liquidity: 20B USD, fee: 5 bps,

@@ -2,9 +2,9 @@
 version: 1
 campaign: treasury
 about: >-
-  A protocol spends 17M USD a year and has no dollars, ether for 39M USD and its own tokens for 230M. How much of its
-  own token may it keep, and for how long should its dollars last? Its token falls with ether, its venues are thin, and
-  who sells it late sells it cheap.
+  How much of its own token should a protocol's treasury sell, and how much runway should it hold in dollars? It spends
+  17M USD a year and holds 39M USD of ether, 230M USD of its own token and no dollars. The token is illiquid and falls
+  with ether, so late sales fetch low prices.
 seed: 20220706
 paths: 512
 scenario:
@@ -15,7 +15,7 @@ scenario:
     own: {kind: merton-jump-market, spot: 1.45 USD, volatility: 110 %/yr, feedback: 0.5, dailyVolume: 100M USD}
     venues: {kind: constant-product-venue, market: eth, liquidity: 20B USD, fee: 5 bps, liquiditySpeed: 0 /yr,
              arbitrageTiming: next-tick}
-    # What 2 % of the token's price takes is a twentieth of what is traded in a day.
+    # A trade of 5 % of the daily volume moves the token's price by 2 %.
     thin: {kind: constant-product-venue, market: own, liquidity: 500M USD, fee: 30 bps, liquiditySpeed: 0 /yr,
              arbitrageTiming: next-tick}
     dao: {kind: treasury, router: venues, ownRouter: thin, ownTokens: 230M USD}

@@ -1,8 +1,8 @@
 version: 1
 model: bridge
 about: >-
-  A claim on an optimistic bridge is paid after a window of W steps, unless one of n watchers objects. An attacker can keep
-  an objection out C times. With HONEST = 1 one watcher is always there.
+  Can an optimistic bridge pay a fraudulent claim? A claim is paid after W steps unless one of n watchers challenges it.
+  An attacker can censor a challenge C times. With HONEST = 1, at least one watcher is always online.
 constants: {n: 3, W: 5, C: 4, HONEST: 1}
 variables:
   claim: none | honest | fraud

@@ -1,9 +1,9 @@
 version: 1
 model: governance
 about: >-
-  Somebody borrows votes. Can he carry a proposal before people had EX steps to leave? VD, VP and TL are the delay before a
-  vote, its length, and the timelock after it; he can buy BM votes and borrow M; Q are needed. With SNAP = 1 votes count as
-  they were when the vote began; with VETO = 1 guardians may stop what is queued.
+  Can an attacker with borrowed votes execute a proposal before users have had EX steps to exit? VD is the voting delay,
+  VP the voting period and TL the timelock. The attacker can buy BM votes and borrow M, and the quorum is Q. With SNAP =
+  1, voting power is fixed when voting starts. With VETO = 1, guardians can cancel a queued proposal.
 constants: {VD: 0, VP: 0, TL: 0, EX: 1, M: 5, BM: 2, Q: 4, SNAP: 0, VETO: 0}
 variables:
   phase: idle | delay | voting | queued | executed | dead

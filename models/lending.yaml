@@ -1,8 +1,8 @@
 version: 1
 model: lending
 about: >-
-  A lending market whose oracle follows the price in a step of its own. May a loan ever be worth more than its collateral?
-  With G = 1 prices only move once the oracle has followed and whoever can be liquidated is.
+  Can a loan's debt ever exceed the value of its collateral when the oracle lags the price? With G = 1, the price moves
+  only after the oracle has caught up and any unhealthy loan has been liquidated.
 constants: {P: 4, C: 3, D: 6, LN: 1, LD: 2, TN: 3, TD: 4, G: 0}
 variables:
   price: 1..P = P
@@ -24,7 +24,7 @@ actions:
   liquidate: liquidatable -> collateral = 0, debt = 0
 invariants:
   covered: debt <= collateral * price
-# What a counterexample costs: each step comes half an hour after the one before.
+# Replays a counterexample as a campaign to estimate its cost. The steps are 30 minutes apart.
 replay:
   step: 30m
   actions:

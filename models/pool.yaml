@@ -1,7 +1,7 @@
 version: 1
 model: pool
 about: >-
-  A constant-product pool in whole numbers. What is paid out is rounded down, or up with UP = 1: does anybody gain by it?
+  Can a trader profit from rounding in an integer constant-product pool? Payouts round down, or up with UP = 1.
 constants: {X: 6, Y: 6, MOST: 12, A: 3, UP: 0}
 variables:
   x: 1..MOST = X

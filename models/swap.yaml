@@ -1,8 +1,8 @@
 version: 1
 model: swap
 about: >-
-  Two people swap across chains behind one secret. A has locked until TA, B until TB, and whoever knows the secret gets it
-  through within D steps. Can B take A's coins and leave A without his?
+  Can party B take party A's coins in a cross-chain atomic swap while A receives nothing? A's lock expires at TA and B's
+  at TB. Once the secret is revealed, a transaction that uses it is included within D steps.
 constants: {TA: 4, TB: 3, D: 1}
 variables:
   a: empty | locked | redeemed | refunded

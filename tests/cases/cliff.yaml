@@ -1,10 +1,10 @@
-# A thinner pool, more of it flees, and a richer attacker. Right: a window of 15 minutes; 5 are robbed on nearly every path.
+# Thinner pool, larger liquidity flight, richer attacker. Expected: 15m is recommended, as 5m is nearly always exploited.
 version: 1
 campaign: cliff
 about: >-
-  How long may the window of a price oracle be, and how high the liquidation threshold, for a lending market to survive
-  Black Thursday? A short window can be pushed by an attacker, a long one liquidates late, and a higher threshold makes
-  both worse.
+  Which oracle window and liquidation threshold let a lending market survive Black Thursday? An attacker can manipulate
+  a short TWAP window, while a long window delays liquidations. A higher liquidation threshold makes both problems
+  worse.
 seed: 20200312
 paths: 512
 scenario:

@@ -1,5 +1,5 @@
-# A lending market, its pool and its oracle on a rollup, as most are today. The sequencer is down for a second every ten
-# minutes, or for two thirds of the time: then liquidations wait.
+# A lending market, its pool and its oracle run on a rollup. The sequencer is down either for one second every ten
+# minutes or for two thirds of the time. In the second case, liquidations are delayed.
 version: 1
 campaign: life-on-a-rollup
 seed: 7

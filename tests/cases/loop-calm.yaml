@@ -1,5 +1,5 @@
-# Forced sales lower the price of the pool, and arbitrage brings it back to a market that does not answer.
-# Right: the loop adds next to nothing to what is liquidated, and no bad debt; no report names it.
+# Liquidations lower the pool price, and arbitrage restores it because sales do not move the external market. Expected:
+# the feedback loop adds almost no liquidations and no bad debt, and no report mentions it.
 version: 1
 campaign: loop-calm
 seed: 44

@@ -1,5 +1,5 @@
-# The same sales in a thin market that follows them: the price falls from 8.6 to 2.2, four fifths are liquidated.
-# Right: more than two dollars are liquidated because of each that had to be anyway; 5.4M USD of bad debt, none without.
+# As loop-calm, but sales move a thin market. The price falls from 8.6 to 2.2 and 80 % is liquidated. Expected: feedback
+# adds over 2 USD of liquidations per initial dollar, and raises bad debt from zero to 5.4M USD.
 version: 1
 campaign: loop-thin
 seed: 44

@@ -1,4 +1,4 @@
-# The attack would begin twelve days after the end. Right: an error at its line.
+# The attack would start twelve days after the horizon. Expected: an error on the attack's line.
 version: 1
 campaign: rollup-lending
 seed: 7

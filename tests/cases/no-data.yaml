@@ -1,5 +1,5 @@
-# Not one trade happens, so spreads and slippage have no value.
-# Right: three thresholds without data, undecided, exit code 98. Counts and sums are 0.
+# No trades occur, so spreads and slippage are undefined. Expected: all three limits are undecided for lack of data, the
+# exit code is 98, and counts and sums are 0.
 version: 1
 campaign: nodata
 seed: 1

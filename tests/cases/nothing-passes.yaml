@@ -1,4 +1,4 @@
-# Both settings miss the limit alike. Right: the one that loses less is named.
+# Both configurations violate the limit equally. Expected: the one with the smaller loss is reported.
 version: 1
 campaign: dominated
 seed: 1

@@ -1,10 +1,10 @@
-# What may come stands under sweep. Right: an error at price-path.severity that names across.
+# An uncertainty is listed under 'sweep'. Expected: an error at price-path.severity that suggests 'across'.
 version: 1
 campaign: sev
 about: >-
-  How long may the window of a price oracle be, and how high the liquidation threshold, for a lending market to survive
-  Black Thursday? A short window can be pushed by an attacker, a long one liquidates late, and a higher threshold makes
-  both worse.
+  Which oracle window and liquidation threshold let a lending market survive Black Thursday? An attacker can manipulate
+  a short TWAP window, while a long window delays liquidations. A higher liquidation threshold makes both problems
+  worse.
 seed: 20200312
 paths: 512
 scenario:

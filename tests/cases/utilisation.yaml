@@ -1,4 +1,4 @@
-# Queues of which textbooks know how busy they are. Right: .50 and .80 at any tick.
+# Two textbook queues with known utilisation. Expected: 0.50 and 0.80 at any tick length.
 version: 1
 campaign: util
 seed: 31

@@ -1,8 +1,8 @@
 version: 1
 campaign: arbitrum-2023
 about: >-
-  The sequencer stands still for 78 minutes as on 15 December 2023, at four tenths of its capacity: how long until
-  nothing waits, and how late is what came meanwhile? Requests wait in line and nobody gives up.
+  The sequencer stops for 78 minutes at 40 % utilisation, as on 15 December 2023. How long does the backlog take to
+  clear, and what is the mean delay? Requests are served in order and are never abandoned.
 seed: 20231215
 paths: 64
 scenario:

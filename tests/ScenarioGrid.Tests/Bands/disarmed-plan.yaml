@@ -1,4 +1,4 @@
-# Nobody arbitrages this pool: the attacker pays fees only, which the plan must know. He begins on every path and wins.
+# This pool has no arbitrage, so the attacker's plan must count fees only. The attack starts and succeeds on every path.
 version: 1
 campaign: noarb
 seed: 1

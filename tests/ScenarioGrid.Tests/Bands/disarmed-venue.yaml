@@ -1,5 +1,5 @@
-# Where arbitrage answers within the tick the attack cannot happen: its threshold passes, and the verdict says why that
-# proves nothing. With next-tick it succeeds on every path.
+# With arbitrage within the tick, the attack is infeasible. Its limit is met, and the verdict explains why that proves
+# nothing. With next-tick arbitrage, the attack succeeds on every path.
 version: 1
 campaign: timing
 seed: 1

@@ -1,5 +1,6 @@
-# dYdX, November 2023: 38M USD of longs in a small token were liquidated, and the fund paid 9M. What cannot be closed in a
-# thin book is lost all the same: neither book keeps the draw below 9M USD. The volume of the market is assumed.
+# dYdX, November 2023: 38M USD of long positions in a small token were liquidated, and the insurance fund paid 9M USD.
+# Positions that a thin order book cannot close still cause losses, so the fund pays over 9M USD at both depths. The
+# market's daily volume is assumed.
 version: 1
 campaign: yfi
 seed: 1

@@ -1,11 +1,11 @@
-# The pool is the published one: 300 WETH bought 374.4 INV and moved its price 50 times, which takes 49.3 WETH (170k USD)
-# on its quote side. What the lender could lend is what was taken: 15.6M USD.
+# The pool matches the published trade: 300 WETH bought 374.4 INV and raised its price 50-fold, which implies a quote
+# reserve of 49.3 WETH (170k USD). The lender's available cash is set to the amount stolen, 15.6M USD.
 version: 1
 campaign: inverse-2022
 about: >-
-  2 April 2022: could the price of a thin pool, read over one block, be pushed far enough to empty a lender, and what
-  would have stopped it? A window of half an hour with enough full-range liquidity behind it, or a lender that does not
-  lend more than the push costs.
+  Inverse Finance, 2 April 2022. Can an attacker drain a lender by manipulating a thin pool whose price is averaged over
+  one block? The attack is prevented by a 30-minute window with enough full-range liquidity, or by lending no more than
+  the manipulation costs.
 seed: 20220402
 paths: 64
 scenario:

@@ -1,11 +1,11 @@
-# LUNA and its feed as published: over 80 USD, 0.69 after five days, 0.01 after six and next to nothing after seven, and
-# no answer below 0.107. The lender takes no more of the token than it has cash, at the floor of its feed:
-# 15.6M USD / 0.107 USD is 145.8M tokens, which are worth 11,664M USD at the starting price.
+# LUNA follows its published prices: over 80 USD at first, 0.69 after five days, 0.01 after six and almost zero after
+# seven. The feed never reports less than 0.107 USD. The supply cap equals the lender's cash at that floor: 15.6M USD /
+# 0.107 USD is 145.8M tokens, which are worth 11,664M USD at the starting price.
 version: 1
 campaign: luna-2022
 about: >-
-  May 2022: a token falls from 80 USD to a cent while the feed of a lender does not answer below 0.107 USD. With the
-  floor the lender is emptied as far as it lends on what it takes, without it nothing is to be had.
+  LUNA, May 2022. A token falls from 80 USD to one cent while a lender's feed has a floor of 0.107 USD. With the floor,
+  attackers borrow as much as the supply cap and loan-to-value ratio allow. Without it, they gain nothing.
 seed: 20220512
 paths: 64
 scenario:

@@ -1,11 +1,11 @@
-# Price and capital are the published ones (19M USD for over 400M MNGO, 2 x 5M USD). The depth is not published: it is
-# that at which 10M USD hold the price at 13 times for half an hour against arbitrage in every block.
+# The price and the attacker's capital are as published (19M USD for over 400M MNGO, 2 x 5M USD). The depth was not
+# published. It is calibrated so that 10M USD holds a 13-fold price for 30 minutes against arbitrage in every block.
 version: 1
 campaign: mango-2022
 about: >-
-  11 October 2022: could a token be bought up 13 times in half an hour and lent on, and what would have stopped it? A
-  window of half an hour with enough full-range liquidity behind it, or a lender that does not lend more than the push
-  costs.
+  Mango Markets, 11 October 2022. Can an attacker raise a token's price 13-fold in 30 minutes and borrow against it? The
+  attack is prevented by a 30-minute window with enough full-range liquidity, or by lending no more than the
+  manipulation costs.
 seed: 20221011
 paths: 64
 scenario:

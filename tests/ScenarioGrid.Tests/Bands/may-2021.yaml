@@ -1,13 +1,13 @@
-# Collateral at the start is what the three protocols held by one count of 17 February 2021 (Dune Analytics, told by
-# Cointelegraph): Aave 6.5bn, Compound 8.7bn, Maker 6.38bn USD. Of the borrowers one number is set by one figure: the
-# health of the weakest, 1.565, is that at which Maker sells the 60M USD of 19 May. Their attention is an own assumption:
-# half an hour until they act, and ten minutes at Maker, whose next price is known an hour before it counts.
+# Initial collateral is as of 17 February 2021 (Dune Analytics, reported by Cointelegraph): Aave 6.5bn, Compound 8.7bn
+# and Maker 6.38bn USD. One parameter is calibrated. The lowest initial health factor, 1.565, makes Maker sell the 60M
+# USD that it sold on 19 May. Borrowers' reaction times are assumed: 30 minutes, or 10 minutes at Maker, where the next
+# oracle price is known an hour in advance.
 version: 1
 campaign: may-2021
 about: >-
-  19 May 2021: ether falls by 42 % within half a day while gas is three times as dear. How much of the collateral of
-  three lenders is sold, and does any of them lose? The borrowers are as safe as those of Maker were who sold 60M USD
-  that day; what the other two sell is the check.
+  On 19 May 2021, ether falls by 42 % in half a day while gas prices triple. How much collateral do three lenders
+  liquidate, and do they incur bad debt? Borrowers' health factors are calibrated to Maker's sales of 60M USD that day.
+  The sales of the other two lenders test the model.
 seed: 20210519
 paths: 64
 scenario:

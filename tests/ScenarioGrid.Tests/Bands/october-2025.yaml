@@ -1,8 +1,8 @@
 version: 1
 campaign: october-2025
 about: >-
-  10 October 2025: what do the same sales of deleveraging bots cost when 98 % of the depth is gone, against a day on
-  which the makers stay? And what becomes of perpetual positions that are closed in a book as deep?
+  10 October 2025. How much more do the same sales by deleveraging bots cost when 98 % of market depth is withdrawn?
+  What happens to perpetual positions that are liquidated in an equally thin market?
 seed: 20251010
 paths: 64
 scenario:

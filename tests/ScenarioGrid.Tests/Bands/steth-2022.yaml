@@ -1,8 +1,8 @@
 version: 1
 campaign: steth-2022
 about: >-
-  stETH falls behind ether in May and June 2022: what does the pool of both hold at each discount? Its price in the pool
-  follows the published balances.
+  stETH trades at a discount to ether in May and June 2022. What are the balances of the stETH/ETH pool at each
+  discount? The pool's price should match the published price at the published balances.
 seed: 20220617
 paths: 64
 scenario:

@@ -1,8 +1,8 @@
-# The crisis of October 2022 took over 100M USD. It does in the thinnest pool; in the others the verdict says what
-# prevents it.
+# The Mango attack of October 2022 took over 100M USD. The simulated attack does so in the thinnest pool. For the other
+# pools, the verdict explains what prevents it.
 version: 1
 campaign: mango
-about: The crisis of the library, applied to a lender whose oracle reads a thin pool
+about: The built-in Mango crisis, applied to a lender whose oracle reads a thin pool.
 seed: 1
 paths: 64
 scenario:
