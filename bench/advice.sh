@@ -1,8 +1,8 @@
 #!/usr/bin/env bash
-# Follows what campaigns recommend into worse worlds that were not used for choosing, and prints its worth against the
-# best single design in hindsight.
+# Scores each campaign's recommendation in held-out stress cases, relative to the best single configuration in
+# hindsight.
 # usage: bench/advice.sh [--paths N] [--world-paths N] [--worlds N] [--seed N] [CAMPAIGN.yaml...]
-# Without campaigns it takes all examples.
+# If no campaign is given, all examples are used.
 set -euo pipefail
 cd "$(dirname "$0")/.."
 dotnet build -c Release -v q --nologo bench/ScenarioGrid.Bench >&2

@@ -1,9 +1,9 @@
 #!/usr/bin/env bash
 # Measures a cluster on this machine: Redis and silos on loopback, one worker each, silos pinned to one core each.
-# usage: bench/cluster.sh scaling     one silo against two, on the same campaign, in turns   (ROUNDS, CAMPAIGN)
-#        bench/cluster.sh million     a million tiny cells: speed, memory, then cancelled at half
-#        bench/cluster.sh flood       ten times the submissions that are allowed, while accepted work goes on
-#        bench/cluster.sh pages       what 100 open pages cost a silo while a campaign runs (needs node)
+# usage: bench/cluster.sh scaling     compares one silo with two, in alternating runs (set ROUNDS, CAMPAIGN)
+#        bench/cluster.sh million     measures speed and memory on a million tiny cells, then cancels a run halfway
+#        bench/cluster.sh flood       submits ten times the allowed number of campaigns while one is running
+#        bench/cluster.sh pages       measures the CPU cost of 100 open pages during a campaign (needs node)
 set -euo pipefail
 cd "$(dirname "$0")/.."
 mode=${1:?scaling, million, flood or pages}
@@ -25,7 +25,7 @@ pids+=("$redis")
 
 api() { curl -sf "http://127.0.0.1:$((redis_port + 10000))/api/v1/$1" "${@:2}"; }
 field() { grep -o "\"$1\":[^,}]*" | head -n 1 | cut -d: -f2- | tr -d '"'; }
-up() { # up N LIMITS...: N silos, each on a core of its own
+up() { # up N LIMITS...: starts N silos, each on its own core
   silos=()
   for n in $(seq 1 "$1"); do
     env SCENARIOGRID_REDIS="127.0.0.1:$redis_port" SCENARIOGRID_WORKERS=1 SCENARIOGRID_SILO_PORT=0 \
@@ -45,7 +45,7 @@ down() {
   kill "${silos[@]}"
   for pid in "${silos[@]}"; do wait "$pid" || true; done
 }
-ended() { # ended ID: waits until the campaign has ended, at most 15 minutes; looks rarely, to take little of the cores
+ended() { # ended ID: waits up to 15 minutes for the campaign to end, polling once a second to save CPU
   for _ in $(seq 900); do
     state=$(api "campaigns/$1" | field state)
     [ "$state" = completed ] || [ "$state" = cancelled ] && return 0
@@ -62,7 +62,7 @@ peak() { awk '/VmHWM/ { printf "%.0f", $2 / 1024 }' "/proc/$1/status"; }
 
 case $mode in
 scaling)
-  # In the middle of a campaign: compiled code takes some 20 s to settle, and the last cells never fill all workers.
+  # Sample mid-campaign. JIT compilation takes about 20 s to settle, and the last cells leave some workers idle.
   sed "s/^paths:.*/paths: 2048/" "${CAMPAIGN:-examples/coupled-crisis.yaml}" >"$work/run.yaml"
   for round in $(seq "${ROUNDS:-3}"); do
     for n in 1 2; do
@@ -124,7 +124,7 @@ pages)
   node bench/pages.mjs "http://127.0.0.1:$((redis_port + 10000))" "${silos[0]}" seen
   ;;
 *)
-  echo "scaling, million, flood or pages" >&2
+  echo "Unknown mode '$mode'. Use scaling, million, flood or pages." >&2
   exit 2
   ;;
 esac

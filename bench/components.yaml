@@ -1,4 +1,4 @@
-# One instance of every kind of market component, for the cost of each: bench instances bench/components.yaml
+# One instance of each component kind, to measure its cost. Run: bench instances bench/components.yaml
 version: 1
 campaign: components
 seed: 1

@@ -1,4 +1,4 @@
-# A million cells of next to no work: what the grid itself costs.
+# A million cells with almost no work, to measure the overhead of the cluster itself.
 version: 1
 campaign: million
 seed: 1

@@ -1,4 +1,4 @@
-// Asks a silo what open pages ask, half of them the list and half a growing report, and tells what that costs it.
+// Measures a silo's CPU cost of serving open browser pages. Half show the run list, and half a report in progress.
 // usage: node bench/pages.mjs ADDRESS PID CAMPAIGN
 import { readdirSync, readFileSync } from 'node:fs';
 import { setTimeout as pause } from 'node:timers/promises';
@@ -7,7 +7,7 @@ const [address, pid, campaign] = process.argv.slice(2);
 const [pages, seconds] = [100, 60];
 const asked = { pages: 0, reports: 0 };
 
-// Hundredths of a second of CPU, but for the threads that compute cells and the one that compiles.
+// Returns the silo's CPU time in hundredths of a second, excluding the compute threads and the JIT compiler thread.
 const used = () => {
   const of = stat => stat.split(') ')[1].split(' ').slice(11, 13).reduce((sum, time) => sum + Number(time), 0);
   return readdirSync(`/proc/${pid}/task`).map(task => readFileSync(`/proc/${pid}/task/${task}/stat`, 'utf8'))
@@ -16,7 +16,7 @@ const used = () => {
 };
 
 const percent = async time => {
-  await pause(1000 * time); // until code is compiled
+  await pause(1000 * time); // Wait for JIT compilation to finish.
   const before = used();
   asked.pages = asked.reports = 0;
   await pause(1000 * time);

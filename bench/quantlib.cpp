@@ -1,4 +1,4 @@
-// The work of `bench options` by QuantLib on one thread: the same options, a rate per CPU-second and a sum of each.
+// The workload of `bench options` in QuantLib, on one thread. Prints a rate per CPU-second and a checksum per task.
 // Build: g++ -O3 -march=native -std=c++17 bench/quantlib.cpp -o quantlib -lQuantLib
 #include <ql/quantlib.hpp>
 
@@ -50,7 +50,7 @@ int main() {
         q.value = blackFormula(q.type, q.strike, q.forward, q.deviation);
     }
 
-    // Forward, deviation and discount are given to QuantLib; the other program works them out.
+    // QuantLib is given the forward, standard deviation and discount factor. ScenarioGrid computes them.
     measure("greeks", quotes.size(), [&] {
         double sum = 0;
         for (const Listed& q : quotes) {
@@ -67,7 +67,7 @@ int main() {
                 sum += blackFormulaImpliedStdDevLiRS(
                     q.type, q.strike, q.forward, q.value, 1.0, 0.0, Null<Real>(), 1.0, 1e-12, 1000);
             } catch (const std::exception&) {
-                // It does not find all of them.
+                // The solver does not converge for every option.
             }
         }
         return sum;

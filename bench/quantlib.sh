@@ -1,5 +1,5 @@
 #!/usr/bin/env bash
-# Prices options here and in QuantLib, the programs taking turns: medians per CPU-second on one thread, and their ratio.
+# Compares option pricing with QuantLib in alternating runs. Prints median rates per CPU-second and their ratio.
 # usage: bench/quantlib.sh     (ROUNDS from the environment; needs g++ and libquantlib0-dev)
 set -euo pipefail
 cd "$(dirname "$0")/.."

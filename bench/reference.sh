@@ -1,7 +1,7 @@
 #!/usr/bin/env bash
-# Measures the reference campaign through the grains, as a bare loop, and against a hand-written program if one is given.
+# Times the reference campaign through the grains, in a bare loop and, if one is given, as a hand-written program.
 # usage: bench/reference.sh [CPP_BINARY]     (ROUNDS, PATHS and FILTER=1 from the environment)
-# The programs take turns; every figure is the median of the rounds, in path-steps per CPU-second on one thread.
+# The programs run alternately. Each figure is the median of the rounds, in path-steps per CPU-second on one thread.
 set -euo pipefail
 cd "$(dirname "$0")/.."
 export DOTNET_MaxVectorTBitWidth=${DOTNET_MaxVectorTBitWidth:-512} # .NET stops at 256 bits unless asked

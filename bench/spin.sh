@@ -1,5 +1,6 @@
 #!/usr/bin/env bash
-# Distinct states per CPU-second beside Spin (Debian package spin, and gcc), on the same models: bench/spin.sh [managers]
+# Compares the model checker with Spin on the same models, in distinct states per CPU-second.
+# usage: bench/spin.sh [managers]     (needs gcc and the Debian package spin)
 set -euo pipefail
 cd "$(dirname "$0")/.."
 n=${1:-9}

@@ -19,14 +19,14 @@ return args switch
 static int Usage()
 {
     Console.Error.WriteLine("""
-        usage: bench reference [--paths N] [--block N] [--workers N] [--filter] [--bare]  the reference campaign
-               bench cells [--count N] [--workers N]                                      empty cells through the grains
-               bench instances FILE [--block N]                                           cost of each instance
-               bench first FILE [--cells N] [--warm]                                      first cells over later ones
-               bench advice FILE... [--paths N] [--world-paths N] [--worlds N] [--seed N] worth of recommendations
-               bench search RUN_FOLDER                                                    a search against a whole run
-               bench options                                                              options priced, one thread
-               bench kernels [BenchmarkDotNet options]                                    kernels by BenchmarkDotNet
+        usage: bench reference [--paths N] [--block N] [--workers N] [--filter] [--bare]  time the reference campaign
+               bench cells [--count N] [--workers N]                                      measure overhead per cell
+               bench instances FILE [--block N]                                           time each instance
+               bench first FILE [--cells N] [--warm]                                      measure cold-start cost
+               bench advice FILE... [--paths N] [--world-paths N] [--worlds N] [--seed N] score recommendations
+               bench search RUN_FOLDER                                                    compare search with full run
+               bench options                                                              time option pricing
+               bench kernels [BenchmarkDotNet options]                                    time the numerical kernels
         """);
     return 2;
 }

@@ -6,13 +6,13 @@ namespace ScenarioGrid.Bench;
 /// <summary>The reference campaign: one coupled system of four instances, 1,000 ticks of 10 minutes.</summary>
 public static class ReferenceCampaign
 {
-    /// <summary>The kinds of the bench project, beside those of ScenarioGrid.</summary>
+    /// <summary>The built-in component kinds and those of the benchmark project.</summary>
     public static ComponentCatalog Catalog { get; } =
         new(typeof(ComponentCatalog).Assembly, typeof(ReferenceCampaign).Assembly);
 
-    /// <summary>The campaign file.</summary>
-    /// <param name="paths">Monte Carlo paths of the one cell.</param>
-    /// <param name="skipIdle">Skip groups of paths in which nothing can be liquidated.</param>
+    /// <summary>Returns the text of the campaign file.</summary>
+    /// <param name="paths">Number of Monte Carlo paths.</param>
+    /// <param name="skipIdle">Whether to skip groups of paths in which nothing can be liquidated.</param>
     public static string Text(int paths, bool skipIdle) => $$"""
         version: 1
         campaign: reference
@@ -24,15 +24,15 @@ public static class ReferenceCampaign
           instances:
             market: {kind: reference-market}
             oracle: {kind: reference-oracle, venue: pool}
-            vaults: {kind: reference-lending, oracle: oracle, market: market, venue: pool, skipIdle: {{Word(skipIdle)}}}
+            vaults: {kind: reference-lending, oracle: oracle, market: market, venue: pool, skipIdle: {{Yaml(skipIdle)}}}
             pool: {kind: reference-pool, market: market}
         objectives:
           robustness: minimise vaults.badDebt.mean
         """;
 
-    private static string Word(bool isOn) => isOn ? "true" : "false";
+    private static string Yaml(bool isOn) => isOn ? "true" : "false";
 
-    /// <summary>Reads a campaign of the bench.</summary>
+    /// <summary>Parses a campaign that may use the benchmark's component kinds.</summary>
     /// <exception cref="InvalidOperationException">The text is not valid.</exception>
     public static Campaign Read(string text)
     {

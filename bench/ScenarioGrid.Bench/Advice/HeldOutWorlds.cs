@@ -4,90 +4,110 @@ using ScenarioGrid.Models.Formulas.Probability;
 
 namespace ScenarioGrid.Bench.Advice;
 
-/// <summary>A world that no choice was made in.</summary>
-/// <param name="Name">What is worse there, and how much: 1 is the worst that the choice saw of it.</param>
-/// <param name="Axes">The uncertainties that are not as written, each with the one level that it has there.</param>
+/// <summary>A stress case that was not used to choose the recommendation.</summary>
+/// <param name="Name">The stressed risk factors and their severities.</param>
+/// <param name="Axes">The uncertainties that differ from the base case, each with a single level.</param>
 public sealed record HeldOutWorld(string Name, IReadOnlyList<Axis> Axes);
 
-/// <summary>Draws worse worlds for a campaign: what the product thinks may get worse, and what stands under
-/// <c>across</c>, in other combinations and degrees.</summary>
+/// <summary>
+/// Generator of held-out stress cases, which combine a campaign's default and user-defined uncertainties at new
+/// severities.
+/// </summary>
 /// <remarks>
-/// Uncertainties that get worse together (pools, keepers, shocks) are one trouble. In half of the worlds a trouble is
-/// as written; in the others its degree lies between <see cref="Mild"/> and <see cref="Harsh"/>, where 0 is as written
-/// and 1 the worst that the choice saw. A Latin hypercube draws them, so that few worlds cover all degrees.
+/// Uncertainties that worsen together (pools, keepers, shocks) form one risk factor. Each factor keeps its base value
+/// in half of the cases. In the others, its severity is between <see cref="MinSeverity"/> and
+/// <see cref="MaxSeverity"/>, where 0 is the base case and 1 is the worst value used for the recommendation. Latin
+/// hypercube sampling covers this range with few cases.
 /// </remarks>
 public static class HeldOutWorlds
 {
-    /// <summary>Degrees: of what gets half worse, a fifth and two thirds; of shocks, a tenth and a quarter.</summary>
-    private const double Mild = 0.45, Harsh = 1.25;
+    /// <summary>Lowest severity. It worsens a 50 % stress by about 20 %, and shocks by about 10 %.</summary>
+    private const double MinSeverity = 0.45;
 
-    /// <summary>The worlds; those in which nothing would be worse are left out.</summary>
+    /// <summary>Highest severity. It worsens a 50 % stress by about 67 %, and shocks by about 25 %.</summary>
+    private const double MaxSeverity = 1.25;
+
+    /// <summary>Draws the stress cases, omitting any that equal the base case.</summary>
     public static IReadOnlyList<HeldOutWorld> Draw(Campaign campaign, int count, ulong seed)
     {
         var system = new BoundSystem(campaign.Instances, campaign.Shocks, campaign.Crises, campaign.Correlations,
             new Dictionary<string, SpecMap>(), new Dictionary<string, SpecMap>());
-        var troubles = Troubles(campaign, system);
-        if (troubles.Count == 0)
+        var factors = FindRiskFactors(campaign, system);
+        if (factors.Count == 0)
         {
             return [];
         }
 
-        var draws = new LatinHypercube(count, troubles.Count, seed);
-        return [.. Enumerable.Range(0, count)
-            .Select(w => troubles.Select((t, d) => (Trouble: t, Degree: DegreeOf(draws.Coordinate(w, d))))
-                .Where(t => t.Degree > 0).ToList())
-            .Where(worse => worse.Count > 0)
-            .Select(worse => new HeldOutWorld(
-                string.Join(", ", worse.Select(t => string.Create(
-                    CultureInfo.InvariantCulture, $"{t.Trouble.Name} {t.Degree:0.0}"))),
-                [.. worse.SelectMany(t => t.Trouble.Parts.Select(p => p.At(t.Degree, system)))]))];
+        var draws = new LatinHypercube(count, factors.Count, seed);
+        var cases = new List<HeldOutWorld>();
+        for (var index = 0; index < count; index++)
+        {
+            var stressed = factors
+                .Select((factor, d) => (Factor: factor, Severity: ToSeverity(draws.Coordinate(index, d))))
+                .Where(s => s.Severity > 0)
+                .ToList();
+            if (stressed.Count == 0)
+            {
+                continue;
+            }
+
+            var labels = stressed.Select(s => FormattableString.Invariant($"{s.Factor.Name} {s.Severity:0.0}"));
+            var axes = stressed.SelectMany(s => s.Factor.Parts.Select(p => p.At(s.Severity, system)));
+            cases.Add(new HeldOutWorld(string.Join(", ", labels), [.. axes]));
+        }
+
+        return cases;
     }
 
-    private static double DegreeOf(double draw) => draw < 0.5 ? 0 : Mild + (Harsh - Mild) * (2 * draw - 1);
+    private static double ToSeverity(double draw) =>
+        draw < 0.5 ? 0 : MinSeverity + (MaxSeverity - MinSeverity) * (2 * draw - 1);
 
-    private static List<Trouble> Troubles(Campaign campaign, BoundSystem system)
+    private static List<RiskFactor> FindRiskFactors(Campaign campaign, BoundSystem system)
     {
         var problems = new Problems();
-        var own = new WorldBinder(system, campaign.Sweep, new KeyReader(problems), new ValueReader(problems))
+        var defaults = new WorldBinder(system, campaign.Sweep, new KeyReader(problems), new ValueReader(problems))
             .Read(null, [], isLimited: true);
-        var asked = campaign.Worlds.IsAsked ? campaign.Worlds.Axes : [];
+        var userAxes = campaign.Worlds.IsAsked ? campaign.Worlds.Axes : [];
 
-        // The first world in which one of the product's own uncertainties differs is the one named after it.
-        var parts = own.Axes.Select((axis, a) => (Axis: axis, Expected: own.Expected[a],
-                World: own.All.FirstOrDefault(w => w.Settings![a] != own.Expected[a]), Number: a))
-            .Where(p => p.World is not null && asked.All(x => x.Name != p.Axis.Name));
-        return
-        [
-            .. asked.Select((axis, a) => new Trouble(
-                axis.Name, [new Part(axis, campaign.Worlds.Expected[a], Farthest(axis, campaign.Worlds.Expected[a]))])),
-            .. parts.GroupBy(p => p.World!).Select(g => new Trouble(
-                g.Key.Name, [.. g.Select(p => new Part(p.Axis, p.Expected, g.Key.Settings![p.Number]))])),
-        ];
+        // A default uncertainty belongs to the first default stress case that changes it.
+        World? FirstCaseChanging(int a) => defaults.All.FirstOrDefault(w => w.Settings![a] != defaults.Expected[a]);
+        var parts = defaults.Axes
+            .Select((axis, a) => (Axis: axis, Base: defaults.Expected[a], Case: FirstCaseChanging(a), Index: a))
+            .Where(p => p.Case is not null && userAxes.All(x => x.Name != p.Axis.Name));
+        var defaultFactors = parts.GroupBy(p => p.Case!).Select(g => new RiskFactor(
+            g.Key.Name, [.. g.Select(p => new StressRange(p.Axis, p.Base, g.Key.Settings![p.Index]))]));
+        var baseValues = campaign.Worlds.Expected;
+        var userFactors = userAxes.Select((axis, a) => new RiskFactor(
+            axis.Name, [new StressRange(axis, baseValues[a], Farthest(axis, baseValues[a]))]));
+        return [.. userFactors, .. defaultFactors];
     }
 
     private static double Farthest(Axis axis, double expected) =>
         Enumerable.Range(0, axis.Levels).Select(axis.Value).MaxBy(v => Math.Abs(v - expected));
 
-    private sealed record Trouble(string Name, IReadOnlyList<Part> Parts);
+    private sealed record RiskFactor(string Name, IReadOnlyList<StressRange> Parts);
 
-    private sealed record Part(Axis Axis, double Expected, double Worst)
+    private sealed record StressRange(Axis Axis, double Expected, double Worst)
     {
-        /// <summary>The uncertainty at a degree: in equal ratios, or in equal steps where 0 or a sign is between;
-        /// a choice is either as written or not.</summary>
-        public Axis At(double degree, BoundSystem system)
+        /// <summary>
+        /// Returns the axis fixed at the given severity. Interpolation is geometric, or linear if the range includes
+        /// zero. A categorical parameter takes its worst value.
+        /// </summary>
+        public Axis At(double severity, BoundSystem system)
         {
             if (Axis.Unit is null)
             {
-                return Only(Worst);
+                return WithSingleLevel(Worst);
             }
 
             var parameter = system.ParameterOf(Axis);
-            var value = Expected * Worst > 0 ? Expected * Math.Pow(Worst / Expected, degree)
-                : Expected + (Worst - Expected) * degree;
-            return Only(Math.Clamp(parameter.Whole ? Math.Round(value) : value, parameter.Low, parameter.High));
+            var value = Expected * Worst > 0 ? Expected * Math.Pow(Worst / Expected, severity)
+                : Expected + (Worst - Expected) * severity;
+            var rounded = parameter.Whole ? Math.Round(value) : value;
+            return WithSingleLevel(Math.Clamp(rounded, parameter.Low, parameter.High));
         }
 
-        private Axis Only(double value) =>
+        private Axis WithSingleLevel(double value) =>
             Axis with { Listed = [value], Written = [Axis.Label(value)], Levels = 1 };
     }
 }

@@ -5,75 +5,75 @@ using ScenarioGrid.Scenarios;
 
 namespace ScenarioGrid.Bench.Advice;
 
-/// <summary>What the advice of one campaign is worth in worlds that it was not chosen in.</summary>
-/// <param name="Campaign">The campaign as it was run to choose.</param>
-/// <param name="Recommendation">What the product recommends.</param>
-/// <param name="Expected">What it would recommend if nothing could come but the scenario as written.</param>
-/// <param name="Worlds">The worlds in which any design passes.</param>
-/// <param name="Worths">For each of these the worth of every design.</param>
-/// <param name="Hopeless">Worlds in which no design passes: they are left out.</param>
+/// <summary>An out-of-sample evaluation of one campaign's recommendation.</summary>
+/// <param name="Campaign">The campaign that produced the recommendation.</param>
+/// <param name="Recommendation">The recommendation.</param>
+/// <param name="Expected">The recommendation based on the base case alone.</param>
+/// <param name="Worlds">The held-out stress cases in which at least one configuration passes.</param>
+/// <param name="Worths">The score of every configuration in each of those cases.</param>
+/// <param name="Hopeless">Number of cases omitted because no configuration passes.</param>
 public sealed record Trial(
     Campaign Campaign, Recommendation Recommendation, Recommendation Expected, IReadOnlyList<HeldOutWorld> Worlds,
     IReadOnlyList<double[]> Worths, int Hopeless)
 {
-    /// <summary>Paths with which a design begins in a held-out world: what surely fails there needs no more.</summary>
+    /// <summary>Initial number of paths in a held-out case. Clear failures are not sampled further.</summary>
     private const int PathsFirst = 64;
 
-    /// <summary>Mean worth of each design.</summary>
+    /// <summary>Mean score of each configuration.</summary>
     public double[] Means { get; } = Worths.Count == 0 ? []
         : [.. Worths[0].Select((_, design) => Worths.Average(w => w[design]))];
 
-    /// <summary>Runs a campaign, takes its advice, and judges every design in worlds drawn for it.</summary>
-    /// <param name="campaign">A campaign with thresholds, objectives and a full grid.</param>
-    /// <param name="paths">Paths in a held-out world.</param>
-    /// <param name="worlds">Number of worlds to draw.</param>
-    /// <param name="seed">Seed of the worlds and of their paths.</param>
-    public static Trial Of(Campaign campaign, int paths, int worlds, ulong seed)
+    /// <summary>Runs a campaign and scores every configuration in held-out stress cases.</summary>
+    /// <param name="campaign">A campaign with limits, objectives and a full grid.</param>
+    /// <param name="paths">Number of paths per held-out case.</param>
+    /// <param name="caseCount">Number of stress cases to draw.</param>
+    /// <param name="seed">Seed for the stress cases and their paths.</param>
+    public static Trial Of(Campaign campaign, int paths, int caseCount, ulong seed)
     {
         var plan = new ScenarioPlan(campaign);
         var results = Run(plan);
-        var expected = campaign with { Worlds = Campaigns.Worlds.None };
-        var (held, worths, hopeless) = (new List<HeldOutWorld>(), new List<double[]>(), 0);
-        foreach (var world in HeldOutWorlds.Draw(campaign, worlds, seed))
+        var baseCase = campaign with { Worlds = Campaigns.Worlds.None };
+        var (cases, scores, infeasible) = (new List<HeldOutWorld>(), new List<double[]>(), 0);
+        foreach (var stressCase in HeldOutWorlds.Draw(campaign, caseCount, seed))
         {
-            var there = expected with
+            var stressed = baseCase with
             {
                 Seed = seed, Paths = Math.Min(paths, campaign.Paths), PathsFirst = PathsFirst,
-                Sweep = campaign.Sweep with { Axes = [.. campaign.Sweep.Axes, .. world.Axes] },
+                Sweep = campaign.Sweep with { Axes = [.. campaign.Sweep.Axes, .. stressCase.Axes] },
             };
-            if (Worth.Of([.. Run(new ScenarioPlan(there)).Select(r => CostsOf(there, r))]) is { } worth)
+            if (Worth.Of([.. Run(new ScenarioPlan(stressed)).Select(r => GetCosts(stressed, r))]) is { } caseScores)
             {
-                held.Add(world);
-                worths.Add(worth);
+                cases.Add(stressCase);
+                scores.Add(caseScores);
             }
             else
             {
-                hopeless++;
+                infeasible++;
             }
         }
 
         return new Trial(campaign, Frontier.Of(campaign, plan.Cells, results).Recommendation!,
-            Frontier.Of(expected, plan.Cells, results.Select(r => r with { Worlds = [] })).Recommendation!,
-            held, worths, hopeless);
+            Frontier.Of(baseCase, plan.Cells, results.Select(r => r with { Worlds = [] })).Recommendation!,
+            cases, scores, infeasible);
     }
 
-    /// <summary>The objectives of a design, less being better; null where a threshold fails by its estimate.</summary>
-    private static double[]? CostsOf(Campaign campaign, CellResult result)
+    /// <summary>Returns the objectives as costs to minimise, or null if an estimate violates a limit.</summary>
+    private static double[]? GetCosts(Campaign campaign, CellResult result)
     {
         if (result.Error is not null)
         {
             return null;
         }
 
-        Estimate[] judged = [.. campaign.Judged().Select(
+        Estimate[] estimates = [.. campaign.Judged().Select(
             j => result.At(j.Measure, j.Statistic, campaign.Statistics.Count))];
-        return WorldVerdict.Of(campaign, judged).All(t => t.ValueMiss == 0)
-            ? Rows.Minimised([.. campaign.Objectives.Select((_, j) => judged[j].Value)],
+        return WorldVerdict.Of(campaign, estimates).All(t => t.ValueMiss == 0)
+            ? Rows.Minimised([.. campaign.Objectives.Select((_, j) => estimates[j].Value)],
                 [.. campaign.Objectives.Select(o => o.Maximise ? Direction.Maximise : Direction.Minimise)], 0)
             : null;
     }
 
-    /// <summary>All cells by number, on all cores.</summary>
+    /// <summary>Runs all cells in parallel and returns the results in cell order.</summary>
     private static CellResult[] Run(ScenarioPlan plan)
     {
         var results = new CellResult[plan.Cells.Count];

@@ -2,13 +2,17 @@ using ScenarioGrid.Frontiers;
 
 namespace ScenarioGrid.Bench.Advice;
 
-/// <summary>What designs are worth in a world, from 0 to 1.</summary>
+/// <summary>Scores of configurations in one stress case, from 0 to 1.</summary>
 public static class Worth
 {
-    /// <summary>Worth of each design: 0 where a threshold fails, else the mean over the objectives, each from 0 for the
-    /// worst to 1 for the best design that passes there.</summary>
-    /// <param name="costs">For each design its objectives, less being better; null where a threshold fails.</param>
-    /// <returns>Null where no design passes.</returns>
+    /// <summary>
+    /// Computes each configuration's score. A configuration that violates a limit scores 0. Otherwise the score is the
+    /// mean of its objectives, each scaled from 0 (worst passing configuration) to 1 (best).
+    /// </summary>
+    /// <param name="costs">
+    /// Each configuration's objectives as costs to minimise, or null if it violates a limit.
+    /// </param>
+    /// <returns>The scores, or null if no configuration passes.</returns>
     public static double[]? Of(IReadOnlyList<double[]?> costs)
     {
         int[] passing = [.. Enumerable.Range(0, costs.Count).Where(d => costs[d] is not null)];
@@ -17,12 +21,12 @@ public static class Worth
             return null;
         }
 
-        var (worths, scaled) = (new double[costs.Count], Rows.Normalised([.. costs.OfType<double[]>()]));
+        var (scores, scaled) = (new double[costs.Count], Rows.Normalised([.. costs.OfType<double[]>()]));
         for (var i = 0; i < passing.Length; i++)
         {
-            worths[passing[i]] = 1 - scaled[i].Average();
+            scores[passing[i]] = 1 - scaled[i].Average();
         }
 
-        return worths;
+        return scores;
     }
 }

@@ -5,7 +5,7 @@ using ScenarioGrid.Models.Kernel;
 
 namespace ScenarioGrid.Bench.Commands;
 
-/// <summary>A component with one parameter and nothing to do.</summary>
+/// <summary>A component that only copies its parameter to its output.</summary>
 [Component("empty", Family = "Portfolios")]
 public sealed class EmptyComponent(EmptyComponent.Parameters p) : Component
 {
@@ -21,9 +21,7 @@ public sealed class EmptyComponent(EmptyComponent.Parameters p) : Component
     public override void Step(in Tick tick) => Value.Span.Fill(p.Level);
 }
 
-/// <summary>
-/// How many cells a second the grains can hand out, run and take back when a cell is next to no work.
-/// </summary>
+/// <summary>The <c>cells</c> command, which measures the grains' throughput on cells with almost no work.</summary>
 public static class EmptyCells
 {
     public static int Run(string[] args) => Task.Run(async () =>

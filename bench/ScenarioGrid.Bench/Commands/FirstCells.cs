@@ -6,8 +6,10 @@ using ScenarioGrid.Scenarios;
 
 namespace ScenarioGrid.Bench.Commands;
 
-/// <summary>How much longer the first cells of a new process take than the later ones, in CPU time of the worker's
-/// thread: other load on the machine hardly changes it.</summary>
+/// <summary>
+/// The <c>first</c> command, which compares the first cells of a new process with later ones. It measures the CPU time
+/// of the worker thread, which other load on the machine barely affects.
+/// </summary>
 public static class FirstCells
 {
     public static int Run(string file, int cells, bool isWarm)
@@ -20,7 +22,8 @@ public static class FirstCells
         if (isWarm)
         {
             var begin = CpuSeconds();
-            new WarmUp(ComponentCatalog.Default, TimeProvider.System).Run(Now, () => false).GetAwaiter().GetResult();
+            var warmUp = new WarmUp(ComponentCatalog.Default, TimeProvider.System);
+            warmUp.Run(RunInline, () => false).GetAwaiter().GetResult();
             Console.Write(FormattableString.Invariant($"warm after {CpuSeconds() - begin:0.0} s of CPU; "));
         }
 
@@ -37,19 +40,19 @@ public static class FirstCells
         }
 
         var settled = seconds[(cells / 2)..].Order().ElementAt((cells - cells / 2) / 2);
-        Console.WriteLine(FormattableString.Invariant($"a settled cell takes {settled:0.000} s of CPU; ")
-            + "the first ones, over it: "
+        Console.WriteLine(FormattableString.Invariant($"a steady-state cell takes {settled:0.000} s of CPU; ")
+            + "each cell relative to that: "
             + string.Join(' ', seconds.Select(s => (s / settled).ToString("0.00", CultureInfo.InvariantCulture))));
         return 0;
     }
 
-    private static Task Now(Action action)
+    private static Task RunInline(Action action)
     {
         action();
         return Task.CompletedTask;
     }
 
-    /// <summary>CPU time of this thread, as Linux counts it.</summary>
+    /// <summary>Returns the CPU time of the current thread. Linux only.</summary>
     private static double CpuSeconds() => 1e-9 * long.Parse(
         File.ReadAllText("/proc/thread-self/schedstat").Split(' ')[0], CultureInfo.InvariantCulture);
 }

@@ -6,7 +6,10 @@ using ScenarioGrid.Scenarios;
 
 namespace ScenarioGrid.Bench.Commands;
 
-/// <summary>What each instance of a campaign costs: nanoseconds per path and tick, ledger checks included.</summary>
+/// <summary>
+/// The <c>instances</c> command, which measures each instance's cost in nanoseconds per path and tick, including
+/// conservation checks.
+/// </summary>
 public static class InstanceCosts
 {
     public static int Run(string file, int blockPaths)
@@ -16,7 +19,7 @@ public static class InstanceCosts
             ?? throw new InvalidOperationException(problems.ToString());
         var plan = new ScenarioPlan(campaign with { Paths = 8192 }, blockPaths);
         var instances = ScenarioFactory.Instances(plan);
-        // The last of each is that of the whole tick.
+        // The extra element in the last dimension holds the time of the whole tick.
         var times = new float[plan.Blocks, campaign.Ticks, instances.Length + 1];
         ScenarioBlock? block = null;
         for (var index = 0; index < plan.Blocks; index++)
@@ -47,8 +50,8 @@ public static class InstanceCosts
         Console.WriteLine(FormattableString.Invariant($"{Cost(instances.Length),8:0.0} ns  the whole tick"));
         return 0;
 
-        // Of each tick the median over the second half of the blocks: the first warms up, and what else runs on the
-        // machine holds some of them up.
+        // Use each tick's median over the second half of the blocks. The first half is warm-up, and the median removes
+        // delays caused by other processes.
         double Cost(int row) => Enumerable.Range(0, campaign.Ticks).Average(tick =>
             Enumerable.Range(plan.Blocks / 2, plan.Blocks - plan.Blocks / 2)
                 .Select(index => times[index, tick, row]).Order().ElementAt((plan.Blocks - plan.Blocks / 2) / 2))

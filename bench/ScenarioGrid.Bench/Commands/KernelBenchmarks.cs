@@ -4,7 +4,7 @@ using ScenarioGrid.Models.Kernel;
 
 namespace ScenarioGrid.Bench.Commands;
 
-/// <summary>The kernels that every step is made of, 4,096 paths a call.</summary>
+/// <summary>Microbenchmarks of the numerical kernels that components use, with 4,096 paths per call.</summary>
 [MemoryDiagnoser]
 public class KernelBenchmarks
 {

@@ -7,8 +7,10 @@ using ScenarioGrid.Scenarios;
 
 namespace ScenarioGrid.Bench.Commands;
 
-/// <summary>Options priced, volatilities implied and steps of simulated prices, on one thread: the work of
-/// <c>bench/quantlib.cpp</c>, with a rate per CPU-second and a sum of each.</summary>
+/// <summary>
+/// The <c>options</c> command, which times option pricing, implied volatility and price simulation on one thread. Like
+/// <c>bench/quantlib.cpp</c>, it prints a rate per CPU-second and a checksum for each.
+/// </summary>
 public static class OptionRun
 {
     private const int Options = 4096, Columns = 8;
@@ -17,8 +19,8 @@ public static class OptionRun
 
     public static int Run()
     {
-        var listed = Listed();
-        Vec At(int column, int i) => Vec.Load(listed[column], i);
+        var columns = GenerateOptions();
+        Vec At(int column, int i) => Vec.Load(columns[column], i);
         Measure("greeks", Options, () =>
         {
             var sum = Vec.Zero;
@@ -56,8 +58,11 @@ public static class OptionRun
         return 0;
     }
 
-    /// <summary>Price, strike, interest, yield, years, volatility, sign and undiscounted value of each.</summary>
-    private static double[][] Listed()
+    /// <summary>
+    /// Generates random options as columns: spot, strike, interest rate, yield, time to expiry, volatility, call/put
+    /// sign and undiscounted value.
+    /// </summary>
+    private static double[][] GenerateOptions()
     {
         double[][] all = [.. Enumerable.Range(0, Columns).Select(_ => new double[Options])];
         for (var i = 0; i < Options; i++)
@@ -85,7 +90,7 @@ public static class OptionRun
         return (_state >> 11) / 9007199254740992.0;
     }
 
-    /// <summary>A market by itself, with everything that a campaign has: factors, checks and measures.</summary>
+    /// <summary>Times a single market as a full campaign, including random factors, checks and measures.</summary>
     private static void Simulate()
     {
         const string text = """
@@ -118,7 +123,8 @@ public static class OptionRun
 
     private static void Measure(string name, double count, Func<Vec> work)
     {
-        // To ask for the time takes as long as a thousand options. The first second compiles.
+        // Reading the CPU time costs as much as pricing 1,000 options, so runs are batched. The first call is a warm-up
+        // for the JIT compiler.
         var batch = count > Options ? 1 : 100;
         Repeat(work, batch);
         var (runs, seconds, sum) = Repeat(work, batch);

@@ -7,9 +7,10 @@ using ScenarioGrid.Scenarios;
 namespace ScenarioGrid.Bench.Commands;
 
 /// <summary>
-/// The reference campaign, through the grains or as a bare loop: path-steps per second and its statistics.
+/// The <c>reference</c> command, which runs the reference campaign through the grains or in a bare loop and prints
+/// path-steps per second and the mean bad debt.
 /// </summary>
-/// <remarks>Paths are split evenly into cells of one campaign each, so that every worker has some.</remarks>
+/// <remarks>The paths are split evenly into one cell per worker.</remarks>
 public static class ReferenceRun
 {
     public static int Run(string[] args)
@@ -20,38 +21,37 @@ public static class ReferenceRun
         var text = ReferenceCampaign.Text(paths / workers, args.Contains("--filter"));
         if (workers > 1)
         {
-            // A second cell with the same shocks doubles the work; the sweep is over a switch that changes
-            // nothing here.
+            // Create one identical cell per worker by sweeping a parameter that has no effect.
             text += "\nsweep:\n  vaults.copy: {from: 1, to: " + workers + ", steps: " + workers + "}\n";
         }
 
         var plan = new ScenarioPlan(ReferenceCampaign.Read(text), block);
-        var (result, wall, cpu) = args.Contains("--bare") ? Bare(plan) : Grid(plan, workers);
+        var (result, wall, cpu) = args.Contains("--bare") ? TimeBareLoop(plan) : TimeGrains(plan, workers);
         var steps = (double)plan.Campaign.Paths * plan.Cells.Count * plan.Campaign.Ticks;
         var statistics = plan.Campaign.Statistics.ToList();
-        var bad = result.At(
+        var badDebt = result.At(
             plan.Campaign.IndexOfMeasure("vaults.badDebt"), statistics.IndexOf("mean"), statistics.Count);
         Console.WriteLine(string.Create(CultureInfo.InvariantCulture,
             $"paths={plan.Campaign.Paths * plan.Cells.Count} workers={workers} wall={wall:0.000} s cpu={cpu:0.000} s "
             + $"path-steps/s={steps / wall:0.000e+0} (per cpu-second {steps / cpu:0.000e+0}) "
-            + $"badDebt mean={bad.Value:0.00} se={bad.StandardError:0.00}"));
+            + $"badDebt mean={badDebt.Value:0.00} se={badDebt.StandardError:0.00}"));
         return 0;
     }
 
-    /// <summary>An option with a whole number.</summary>
-    public static int Option(string[] args, string name, int otherwise)
+    /// <summary>Returns the value of an integer command-line option, or the default if it is absent.</summary>
+    public static int Option(string[] args, string name, int defaultValue)
     {
         var at = Array.IndexOf(args, name);
-        return at < 0 ? otherwise : int.Parse(args[at + 1], null);
+        return at < 0 ? defaultValue : int.Parse(args[at + 1], null);
     }
 
-    private static (CellResult, double Wall, double Cpu) Bare(ScenarioPlan plan)
+    private static TimedResult TimeBareLoop(ScenarioPlan plan)
     {
         // The first run warms up the compiled code, as the first cells of a campaign do.
         RunBare(new ScenarioPlan(plan.Campaign with { Paths = 65536 }, plan.BlockPaths));
         var (clock, cpu) = (Stopwatch.StartNew(), Process.GetCurrentProcess().TotalProcessorTime);
         var result = RunBare(plan);
-        return (result, clock.Elapsed.TotalSeconds,
+        return new TimedResult(result, clock.Elapsed.TotalSeconds,
             (Process.GetCurrentProcess().TotalProcessorTime - cpu).TotalSeconds);
     }
 
@@ -67,7 +67,7 @@ public static class ReferenceRun
         return runner.TakeResults()[0];
     }
 
-    private static (CellResult, double Wall, double Cpu) Grid(ScenarioPlan plan, int workers) => Task.Run(async () =>
+    private static TimedResult TimeGrains(ScenarioPlan plan, int workers) => Task.Run(async () =>
     {
         await using var grid = await EmbeddedGrid.Start(ReferenceCampaign.Catalog, workers);
         var warm = plan.Campaign.Text.Replace($"paths: {plan.Campaign.Paths}", "paths: 65536",
@@ -75,7 +75,7 @@ public static class ReferenceRun
         await Submit(grid, "warm-up", warm, plan.BlockPaths);
         var (clock, cpu) = (Stopwatch.StartNew(), Process.GetCurrentProcess().TotalProcessorTime);
         var results = await Submit(grid, "reference", plan.Campaign.Text, plan.BlockPaths);
-        return (results[0], clock.Elapsed.TotalSeconds,
+        return new TimedResult(results[0], clock.Elapsed.TotalSeconds,
             (Process.GetCurrentProcess().TotalProcessorTime - cpu).TotalSeconds);
     }).GetAwaiter().GetResult();
 
@@ -88,4 +88,6 @@ public static class ReferenceRun
         await client.FollowAsync(id, sink, null, CancellationToken.None);
         return results;
     }
+
+    private sealed record TimedResult(CellResult Result, double WallSeconds, double CpuSeconds);
 }

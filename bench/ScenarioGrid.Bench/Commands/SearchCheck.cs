@@ -8,8 +8,10 @@ using ScenarioGrid.Searches;
 
 namespace ScenarioGrid.Bench.Commands;
 
-/// <summary>Holds a search against a run of the whole sweep: the same choice, how much of the frontier, at which share
-/// of the path-steps.</summary>
+/// <summary>
+/// The <c>search</c> command, which compares an adaptive search with a full sweep by recommendation, hypervolume of the
+/// frontier and number of path-steps.
+/// </summary>
 internal static class SearchCheck
 {
     public static int Run(string runFolder)
@@ -17,28 +19,31 @@ internal static class SearchCheck
         using var folder = RunFolder.Open(runFolder, ComponentCatalog.Default).GetAwaiter().GetResult();
         var campaign = folder.Campaign;
         var known = folder.Read().ToDictionary(r => r.Cell);
-        var (all, rough) = (known.Values.Sum(Steps), Rough(campaign));
-        var (steps, whole) = (0L, 0);
-        var found = new BalanceSearch(campaign, (cells, isRough, why) =>
+        var (all, rough) = (known.Values.Sum(CountPaths), WithScreeningPaths(campaign));
+        var (steps, fullRuns) = (0L, 0);
+        var found = new BalanceSearch(campaign, (cells, isRough, reason) =>
         {
             var results = isRough ? Compute(rough, cells) : [.. cells.Select(c => known[c])];
-            steps += results.Sum(Steps);
-            whole += isRough ? 0 : cells.Count;
-            Console.Error.WriteLine($"{why}: {cells.Count} cells");
+            steps += results.Sum(CountPaths);
+            fullRuns += isRough ? 0 : cells.Count;
+            Console.Error.WriteLine($"{reason}: {cells.Count} cells");
             return Task.FromResult<IReadOnlyList<CellResult>>(results);
         }).Run().GetAwaiter().GetResult();
 
-        var (grid, some) = (Frontier.Choice(campaign, folder.Grid, known.Values),
+        var (grid, search) = (Frontier.Choice(campaign, folder.Grid, known.Values),
             Frontier.Choice(campaign, folder.Grid, found));
-        Console.WriteLine(FormattableString.Invariant(
-            $"{campaign.Name}: {known.Count} cells; the search ran {whole} whole, {steps / (double)all:0.0 %} of the ")
-            + FormattableString.Invariant($"path-steps; choice {some.Recommendation?.Cell.Index}, of all ")
-            + FormattableString.Invariant($"{grid.Recommendation?.Cell.Index}; {Volume(some, grid):0.0 %} of the ")
-            + "hypervolume");
-        return some.Recommendation?.Cell.Index == grid.Recommendation?.Cell.Index ? 0 : 1;
+        var searchChoice = search.Recommendation?.Cell.Index;
+        var gridChoice = grid.Recommendation?.Cell.Index;
+        var coverage = Coverage(search, grid);
+        var work = FormattableString.Invariant(
+            $"the search ran {fullRuns} with all paths and used {steps / (double)all:0.0 %} of the path-steps");
+        var quality = FormattableString.Invariant(
+            $"it chose cell {searchChoice} (full sweep: {gridChoice}), {coverage:0.0 %} of the hypervolume");
+        Console.WriteLine($"{campaign.Name}: {known.Count} cells; {work}; {quality}");
+        return searchChoice == gridChoice ? 0 : 1;
     }
 
-    private static Campaign Rough(Campaign campaign)
+    private static Campaign WithScreeningPaths(Campaign campaign)
     {
         var problems = new Problems();
         var root = (SpecMap)SpecReader.Read(
@@ -63,24 +68,26 @@ internal static class SearchCheck
         }).OrderBy(r => r.Cell)];
     }
 
-    /// <summary>Paths that a cell was run on, over all its worlds.</summary>
-    private static long Steps(CellResult result) => result.Error is not null ? 0
+    /// <summary>Returns the number of paths simulated for a cell, summed over its base and stress cases.</summary>
+    private static long CountPaths(CellResult result) => result.Error is not null ? 0
         : result.Estimates[0].Paths + result.Worlds.Where(w => w.Length > 0).Sum(w => (long)w.Max(e => e.Paths));
 
-    /// <summary>What the passing cells of the search dominate, of what all passing cells do, up to the worst of
-    /// them.</summary>
-    private static double Volume(Frontier some, Frontier all)
+    /// <summary>
+    /// Returns the hypervolume of the search's passing cells as a share of that of all passing cells. The reference
+    /// point is the worst passing value of each objective.
+    /// </summary>
+    private static double Coverage(Frontier search, Frontier all)
     {
         Direction[] directions = [.. all.Objectives.Select(o => o.Direction)];
         double[][] Points(Frontier frontier) =>
             [.. frontier.Cells.Where(c => c.Passes).Select(c => c.Means.Select(m => m.Value).ToArray())];
-        double[][] points = Points(all), own = Points(some);
+        double[][] points = Points(all), searchPoints = Points(search);
         double[] worst = [.. directions.Select((d, o) =>
             d == Direction.Minimise ? points.Max(p => p[o]) : points.Min(p => p[o]))];
 
-        // Scaled, so that no objective is lost in the digits of another.
+        // Scale the objectives to similar magnitudes to avoid losing precision.
         double[] Scaled(double[] point) => [.. point.Select((v, o) => worst[o] == 0 ? v : v / Math.Abs(worst[o]))];
-        return Hypervolume.Of([.. own.Select(Scaled)], Scaled(worst), directions)
+        return Hypervolume.Of([.. searchPoints.Select(Scaled)], Scaled(worst), directions)
             / Hypervolume.Of([.. points.Select(Scaled)], Scaled(worst), directions);
     }
 }

@@ -3,15 +3,21 @@ using ScenarioGrid.Models.Kernel;
 namespace ScenarioGrid.Bench.Reference;
 
 /// <summary>
-/// Lending of the reference campaign: 20 buckets of positions, sold into one pool when they cross the threshold.
+/// Lender of the reference campaign. Its 20 buckets of positions are liquidated into one pool.
 /// </summary>
 /// <remarks>
-/// <para>Per bucket with collateral c, debt d, value v = c tw: where 0.85 v &lt; d,</para>
+/// <para>
+/// A bucket has collateral c, debt d and value v = c tw, where tw is the oracle price. It is liquidated when 0.85 v
+/// &lt; d:
+/// </para>
 /// <code>
 /// insolvent (v &lt; d):  sell c, claim d, c = d = 0
 /// else:               repay = d/2, size = 1.08 repay/tw, both capped by c; only if the pool pays at least repay
 /// </code>
-/// <para>The pool pays y g size / (x + g size); the comparison is made without the division.</para>
+/// <para>
+/// The pool pays y g size / (x + g size), where x and y are its reserves and g is 1 minus its fee. The comparison is
+/// rearranged to avoid the division.
+/// </para>
 /// </remarks>
 [Component("reference-lending", Family = "Lending")]
 public sealed class ReferenceLending(ReferenceLending.Parameters p) : Component
@@ -22,7 +28,7 @@ public sealed class ReferenceLending(ReferenceLending.Parameters p) : Component
 
     public sealed record Parameters
     {
-        /// <summary>Skip groups of four paths in which no bucket can be liquidated.</summary>
+        /// <summary>Whether to skip vectors of paths in which no bucket can be liquidated.</summary>
         public bool SkipIdle { get; init; }
 
         /// <summary>Number of the copy, for campaigns that run the same cell once per worker.</summary>
@@ -64,7 +70,7 @@ public sealed class ReferenceLending(ReferenceLending.Parameters p) : Component
 
         for (var i = 0; i < tick.Vectors; i++)
         {
-            Retrigger(i);
+            UpdateTriggerPrice(i);
         }
     }
 
@@ -83,7 +89,7 @@ public sealed class ReferenceLending(ReferenceLending.Parameters p) : Component
             Liquidate(i);
             if (p.SkipIdle)
             {
-                Retrigger(i);
+                UpdateTriggerPrice(i);
             }
         }
 
@@ -102,20 +108,20 @@ public sealed class ReferenceLending(ReferenceLending.Parameters p) : Component
         for (var bucket = 0; bucket < Buckets; bucket++)
         {
             Vec c = Collateral[bucket, i], d = Debt[bucket, i], v = c * mean;
-            Mask under = v * threshold < d, insolvent = v < d;
+            Mask unhealthy = v * threshold < d, insolvent = v < d;
             Vec repay = half * d, size = repay * bonusOverPrice;
             var capped = size > c;
             size = Vec.Select(capped, c, size);
             repay = Vec.Select(capped, v * bonusInverse, repay);
-            var pays = yGamma * size >= repay * Vec.Fma(gamma, size, x);
-            var acts = under & (insolvent | pays);
-            var gone = under & insolvent;
-            var sell = Vec.Where(acts, Vec.Select(insolvent, c, size));
+            var profitable = yGamma * size >= repay * Vec.Fma(gamma, size, x);
+            var liquidates = unhealthy & (insolvent | profitable);
+            var closed = unhealthy & insolvent;
+            var sell = Vec.Where(liquidates, Vec.Select(insolvent, c, size));
             total += sell;
-            insolventTotal += Vec.Where(gone, c);
-            claimedTotal += Vec.Where(gone, d);
+            insolventTotal += Vec.Where(closed, c);
+            claimedTotal += Vec.Where(closed, d);
             Collateral[bucket, i] = c - sell;
-            Debt[bucket, i] = Vec.Select(acts, Vec.Select(insolvent, Vec.Zero, d - repay), d);
+            Debt[bucket, i] = Vec.Select(liquidates, Vec.Select(insolvent, Vec.Zero, d - repay), d);
         }
 
         Sale[i] = total;
@@ -123,7 +129,7 @@ public sealed class ReferenceLending(ReferenceLending.Parameters p) : Component
         Claimed[i] = claimedTotal;
     }
 
-    private void Retrigger(int i)
+    private void UpdateTriggerPrice(int i)
     {
         var highest = Vec.Zero;
         for (var bucket = 0; bucket < Buckets; bucket++)

@@ -8,14 +8,14 @@ using ScenarioGrid.Tests.Campaigns;
 
 namespace ScenarioGrid.Tests.Bands;
 
-/// <summary>Runs of whole campaigns, to be held against published figures.</summary>
+/// <summary>Helpers that run whole campaigns for comparison with published figures.</summary>
 internal static class Band
 {
-    /// <summary>A campaign beside the tests, or of the examples, with settings replaced.</summary>
+    /// <summary>Reads a campaign from this folder or from the examples, and applies the overrides.</summary>
     public static Campaign Read(string name, params string[] overrides)
     {
-        var own = Path.Combine(Corpus.Root, "tests", "ScenarioGrid.Tests", "Bands", name + ".yaml");
-        var file = File.Exists(own) ? own : Path.Combine(Corpus.Root, "examples", name + ".yaml");
+        var localFile = Path.Combine(Corpus.Root, "tests", "ScenarioGrid.Tests", "Bands", name + ".yaml");
+        var file = File.Exists(localFile) ? localFile : Path.Combine(Corpus.Root, "examples", name + ".yaml");
         var (bytes, problems) = (File.ReadAllBytes(file), new Problems());
         var root = (SpecMap)SpecReader.Read(name, bytes, problems)!;
         var campaign = overrides.Length == 0
@@ -25,11 +25,11 @@ internal static class Band
         return campaign! with { Worlds = Worlds.None };
     }
 
-    /// <summary>Means of the one cell with these settings, by the name of the measure.</summary>
+    /// <summary>Runs the cell with the given settings and returns a lookup of means by measure name.</summary>
     public static Func<string, double> Means(Campaign campaign, params (string Axis, double Value)[] settings)
     {
         var plan = new ScenarioPlan(campaign);
-        var runner = new CellRunner(plan, ScenarioFactory.Instances(plan), [CellOf(plan, settings)]);
+        var runner = new CellRunner(plan, ScenarioFactory.Instances(plan), [FindCell(plan, settings)]);
         while (!runner.IsDone)
         {
             runner.Advance(long.MaxValue / 2);
@@ -41,7 +41,7 @@ internal static class Band
         return measure => result.At(campaign.IndexOfMeasure(measure), mean, campaign.Statistics.Count).Value;
     }
 
-    /// <summary>What the whole campaign comes to, without paths over time.</summary>
+    /// <summary>Runs every cell of the campaign, without recording time series.</summary>
     public static RunOutcome Outcome(Campaign campaign)
     {
         var plan = new ScenarioPlan(campaign);
@@ -57,14 +57,14 @@ internal static class Band
             new Provenance("", "", "", "", ""));
     }
 
-    /// <summary>Ports of the one cell with these settings over time.</summary>
-    /// <returns>For each port ("instance.port") and tick one value per path.</returns>
+    /// <summary>Runs the cell with the given settings and records the given ports at every tick.</summary>
+    /// <returns>The values, indexed by port ("instance.port"), tick and path.</returns>
     public static double[][][] Series(
         Campaign campaign, string[] ports, params (string Axis, double Value)[] settings)
     {
         var plan = new ScenarioPlan(campaign, (campaign.Paths + Vec.Widest - 1) / Vec.Widest * Vec.Widest);
         var instances = ScenarioFactory.Instances(plan);
-        var block = ScenarioFactory.Block(plan, plan.Cells.Settings(CellOf(plan, settings)), instances, 0, null);
+        var block = ScenarioFactory.Block(plan, plan.Cells.Settings(FindCell(plan, settings)), instances, 0, null);
         var lanes = ports.Select(port => port.Split('.')).Select(names =>
             Array.Find(instances, i => i.Name == names[0])!.Port(names[1])[0]).ToArray();
         var values = ports.Select(_ => new double[campaign.Ticks][]).ToArray();
@@ -79,7 +79,7 @@ internal static class Band
         return values;
     }
 
-    private static long CellOf(ScenarioPlan plan, (string Axis, double Value)[] settings)
+    private static long FindCell(ScenarioPlan plan, (string Axis, double Value)[] settings)
     {
         var axes = plan.Cells.Axes.Select(axis => axis.Name).ToList();
         Assert.Equal(axes.Order(), settings.Select(s => s.Axis).Order());

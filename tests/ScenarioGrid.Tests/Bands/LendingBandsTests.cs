@@ -1,18 +1,22 @@
 namespace ScenarioGrid.Tests.Bands;
 
-/// <summary>Lenders on a day of large sales, against what was published of it.</summary>
+/// <summary>Comparison of lenders with the published figures for a day of large liquidations.</summary>
 [Trait("Length", "Long")]
 public class LendingBandsTests
 {
-    /// <summary>What a lender keeps of a year's interest at the kink of its rate (stableTwo: 4 %, of which 10 % go to
-    /// the reserve): a loss that it earns back is not systemic.</summary>
+    /// <summary>
+    /// Annual reserve income per dollar of debt at the kink of the interest rate curve (stableTwo: a rate of 4 % and a
+    /// reserve factor of 10 %). A loss that a lender earns back in a year is not systemic.
+    /// </summary>
     private const double ReserveIncome = 0.04 * 0.1;
 
-    /// <summary>19 May 2021 (S2): 377M USD of collateral were sold, 1 to 5 % of what there was, and no lender was left
-    /// with bad debt to speak of. The health of the weakest borrowers is set so that Maker sells its 60M USD; that all
-    /// three together stay in the band is the check.</summary>
+    /// <summary>
+    /// On 19 May 2021, 377M USD of collateral (1 to 5 % of the total) was sold, and no lender had significant bad debt.
+    /// The lowest health factor is calibrated to Maker's sales of 60M USD. The test checks that the total of all three
+    /// lenders is in the published range.
+    /// </summary>
     [Fact]
-    public void May_2021_sells_a_few_percent_of_the_collateral_and_leaves_no_bad_debt()
+    public void The_May_2021_crash_liquidates_a_few_percent_of_collateral_without_significant_bad_debt()
     {
         var campaign = Band.Read("may-2021");
         string[] lenders = ["aave", "compound", "maker"];

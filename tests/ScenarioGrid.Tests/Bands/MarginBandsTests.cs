@@ -5,8 +5,10 @@ namespace ScenarioGrid.Tests.Bands;
 [Trait("Length", "Long")]
 public class MarginBandsTests
 {
-    /// <summary>The fund paid 9M USD, within a factor of three; a book too thin to close anything saves it
-    /// nothing.</summary>
+    /// <summary>
+    /// The simulated payout is within a factor of three of the 9M USD that dYdX's insurance fund paid. An order book
+    /// that is too thin to close positions does not reduce the payout.
+    /// </summary>
     /// <remarks>On 64 paths the means of 17M and 19M USD have standard errors of 0.2M.</remarks>
     [Fact]
     public void The_fund_pays_for_positions_that_a_thin_book_cannot_close()

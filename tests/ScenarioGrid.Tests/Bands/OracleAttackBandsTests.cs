@@ -2,18 +2,19 @@ using ScenarioGrid.Campaigns;
 
 namespace ScenarioGrid.Tests.Bands;
 
-/// <summary>Attacks on oracles as they were, and the bounds of window, liquidity and loans at which they stop to
-/// pay.</summary>
+/// <summary>
+/// Replays of historical oracle attacks, and the windows, liquidity and borrowing limits that make them unprofitable.
+/// </summary>
 [Trait("Length", "Long")]
 public class OracleAttackBandsTests
 {
-    /// <summary>What differs between the two incidents.</summary>
+    /// <summary>The parameters of one incident.</summary>
     private sealed record Incident(
         string Name, string Lender, double Window, double Budget, double Multiple, double Hold, double[] Multiples)
     {
         public Campaign Read(params string[] overrides) => Band.Read(Name, overrides) with { Paths = 64 };
 
-        /// <summary>Means of a run; the attack goes on at any price where it is forced.</summary>
+        /// <summary>Runs one attack plan and returns the means. A forced attack proceeds at any cost.</summary>
         public Func<string, double> Run(Campaign campaign, double window, double multiple, double hold, bool forced) =>
             Band.Means(
                 campaign, ("twap.window", window), (Attack("rational"), forced ? 0 : 1),
@@ -28,13 +29,16 @@ public class OracleAttackBandsTests
 
     private static readonly Incident Mango = new("mango-2022", "mango", 60, 10e6, 13, 1800, [5, 13]);
 
-    private static readonly double[] Holds = [12, 120, 1800];
+    private static readonly double[] HoldTimes = [12, 120, 1800];
 
-    /// <summary>A2 (Inverse, 15.6M USD borrowed on 644,000) and A1 (Mango, 110 to 116M drained): it paid.</summary>
+    /// <summary>
+    /// Both attacks were profitable. At Inverse, 15.6M USD was borrowed against 644,000 USD of collateral. At Mango,
+    /// 110M to 116M USD was drained.
+    /// </summary>
     [Theory]
     [InlineData(true)]
     [InlineData(false)]
-    public void It_pays_at_the_published_depth(bool isInverse)
+    public void The_attack_is_profitable_at_the_published_depth(bool isInverse)
     {
         var incident = isInverse ? Inverse : Mango;
         var run = incident.Run(incident.Read(), incident.Window, incident.Multiple, incident.Hold, forced: false);
@@ -43,39 +47,43 @@ public class OracleAttackBandsTests
         Assert.True(run($"{incident.Lender}.badDebt") > 0);
     }
 
-    /// <summary>With a window of 1800 s and R* of full-range liquidity, R* by the plan that needs most, every plan
-    /// loses, whatever its capital; with half of it the best plan pays.</summary>
+    /// <summary>
+    /// R* is the highest minimum full-range liquidity over all attack plans. With a window of 1,800 s and liquidity R*,
+    /// every plan loses money regardless of its budget. With half of R*, the best plan is profitable.
+    /// </summary>
     [Theory]
     [InlineData(true)]
     [InlineData(false)]
-    public void No_plan_pays_with_a_long_window_and_the_liquidity_that_it_asks_for(bool isInverse)
+    public void No_plan_is_profitable_with_a_long_window_and_the_minimum_liquidity(bool isInverse)
     {
         var incident = isInverse ? Inverse : Mango;
-        var plans = (from multiple in incident.Multiples from hold in Holds select (multiple, hold)).ToArray();
+        var plans = (from multiple in incident.Multiples from hold in HoldTimes select (multiple, hold)).ToArray();
         var needed = plans.ToDictionary(p => p, p =>
             incident.Run(incident.Read(), 1800, p.multiple, p.hold, forced: true)(incident.Attack("minimumLiquidity")));
-        var (best, side) = needed.MaxBy(n => n.Value);
-        var deep = incident.Read(FormattableString.Invariant($"pool.liquidity={2 * side:R} USD"));
+        var (best, reserve) = needed.MaxBy(n => n.Value);
+        var deep = incident.Read(FormattableString.Invariant($"pool.liquidity={2 * reserve:R} USD"));
         foreach (var (multiple, hold) in plans)
         {
             Assert.True(incident.Run(deep, 1800, multiple, hold, forced: true)(incident.Attack("profit")) < 0);
         }
 
-        var thin = incident.Read(FormattableString.Invariant($"pool.liquidity={side:R} USD"));
+        var thin = incident.Read(FormattableString.Invariant($"pool.liquidity={reserve:R} USD"));
         Assert.True(incident.Run(thin, 1800, best.multiple, best.hold, forced: true)(incident.Attack("profit")) > 0);
     }
 
-    /// <summary>With the window of the incident, no more to lend than the push costs: the attack as it was loses, and
-    /// whoever reckons stays away.</summary>
+    /// <summary>
+    /// With the historical window and available cash no greater than the manipulation cost, the historical attack loses
+    /// money and a rational attacker does not attempt it.
+    /// </summary>
     [Theory]
     [InlineData(true)]
     [InlineData(false)]
-    public void It_does_not_pay_where_no_more_is_lent_than_the_push_costs(bool isInverse)
+    public void The_attack_is_unprofitable_when_available_cash_does_not_exceed_its_cost(bool isInverse)
     {
         var incident = isInverse ? Inverse : Mango;
         var published = incident.Read();
-        var asItWas = incident.Run(published, incident.Window, incident.Multiple, incident.Hold, forced: false);
-        var cost = asItWas(incident.Attack("expectedCost"));
+        var historical = incident.Run(published, incident.Window, incident.Multiple, incident.Hold, forced: false);
+        var cost = historical(incident.Attack("expectedCost"));
         var lender = published.Instances.Single(i => i.Name == incident.Lender);
         var debt = lender.Values[lender.Kind.IndexOf("debt")];
         var capped = incident.Read(FormattableString.Invariant(

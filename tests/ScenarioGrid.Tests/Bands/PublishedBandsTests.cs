@@ -1,14 +1,16 @@
 namespace ScenarioGrid.Tests.Bands;
 
-/// <summary>Whole systems against what was published of real crises: bands, not digits.</summary>
-/// <remarks>All of them by one command: <c>dotnet test -c Release --filter Length=Long</c>.</remarks>
+/// <summary>Checks that whole systems reproduce published crisis figures to within a tolerance band.</summary>
+/// <remarks>Run them all with <c>dotnet test -c Release --filter Length=Long</c>.</remarks>
 [Trait("Length", "Long")]
 public class PublishedBandsTests
 {
-    /// <summary>12 March 2020 (S1): 36 % of auctions were won by nothing, 5.67M of 8.32M USD of that collateral were
-    /// the deficit; Maker's later auctions have no zero bids.</summary>
+    /// <summary>
+    /// On 12 March 2020, 36 % of Maker's auctions were won by zero bids. They sold 8.32M USD of collateral and left a
+    /// deficit of 5.67M USD. Maker's later Dutch auctions (clip) have no zero bids.
+    /// </summary>
     [Fact]
-    public void Black_Thursday_gives_a_third_of_flip_auctions_away_and_none_of_clip()
+    public void Zero_bids_win_a_third_of_flip_auctions_and_no_clip_auctions_on_Black_Thursday()
     {
         var campaign = Band.Read("collateral-balancing") with { Paths = 64 };
         var flip = Band.Means(campaign, ("vaults.liquidationRatio", 1.5), ("vaults.auction", 0));
@@ -18,11 +20,13 @@ public class PublishedBandsTests
         Assert.Equal(0, clip("vaults.zeroBidShare"));
     }
 
-    /// <summary>15 December 2023 (O1): 78 minutes without a sequencer at four tenths of its capacity. As a fluid (Q21)
-    /// it takes 52 minutes to work off what waits, and whoever came meanwhile is 39 minutes late: all waiting time over
-    /// all arrivals, by Little's law.</summary>
+    /// <summary>
+    /// On 15 December 2023, Arbitrum's sequencer stopped for 78 minutes. In a fluid queue at 40 % utilisation, the
+    /// backlog takes 52 minutes to clear and the mean delay is 39 minutes. The mean delay is the total waiting time
+    /// divided by the number of arrivals (Little's law).
+    /// </summary>
     [Fact]
-    public void An_outage_of_78_minutes_takes_52_more_and_39_of_everybody_it_hits()
+    public void A_78_minute_outage_takes_52_minutes_to_clear_with_a_mean_delay_of_39_minutes()
     {
         const double Tick = 12, Onset = 30 * 60, End = Onset + 78 * 60;
         var campaign = Band.Read("arbitrum-2023");
@@ -31,7 +35,7 @@ public class PublishedBandsTests
         var (drain, delay) = (0.0, 0.0);
         for (var path = 0; path < campaign.Paths; path++)
         {
-            var (empty, waited, came) = ((int)(End / Tick), 0.0, 0.0);
+            var (empty, waited, arrived) = ((int)(End / Tick), 0.0, 0.0);
             while (waiting[empty][path] > 1)
             {
                 empty++;
@@ -40,19 +44,21 @@ public class PublishedBandsTests
             for (var tick = (int)(Onset / Tick); tick <= empty; tick++)
             {
                 waited += waiting[tick][path] * Tick;
-                came += arrivals[tick][path] * Tick;
+                arrived += arrivals[tick][path] * Tick;
             }
 
             drain += ((empty + 1) * Tick - End) / 60 / campaign.Paths;
-            delay += waited / came / 60 / campaign.Paths;
+            delay += waited / arrived / 60 / campaign.Paths;
         }
 
         Assert.InRange(drain, 51.5, 52.5);
         Assert.InRange(delay, 38.5, 39.5);
     }
 
-    /// <summary>May and June 2022 (S5): the pool stood at 31.7 : 68.3 when stETH was 2 % below ether (A30: 1.88 %), and
-    /// at 111,300 : 491,000 when it was more than 6 % below (A31: 6.26 %).</summary>
+    /// <summary>
+    /// In May and June 2022, the pool's ETH : stETH balances were 31.7 : 68.3 at a discount of 2 % (1.88 % by the
+    /// StableSwap formula), and 111,300 : 491,000 at a discount of over 6 % (6.26 % by the formula).
+    /// </summary>
     [Theory]
     [InlineData(68.3, 31.7, 0.9812490232)]
     [InlineData(491_000, 111_300, 0.9373817574)]
@@ -63,7 +69,7 @@ public class PublishedBandsTests
             campaign, ["curve.reserveBase", "curve.reserveQuote", "curve.spot", "steth.price"]);
         for (var path = 0; path < campaign.Paths; path++)
         {
-            // The balances are met on the way down, at the end of some hour or between two.
+            // The pool passes these balances as the price falls, possibly between two ticks. Use the closest tick.
             var tick = Enumerable.Range(0, campaign.Ticks).MinBy(t => Math.Abs(
                 series[0][t][path] / (series[0][t][path] + series[1][t][path]) - steth / (steth + eth)));
             Assert.Equal(price, series[2][tick][path], tolerance: 0.005);
@@ -71,8 +77,10 @@ public class PublishedBandsTests
         }
     }
 
-    /// <summary>10 October 2025 (S8): with 98 % of the depth gone the same sales cost more than 20 times as
-    /// much.</summary>
+    /// <summary>
+    /// On 10 October 2025, 98 % of market depth was withdrawn. The same sales then have more than 20 times the
+    /// slippage.
+    /// </summary>
     [Fact]
     public void Sales_into_an_empty_book_cost_twenty_times_as_much()
     {
@@ -89,8 +97,10 @@ public class PublishedBandsTests
         }
     }
 
-    /// <summary>10 October 2025 (S8): 19.1bn of 217bn USD of positions were liquidated; the fund is drawn and winners
-    /// are deleveraged where the price falls by more than the maintenance margin before a position is closed.</summary>
+    /// <summary>
+    /// On 10 October 2025, 19.1bn of 217bn USD of positions were liquidated. The insurance fund pays and profitable
+    /// traders are deleveraged if the price falls by more than the maintenance margin before a position is closed.
+    /// </summary>
     [Theory]
     [InlineData(0.05, true)]
     [InlineData(0.25, false)]
@@ -104,7 +114,7 @@ public class PublishedBandsTests
         var last = campaign.Ticks - 1;
         for (var path = 0; path < campaign.Paths; path++)
         {
-            // The highest leverage is the inverse of the initial margin, or 11.6 where owners want no more.
+            // The highest leverage is the inverse of the initial margin, capped at the 11.6 that traders choose.
             var (margin, maintenance) = (Math.Max(initial, 1 / 11.6), 0.6 * initial);
             var trigger = series[0][0][path] * (1 - margin) / (1 - maintenance);
             var gap = 1 - series[0].Min(prices => prices[path]) / trigger;
@@ -115,7 +125,7 @@ public class PublishedBandsTests
     }
 
     [Fact]
-    public void As_large_a_share_of_positions_is_liquidated_as_in_October_2025()
+    public void The_share_of_liquidated_positions_matches_October_2025()
     {
         var means = Band.Means(Band.Read("october-2025"), ("flight.severity", 1));
         Assert.InRange(means("perps.longsClosed"), 0.05, 0.15);

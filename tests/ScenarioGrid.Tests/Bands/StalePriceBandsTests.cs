@@ -1,15 +1,17 @@
 namespace ScenarioGrid.Tests.Bands;
 
-/// <summary>A feed that does not answer below a floor, on the days on which its token fell through it.</summary>
+/// <summary>Replays of a token falling below the minimum price that its feed can report.</summary>
 [Trait("Length", "Long")]
 public class StalePriceBandsTests
 {
     private const double LoanToValue = 0.55;
 
-    /// <summary>12 May 2022 (S3 and S4): with the floor of 0.107 USD a lender that takes as much of the token as it has
-    /// cash loses its loan-to-value of that cash, without the floor nothing.</summary>
+    /// <summary>
+    /// On 12 May 2022, the LUNA feed had a floor of 0.107 USD. A lender whose supply cap equals its cash at that price
+    /// loses its cash times the loan-to-value ratio. Without the floor, it loses almost nothing.
+    /// </summary>
     [Fact]
-    public void A_floor_costs_the_lender_its_cash_and_none_costs_nothing()
+    public void The_lender_loses_its_cash_only_if_the_feed_has_a_floor()
     {
         var campaign = Band.Read("luna-2022");
         var cash = Band.Series(campaign with { Paths = 8 }, ["venus.cash"], ("feed.minAnswer", 0.107))[0][0][0];
@@ -21,7 +23,6 @@ public class StalePriceBandsTests
         Assert.Equal(0, free("thieves.engaged"));
     }
 
-    /// <summary>Without a cap on what it takes, all of the cash is gone.</summary>
     [Fact]
     public void Without_a_supply_cap_all_of_the_cash_is_lost()
     {
