@@ -11,9 +11,9 @@ public class LendingBandsTests
     private const double ReserveIncome = 0.04 * 0.1;
 
     /// <summary>
-    /// On 19 May 2021, 377M USD of collateral (1 to 5 % of the total) was sold, and no lender had significant bad debt.
-    /// The lowest health factor is calibrated to Maker's sales of 60M USD. The test checks that the total of all three
-    /// lenders is in the published range.
+    /// On 19 May 2021 (crisis S2), 377M USD of collateral (1 to 5 % of the total) was sold, and no lender had
+    /// significant bad debt. The lowest health factor is calibrated to Maker's sales of 60M USD. The test checks that
+    /// the total of all three lenders is in the published range.
     /// </summary>
     [Fact]
     public void The_May_2021_crash_liquidates_a_few_percent_of_collateral_without_significant_bad_debt()

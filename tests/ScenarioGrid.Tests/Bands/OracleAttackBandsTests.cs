@@ -32,8 +32,8 @@ public class OracleAttackBandsTests
     private static readonly double[] HoldTimes = [12, 120, 1800];
 
     /// <summary>
-    /// Both attacks were profitable. At Inverse, 15.6M USD was borrowed against 644,000 USD of collateral. At Mango,
-    /// 110M to 116M USD was drained.
+    /// Both attacks were profitable. At Inverse (crisis A2), 15.6M USD was borrowed against 644,000 USD of collateral.
+    /// At Mango (crisis A1), 110M to 116M USD was drained.
     /// </summary>
     [Theory]
     [InlineData(true)]

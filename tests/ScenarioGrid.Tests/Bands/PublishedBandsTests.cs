@@ -6,8 +6,8 @@ namespace ScenarioGrid.Tests.Bands;
 public class PublishedBandsTests
 {
     /// <summary>
-    /// On 12 March 2020, 36 % of Maker's auctions were won by zero bids. They sold 8.32M USD of collateral and left a
-    /// deficit of 5.67M USD. Maker's later Dutch auctions (clip) have no zero bids.
+    /// On 12 March 2020 (crisis S1), 36 % of Maker's auctions were won by zero bids. They sold 8.32M USD of collateral
+    /// and left a deficit of 5.67M USD. Maker's later Dutch auctions (clip) have no zero bids.
     /// </summary>
     [Fact]
     public void Zero_bids_win_a_third_of_flip_auctions_and_no_clip_auctions_on_Black_Thursday()
@@ -21,9 +21,9 @@ public class PublishedBandsTests
     }
 
     /// <summary>
-    /// On 15 December 2023, Arbitrum's sequencer stopped for 78 minutes. In a fluid queue at 40 % utilisation, the
-    /// backlog takes 52 minutes to clear and the mean delay is 39 minutes. The mean delay is the total waiting time
-    /// divided by the number of arrivals (Little's law).
+    /// On 15 December 2023 (crisis O1), Arbitrum's sequencer stopped for 78 minutes. In a fluid queue at 40 %
+    /// utilisation (reference value Q21), the backlog takes 52 minutes to clear and the mean delay is 39 minutes. The
+    /// mean delay is the total waiting time divided by the number of arrivals (Little's law).
     /// </summary>
     [Fact]
     public void A_78_minute_outage_takes_52_minutes_to_clear_with_a_mean_delay_of_39_minutes()
@@ -56,8 +56,8 @@ public class PublishedBandsTests
     }
 
     /// <summary>
-    /// In May and June 2022, the pool's ETH : stETH balances were 31.7 : 68.3 at a discount of 2 % (1.88 % by the
-    /// StableSwap formula), and 111,300 : 491,000 at a discount of over 6 % (6.26 % by the formula).
+    /// In May and June 2022 (crisis S5), the pool's ETH : stETH balances were 31.7 : 68.3 at a discount of 2 % (1.88 %
+    /// in reference value A30), and 111,300 : 491,000 at a discount of over 6 % (6.26 % in A31).
     /// </summary>
     [Theory]
     [InlineData(68.3, 31.7, 0.9812490232)]
@@ -78,8 +78,8 @@ public class PublishedBandsTests
     }
 
     /// <summary>
-    /// On 10 October 2025, 98 % of market depth was withdrawn. The same sales then have more than 20 times the
-    /// slippage.
+    /// On 10 October 2025 (crisis S8), 98 % of market depth was withdrawn. The same sales then have more than 20 times
+    /// the slippage.
     /// </summary>
     [Fact]
     public void Sales_into_an_empty_book_cost_twenty_times_as_much()
@@ -98,8 +98,9 @@ public class PublishedBandsTests
     }
 
     /// <summary>
-    /// On 10 October 2025, 19.1bn of 217bn USD of positions were liquidated. The insurance fund pays and profitable
-    /// traders are deleveraged if the price falls by more than the maintenance margin before a position is closed.
+    /// On 10 October 2025 (crisis S8), 19.1bn of 217bn USD of positions were liquidated. The insurance fund pays and
+    /// profitable traders are deleveraged if the price falls by more than the maintenance margin before a position is
+    /// closed.
     /// </summary>
     [Theory]
     [InlineData(0.05, true)]

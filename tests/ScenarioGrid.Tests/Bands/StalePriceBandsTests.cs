@@ -7,8 +7,8 @@ public class StalePriceBandsTests
     private const double LoanToValue = 0.55;
 
     /// <summary>
-    /// On 12 May 2022, the LUNA feed had a floor of 0.107 USD. A lender whose supply cap equals its cash at that price
-    /// loses its cash times the loan-to-value ratio. Without the floor, it loses almost nothing.
+    /// On 12 May 2022 (crises S3 and S4), the LUNA feed had a floor of 0.107 USD. A lender whose supply cap equals its
+    /// cash at that price loses its cash times the loan-to-value ratio. Without the floor, it loses almost nothing.
     /// </summary>
     [Fact]
     public void The_lender_loses_its_cash_only_if_the_feed_has_a_floor()
