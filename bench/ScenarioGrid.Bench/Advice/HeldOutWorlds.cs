@@ -69,7 +69,7 @@ public static class HeldOutWorlds
     {
         var problems = new Problems();
         var defaults = new WorldBinder(system, campaign.Sweep, new KeyReader(problems), new ValueReader(problems))
-            .Read(null, [], isLimited: true);
+            .Read(null, [], hasLimits: true);
         var userAxes = campaign.Worlds.IsAsked ? campaign.Worlds.Axes : [];
 
         // A default uncertainty belongs to the first default stress case that changes it.

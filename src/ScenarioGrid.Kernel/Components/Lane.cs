@@ -70,21 +70,21 @@ public abstract class Lane
     private int _rows;
     private Lane? _rowSource;
 
-    private protected Lane(LaneKind kind, double initial, int rows, string? route, double? absent, Over over)
+    private protected Lane(LaneKind kind, double initial, int rows, string? route, double? fallback, Over aggregation)
     {
         ArgumentOutOfRangeException.ThrowIfLessThan(rows, 1);
-        if (rows > 1 && over != Over.None)
+        if (rows > 1 && aggregation != Over.None)
         {
             throw new ArgumentException(
-                $"a lane with {rows} rows cannot be a measure, which needs one value per path", nameof(over));
+                $"a lane with {rows} rows cannot be a measure, which needs one value per path", nameof(aggregation));
         }
 
         Kind = kind;
         Initial = initial;
         _rows = rows;
         Route = route;
-        Absent = absent;
-        Over = over;
+        Absent = fallback;
+        Over = aggregation;
     }
 
     /// <summary>Role of the lane in its component.</summary>
@@ -203,22 +203,22 @@ public abstract class Lane
 
     /// <summary>Declares an input. Every instance that the route can reach must have the port.</summary>
     /// <param name="route">"slot.port", or "slot/slot.port" to follow a slot of the named instance.</param>
-    /// <param name="absent">Value to read if a slot on the route is not set, or null if every slot is required.</param>
+    /// <param name="fallback">Value to read if a slot on the route is not set, or null if every slot is required.</param>
     /// <param name="rows">Number of values per path. It must match the source port.</param>
-    public static Lane<TUnit> Input<TUnit>(string route, double? absent = null, int rows = 1)
-        where TUnit : IUnit => new(LaneKind.Input, absent ?? 0, rows, route, absent, Over.None);
+    public static Lane<TUnit> Input<TUnit>(string route, double? fallback = null, int rows = 1)
+        where TUnit : IUnit => new(LaneKind.Input, fallback ?? 0, rows, route, fallback, Over.None);
 
     /// <summary>Declares one input for each instance in a list slot.</summary>
     /// <param name="route">
     /// "slot.port", or "slot/slot.port" to follow a slot of each named instance. Write "slot.port?" if the port is
     /// optional.
     /// </param>
-    /// <param name="absent">
+    /// <param name="fallback">
     /// Value to read if an instance does not set the second slot or lacks the port, or null if both are required.
     /// </param>
     /// <param name="rows">Number of values per path. It must match the source port.</param>
-    public static LaneList<TUnit> Inputs<TUnit>(string route, double? absent = null, int rows = 1)
-        where TUnit : IUnit => new(LaneKind.Input, absent ?? 0, route, absent, rows);
+    public static LaneList<TUnit> Inputs<TUnit>(string route, double? fallback = null, int rows = 1)
+        where TUnit : IUnit => new(LaneKind.Input, fallback ?? 0, route, fallback, rows);
 
     /// <summary>
     /// Declares an input that takes its row count from the source port, such as one row for each contract that an
@@ -253,22 +253,22 @@ public abstract class Lane
 
     /// <summary>Declares an output, which persists between ticks and can be read by other instances.</summary>
     /// <param name="initial">Value at the start of every path.</param>
-    /// <param name="over">Aggregation over time that turns the output into a measure.</param>
+    /// <param name="aggregation">Aggregation over time that turns the output into a measure.</param>
     /// <param name="rows">Number of values per path. A measure must have exactly one.</param>
-    public static Lane<TUnit> Output<TUnit>(double initial = 0, Over over = Over.None, int rows = 1)
-        where TUnit : IUnit => new(LaneKind.Output, initial, rows, null, null, over);
+    public static Lane<TUnit> Output<TUnit>(double initial = 0, Over aggregation = Over.None, int rows = 1)
+        where TUnit : IUnit => new(LaneKind.Output, initial, rows, null, null, aggregation);
 
     /// <summary>
     /// Declares a push. Its value is added to an inbox of another instance, or applied to a stress input after the
     /// shocks of the tick.
     /// </summary>
     /// <param name="route">Destination inbox or stress input, as "slot.port".</param>
-    /// <param name="over">Aggregation over time that turns the push into a measure.</param>
+    /// <param name="aggregation">Aggregation over time that turns the push into a measure.</param>
     /// <param name="neutral">
     /// Value that has no effect on the destination. Use 1 for a multiplicative stress input.
     /// </param>
-    public static Lane<TUnit> Push<TUnit>(string route, Over over = Over.None, double neutral = 0)
-        where TUnit : IUnit => new(LaneKind.Push, neutral, 1, route, null, over);
+    public static Lane<TUnit> Push<TUnit>(string route, Over aggregation = Over.None, double neutral = 0)
+        where TUnit : IUnit => new(LaneKind.Push, neutral, 1, route, null, aggregation);
 
     /// <summary>Declares one push for each instance in a list slot.</summary>
     /// <param name="route">Destination inbox or stress input, as "slot.port".</param>
@@ -280,9 +280,9 @@ public abstract class Lane
 
     /// <summary>Declares one output for each instance in a list slot, to report a figure per instance.</summary>
     /// <param name="slot">Name of the list slot.</param>
-    /// <param name="over">Aggregation over time that turns each output into a measure.</param>
-    public static LaneList<TUnit> Outputs<TUnit>(string slot, Over over)
-        where TUnit : IUnit => new(LaneKind.Output, 0, slot, null, 1, over);
+    /// <param name="aggregation">Aggregation over time that turns each output into a measure.</param>
+    public static LaneList<TUnit> Outputs<TUnit>(string slot, Over aggregation)
+        where TUnit : IUnit => new(LaneKind.Output, 0, slot, null, 1, aggregation);
 
     /// <summary>Declares an inbox, which holds the sum of the values pushed to it since the previous step.</summary>
     /// <param name="rows">Number of values per path.</param>
@@ -307,8 +307,8 @@ public abstract class Lane
 public sealed class Lane<TUnit> : Lane
     where TUnit : IUnit
 {
-    internal Lane(LaneKind kind, double initial, int rows, string? route, double? absent, Over over)
-        : base(kind, initial, rows, route, absent, over)
+    internal Lane(LaneKind kind, double initial, int rows, string? route, double? fallback, Over aggregation)
+        : base(kind, initial, rows, route, fallback, aggregation)
     {
     }
 
@@ -318,14 +318,14 @@ public sealed class Lane<TUnit> : Lane
 /// <summary>A list with one lane for each instance in a list slot, in the order of the campaign file.</summary>
 public abstract class LaneList
 {
-    private protected LaneList(LaneKind kind, double initial, string route, double? absent, int rows, Over over)
+    private protected LaneList(LaneKind kind, double initial, string route, double? fallback, int rows, Over aggregation)
     {
         Kind = kind;
         Initial = initial;
         Route = route;
-        Absent = absent;
+        Absent = fallback;
         Rows = rows;
-        Over = over;
+        Over = aggregation;
     }
 
     /// <summary>Role of the lanes in their component.</summary>
@@ -381,8 +381,8 @@ public sealed class LaneList<TUnit> : LaneList
     private Lane<TUnit>[] _lanes = [];
 
     internal LaneList(
-        LaneKind kind, double initial, string route, double? absent, int rows, Over over = Over.None)
-        : base(kind, initial, route, absent, rows, over)
+        LaneKind kind, double initial, string route, double? fallback, int rows, Over aggregation = Over.None)
+        : base(kind, initial, route, fallback, rows, aggregation)
     {
     }
 

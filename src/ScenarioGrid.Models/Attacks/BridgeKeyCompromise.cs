@@ -63,7 +63,7 @@ public sealed class BridgeKeyCompromise(BridgeKeyCompromise.Parameters p) : Atta
     public Lane<Usd> TargetPrize { get; } = Lane.Input<Usd>("target.prize");
 
     /// <summary>Time from the use of stolen keys to the loss: a council's upgrade delay, otherwise 0.</summary>
-    public Lane<Second> TargetDelay { get; } = Lane.Input<Second>("target.upgradeWait?", absent: 0);
+    public Lane<Second> TargetDelay { get; } = Lane.Input<Second>("target.upgradeWait?", fallback: 0);
 
     /// <summary>Additional breach rate applied to each organisation of the bridge.</summary>
     public Lane<PerYear> Hazard { get; } = Lane.Push<PerYear>("target.compromiseRate");

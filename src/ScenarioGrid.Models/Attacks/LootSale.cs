@@ -65,7 +65,7 @@ public sealed class LootSale(LootSale.Parameters p) : Attack
     public Lane<UsdPerToken> MarketPrice { get; } = Lane.Input<UsdPerToken>("market.price");
 
     /// <summary>Price at which the bridge values the stolen asset, or 0 if the bridge has no market.</summary>
-    public Lane<UsdPerToken> AssetPrice { get; } = Lane.Input<UsdPerToken>("target/market.price", absent: 0);
+    public Lane<UsdPerToken> AssetPrice { get; } = Lane.Input<UsdPerToken>("target/market.price", fallback: 0);
 
     /// <summary>Attacker's sell orders at the venue.</summary>
     public Orders<Token> Sales { get; } = new("venue");

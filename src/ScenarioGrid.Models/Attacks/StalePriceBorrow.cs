@@ -63,7 +63,7 @@ public sealed class StalePriceBorrow(StalePriceBorrow.Parameters p) : Attack
     public UnpaidLoan UnpaidLoan { get; } = new();
 
     /// <summary>Fair price, or 0 if the venue has no market.</summary>
-    public Lane<UsdPerToken> MarketPrice { get; } = Lane.Input<UsdPerToken>("venue/market.price", absent: 0);
+    public Lane<UsdPerToken> MarketPrice { get; } = Lane.Input<UsdPerToken>("venue/market.price", fallback: 0);
 
     /// <summary>Attacker's buy orders at the venue.</summary>
     public Orders<Usd> Purchases { get; } = new("venue");

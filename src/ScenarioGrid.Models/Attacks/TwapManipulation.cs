@@ -126,7 +126,7 @@ public sealed class TwapManipulation(TwapManipulation.Parameters p) : Attack
     public Lane<UsdPerToken> OraclePrice { get; } = Lane.Input<UsdPerToken>("target.price");
 
     /// <summary>Price of the lender's oracle, or 0 without a lender.</summary>
-    public Lane<UsdPerToken> LenderPrice { get; } = Lane.Input<UsdPerToken>("lending/oracle.price", absent: 0);
+    public Lane<UsdPerToken> LenderPrice { get; } = Lane.Input<UsdPerToken>("lending/oracle.price", fallback: 0);
 
     /// <summary>Window or time constant of the target oracle.</summary>
     public Lane<Second> OracleWindow { get; } = Lane.Input<Second>("target.window");
@@ -138,15 +138,15 @@ public sealed class TwapManipulation(TwapManipulation.Parameters p) : Attack
     public Lane<Number> OracleMoveLimit { get; } = Lane.Input<Number>("target.moveLimit");
 
     /// <summary>Fair price, or 0 if the venue has no market.</summary>
-    public Lane<UsdPerToken> MarketPrice { get; } = Lane.Input<UsdPerToken>("target/venue/market.price", absent: 0);
+    public Lane<UsdPerToken> MarketPrice { get; } = Lane.Input<UsdPerToken>("target/venue/market.price", fallback: 0);
 
     /// <summary>
     /// Value of the position that can be opened at the oracle price, or 0 without a perpetuals exchange.
     /// </summary>
-    public Lane<Usd> PositionRoom { get; } = Lane.Input<Usd>("perpetuals.room", absent: 0);
+    public Lane<Usd> PositionRoom { get; } = Lane.Input<Usd>("perpetuals.room", fallback: 0);
 
     /// <summary>Fee for opening the perpetual position, and again for closing it.</summary>
-    public Lane<Fraction> PositionFee { get; } = Lane.Input<Fraction>("perpetuals.fee", absent: 0);
+    public Lane<Fraction> PositionFee { get; } = Lane.Input<Fraction>("perpetuals.fee", fallback: 0);
 
     /// <summary>Profit that the perpetuals exchange pays on the position.</summary>
     public Lane<Usd> PositionGain { get; } = Lane.Push<Usd>("perpetuals.attackGain");

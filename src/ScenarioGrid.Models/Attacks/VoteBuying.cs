@@ -133,10 +133,10 @@ public sealed class VoteBuying(VoteBuying.Parameters p) : Attack
     public Lane<Fraction> IsPending { get; } = Lane.Input<Fraction>("governance.isPending");
 
     /// <summary>Market price of the token, or 0 without a market.</summary>
-    public Lane<UsdPerToken> MarketPrice { get; } = Lane.Input<UsdPerToken>("market.price", absent: 0);
+    public Lane<UsdPerToken> MarketPrice { get; } = Lane.Input<UsdPerToken>("market.price", fallback: 0);
 
     /// <summary>Volatility of the token, or 0 without a market.</summary>
-    public Lane<Volatility> MarketVolatility { get; } = Lane.Input<Volatility>("market.volatility", absent: 0);
+    public Lane<Volatility> MarketVolatility { get; } = Lane.Input<Volatility>("market.volatility", fallback: 0);
 
     /// <summary>Attacker's balances and orders at the venue.</summary>
     public Trader Trader { get; } = new("venue");

@@ -139,7 +139,7 @@ public sealed class LiquidityRebalancer(LiquidityRebalancer.Parameters p) : Comp
     public LaneList<Usd> Flow { get; } = Lane.Pushes<Usd>("venues.liquidityFlow");
 
     /// <summary>Delay of the bridge that carries the liquidity, or 0 without a bridge.</summary>
-    public Lane<Second> BridgeDelay { get; } = Lane.Input<Second>("bridge.delay", absent: 0);
+    public Lane<Second> BridgeDelay { get; } = Lane.Input<Second>("bridge.delay", fallback: 0);
 
     /// <summary>Smoothed demand of each venue, or its square.</summary>
     public Lane<Number> Demand { get; } = Lane.State<Number>(rows: MaxVenues);

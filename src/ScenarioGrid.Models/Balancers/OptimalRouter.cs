@@ -109,7 +109,7 @@ public sealed class OptimalRouter : Component
     public VenueLegs<Usd> Purchases { get; } = new("venues");
 
     /// <summary>1 while the chain is up. Always 1 without a chain.</summary>
-    public Lane<Fraction> ChainIsUp { get; } = Lane.Input<Fraction>("chain.isUp", absent: 1);
+    public Lane<Fraction> ChainIsUp { get; } = Lane.Input<Fraction>("chain.isUp", fallback: 1);
 
     /// <summary>Base in the liquidation backlog, multiplied by the seconds that it has waited.</summary>
     public Lane<Number> Waited { get; } = Lane.State<Number>();

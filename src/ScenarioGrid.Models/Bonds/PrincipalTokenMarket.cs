@@ -77,7 +77,7 @@ public sealed class PrincipalTokenMarket(PrincipalTokenMarket.Parameters p) : Ma
     }
 
     /// <summary>Price of the underlying in the previous tick, or one dollar if none is connected.</summary>
-    public Lane<UsdPerToken> UnderlyingPrice { get; } = Lane.Input<UsdPerToken>("underlying.price", absent: 1);
+    public Lane<UsdPerToken> UnderlyingPrice { get; } = Lane.Input<UsdPerToken>("underlying.price", fallback: 1);
 
     /// <summary>Initial price of the underlying.</summary>
     public Lane<UsdPerToken> UnderlyingStart { get; } = Lane.State<UsdPerToken>(1);

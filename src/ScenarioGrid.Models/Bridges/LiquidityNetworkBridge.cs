@@ -73,7 +73,7 @@ public sealed class LiquidityNetworkBridge(LiquidityNetworkBridge.Parameters p) 
     public Loot Loot { get; } = new();
 
     /// <summary>1 while the source chain produces blocks.</summary>
-    public Lane<Fraction> ChainIsUp { get; } = Lane.Input<Fraction>("chain.isUp", absent: 1);
+    public Lane<Fraction> ChainIsUp { get; } = Lane.Input<Fraction>("chain.isUp", fallback: 1);
 
     /// <summary>External pause of the bridge, active at values of 0.5 and above.</summary>
     public Lane<Fraction> Halted { get; } = Lane.Dial<Fraction>(0);

@@ -191,7 +191,7 @@ public sealed class ProofOfStakeChain(ProofOfStakeChain.Parameters p) : Componen
     /// <summary>
     /// Share of stake online as reported by a staking component. It multiplies the participation parameter.
     /// </summary>
-    public Lane<Fraction> StakeParticipation { get; } = Lane.Input<Fraction>("stake.participation", absent: 1);
+    public Lane<Fraction> StakeParticipation { get; } = Lane.Input<Fraction>("stake.participation", fallback: 1);
 
     /// <summary>1 while the chain does not finalise. The staking component then runs its inactivity leak.</summary>
     public Lane<Fraction> IsStalled { get; } = Lane.Push<Fraction>("stake.stalledChains");

@@ -113,7 +113,7 @@ public sealed class ProofOfWorkChain(ProofOfWorkChain.Parameters p) : Component
     public Reversals Reversals { get; } = new(p.Reversals);
 
     /// <summary>Price of the chain's native token.</summary>
-    public Lane<UsdPerToken> MarketPrice { get; } = Lane.Input<UsdPerToken>("market.price", absent: 60_000);
+    public Lane<UsdPerToken> MarketPrice { get; } = Lane.Input<UsdPerToken>("market.price", fallback: 60_000);
 
     /// <summary>Multiplier on the demand for block space.</summary>
     public Lane<Number> DemandMultiple { get; } = Lane.Dial<Number>(1);

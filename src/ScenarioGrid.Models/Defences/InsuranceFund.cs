@@ -79,7 +79,7 @@ public sealed class InsuranceFund(InsuranceFund.Parameters p) : Component
     public LaneList<Usd> Shortfalls { get; } = Lane.Inputs<Usd>("covered.shortfall");
 
     /// <summary>Price of the token that the fund holds.</summary>
-    public Lane<UsdPerToken> Price { get; } = Lane.Input<UsdPerToken>("market.price", absent: 1);
+    public Lane<UsdPerToken> Price { get; } = Lane.Input<UsdPerToken>("market.price", fallback: 1);
 
     /// <summary>Payment to each protocol for its users.</summary>
     public LaneList<Usd> Payments { get; } = Lane.Pushes<Usd>("covered.coverPaid");

@@ -39,16 +39,16 @@ public sealed class PauseGuard(PauseGuard.Parameters p) : Component
     private double _updateWeight;
 
     /// <summary>Monitored price. It is constant if no market is connected.</summary>
-    public Lane<UsdPerToken> Price { get; } = Lane.Input<UsdPerToken>("market.price", absent: 1);
+    public Lane<UsdPerToken> Price { get; } = Lane.Input<UsdPerToken>("market.price", fallback: 1);
 
     /// <summary>Log deviation of the oracle from the market price.</summary>
-    public Lane<Number> OracleError { get; } = Lane.Input<Number>("oracle.error", absent: 0);
+    public Lane<Number> OracleError { get; } = Lane.Input<Number>("oracle.error", fallback: 0);
 
     /// <summary>1 while the oracle returns a price, and 0 while calls to it revert.</summary>
-    public Lane<Fraction> OracleIsValid { get; } = Lane.Input<Fraction>("oracle.isValid", absent: 1);
+    public Lane<Fraction> OracleIsValid { get; } = Lane.Input<Fraction>("oracle.isValid", fallback: 1);
 
     /// <summary>1 while the oracle is halted.</summary>
-    public Lane<Fraction> OracleIsHalted { get; } = Lane.Input<Fraction>("oracle.isHalted", absent: 0);
+    public Lane<Fraction> OracleIsHalted { get; } = Lane.Input<Fraction>("oracle.isHalted", fallback: 0);
 
     /// <summary>Guardians.</summary>
     public Responders Responders { get; } = new(p.Responders);

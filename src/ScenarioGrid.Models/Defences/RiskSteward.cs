@@ -55,7 +55,7 @@ public sealed class RiskSteward(RiskSteward.Parameters p) : Component
     public Lane<UsdPerToken> Spot { get; } = Lane.Input<UsdPerToken>("venue.spot");
 
     /// <summary>Time that governance needs to approve a change, or 0 if no vote is required.</summary>
-    public Lane<Second> DecisionTime { get; } = Lane.Input<Second>("governance.decisionTime", absent: 0);
+    public Lane<Second> DecisionTime { get; } = Lane.Input<Second>("governance.decisionTime", fallback: 0);
 
     /// <summary>Share of the caps set by the latest decision.</summary>
     public Lane<Fraction> Decided { get; } = Lane.State<Fraction>(1);

@@ -53,34 +53,34 @@ public sealed class ServiceLevel(ServiceLevel.Parameters p) : Component
     }
 
     /// <summary>1 while a chain produces blocks, a venue accepts orders, or a host responds.</summary>
-    public LaneList<Fraction> IsUp { get; } = Lane.Inputs<Fraction>("parts.isUp?", absent: 1);
+    public LaneList<Fraction> IsUp { get; } = Lane.Inputs<Fraction>("parts.isUp?", fallback: 1);
 
     /// <summary>1 while the price of an oracle is up to date.</summary>
-    public LaneList<Fraction> IsFresh { get; } = Lane.Inputs<Fraction>("parts.isFresh?", absent: 1);
+    public LaneList<Fraction> IsFresh { get; } = Lane.Inputs<Fraction>("parts.isFresh?", fallback: 1);
 
     /// <summary>0 while the price of an oracle stays further than its falseLimit from the market, else 1.</summary>
-    public LaneList<Fraction> IsAccurate { get; } = Lane.Inputs<Fraction>("parts.isAccurate?", absent: 1);
+    public LaneList<Fraction> IsAccurate { get; } = Lane.Inputs<Fraction>("parts.isAccurate?", fallback: 1);
 
     /// <summary>Share of requests that are answered.</summary>
-    public LaneList<Fraction> Availability { get; } = Lane.Inputs<Fraction>("parts.availability?", absent: 1);
+    public LaneList<Fraction> Availability { get; } = Lane.Inputs<Fraction>("parts.availability?", fallback: 1);
 
     /// <summary>Assets held per dollar of claims.</summary>
-    public LaneList<Fraction> Backing { get; } = Lane.Inputs<Fraction>("parts.backing?", absent: 1);
+    public LaneList<Fraction> Backing { get; } = Lane.Inputs<Fraction>("parts.backing?", fallback: 1);
 
     /// <summary>Share of their funds that users have lost.</summary>
-    public LaneList<Fraction> Haircut { get; } = Lane.Inputs<Fraction>("parts.haircut?", absent: 0);
+    public LaneList<Fraction> Haircut { get; } = Lane.Inputs<Fraction>("parts.haircut?", fallback: 0);
 
     /// <summary>Time to complete a request made now.</summary>
-    public LaneList<Second> Delay { get; } = Lane.Inputs<Second>("parts.delay?", absent: 0);
+    public LaneList<Second> Delay { get; } = Lane.Inputs<Second>("parts.delay?", fallback: 0);
 
     /// <summary>Additional time until a completed request is final.</summary>
-    public LaneList<Second> FinalityDelay { get; } = Lane.Inputs<Second>("parts.finalityDelay?", absent: 0);
+    public LaneList<Second> FinalityDelay { get; } = Lane.Inputs<Second>("parts.finalityDelay?", fallback: 0);
 
     /// <summary>Value that can be sold within 1 % of the price, for venues that publish it as depth100.</summary>
-    public LaneList<Usd> Depth100 { get; } = Lane.Inputs<Usd>("parts.depth100?", absent: 0);
+    public LaneList<Usd> Depth100 { get; } = Lane.Inputs<Usd>("parts.depth100?", fallback: 0);
 
     /// <summary>Value that can be sold within 1 % of the price, for venues that publish it as depth.</summary>
-    public LaneList<Usd> Depth { get; } = Lane.Inputs<Usd>("parts.depth?", absent: 0);
+    public LaneList<Usd> Depth { get; } = Lane.Inputs<Usd>("parts.depth?", fallback: 0);
 
     /// <summary>Depth of each part after the first tick.</summary>
     public LaneList<Usd> DepthStart { get; } = Lane.Outputs<Usd>("parts", Over.None);

@@ -60,7 +60,7 @@ public sealed class CouncilTreasury(CouncilTreasury.Parameters p) : Component
     public Theft Theft { get; } = new(p.Theft);
 
     /// <summary>Price of the asset, or 1 for a treasury held in dollars. Only its changes matter.</summary>
-    public Lane<UsdPerToken> Price { get; } = Lane.Input<UsdPerToken>("market.price", absent: 1);
+    public Lane<UsdPerToken> Price { get; } = Lane.Input<UsdPerToken>("market.price", fallback: 1);
 
     /// <summary>External halt of the council, active at values of 0.5 and above.</summary>
     public Lane<Fraction> Halted { get; } = Lane.Dial<Fraction>(0);

@@ -98,7 +98,7 @@ public sealed class PoolPerpetuals(PoolPerpetuals.Parameters p) : Component
     public ForcedClosures ForcedClosures { get; } = new();
 
     /// <summary>1 while the chain produces blocks.</summary>
-    public Lane<Fraction> ChainIsUp { get; } = Lane.Input<Fraction>("chain.isUp", absent: 1);
+    public Lane<Fraction> ChainIsUp { get; } = Lane.Input<Fraction>("chain.isUp", fallback: 1);
 
     /// <summary>Pause flag. At 0.5 or above, no position can be opened or closed.</summary>
     public Lane<Fraction> Halted { get; } = Lane.Dial<Fraction>(0);

@@ -115,7 +115,7 @@ public sealed class PortfolioMargin : Component
     public ForcedClosures ForcedClosures { get; } = new();
 
     /// <summary>1 while the chain produces blocks.</summary>
-    public Lane<Fraction> ChainIsUp { get; } = Lane.Input<Fraction>("chain.isUp", absent: 1);
+    public Lane<Fraction> ChainIsUp { get; } = Lane.Input<Fraction>("chain.isUp", fallback: 1);
 
     /// <summary>Pause flag. At 0.5 or above, liquidations stop and market makers cannot trade.</summary>
     public Lane<Fraction> Halted { get; } = Lane.Dial<Fraction>(0);

@@ -163,10 +163,10 @@ public sealed class PegMarket(PegMarket.Parameters p) : Market(new(p.Market))
     /// Price of the asset to which the token is pegged, in the previous tick. Without an underlying market, it is one
     /// dollar.
     /// </summary>
-    public Lane<UsdPerToken> UnderlyingPrice { get; } = Lane.Input<UsdPerToken>("underlying.price", absent: 1);
+    public Lane<UsdPerToken> UnderlyingPrice { get; } = Lane.Input<UsdPerToken>("underlying.price", fallback: 1);
 
     /// <summary>Publicly known share of the bridged tokens for which the bridge holds assets.</summary>
-    public Lane<Fraction> BridgeBacking { get; } = Lane.Input<Fraction>("bridge.knownBacking", absent: 1);
+    public Lane<Fraction> BridgeBacking { get; } = Lane.Input<Fraction>("bridge.knownBacking", fallback: 1);
 
     /// <summary>Share of the initial reserve that is lost or inaccessible.</summary>
     public Lane<Fraction> ReserveLoss { get; } = Lane.Dial<Fraction>(0);

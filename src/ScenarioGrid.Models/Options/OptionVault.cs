@@ -121,7 +121,7 @@ public sealed class OptionVault(OptionVault.Parameters p) : Component
     public Valuation Valuation { get; } = new("surface/market.price");
 
     /// <summary>1 while the chain produces blocks.</summary>
-    public Lane<Fraction> ChainIsUp { get; } = Lane.Input<Fraction>("chain.isUp", absent: 1);
+    public Lane<Fraction> ChainIsUp { get; } = Lane.Input<Fraction>("chain.isUp", fallback: 1);
 
     /// <summary>Hedging profit in the previous tick.</summary>
     public Lane<Usd> HedgeProfit { get; } = Lane.Inbox<Usd>();

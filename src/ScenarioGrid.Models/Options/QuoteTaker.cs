@@ -110,7 +110,7 @@ public sealed class QuoteTaker(QuoteTaker.Parameters p) : Component
     public Lane<Number> MarketStress { get; } = Lane.Input<Number>("market.volatilityStress");
 
     /// <summary>1 while the chain produces blocks.</summary>
-    public Lane<Fraction> ChainIsUp { get; } = Lane.Input<Fraction>("chain.isUp", absent: 1);
+    public Lane<Fraction> ChainIsUp { get; } = Lane.Input<Fraction>("chain.isUp", fallback: 1);
 
     /// <summary>Pause flag. At 0.5 or above, the venue does not trade.</summary>
     public Lane<Fraction> Halted { get; } = Lane.Dial<Fraction>(0);

@@ -105,10 +105,10 @@ public sealed class CompositeOracle(CompositeOracle.Parameters p) : Component
     /// <summary>
     /// Market price. It is 0 without a market, in which case it is inferred from the error of the first source.
     /// </summary>
-    public Lane<UsdPerToken> MarketPrice { get; } = Lane.Input<UsdPerToken>("market.price", absent: 0);
+    public Lane<UsdPerToken> MarketPrice { get; } = Lane.Input<UsdPerToken>("market.price", fallback: 0);
 
     /// <summary>1 while the chain is up. Always 1 without a chain.</summary>
-    public Lane<Fraction> ChainIsUp { get; } = Lane.Input<Fraction>("chain.isUp", absent: 1);
+    public Lane<Fraction> ChainIsUp { get; } = Lane.Input<Fraction>("chain.isUp", fallback: 1);
 
     /// <summary>State of Liquity's state machine, from 0 to 4. It is 0 under the other rules.</summary>
     [Bounds(0, 4)] public Lane<Count> Status { get; } = Lane.Output<Count>();

@@ -71,16 +71,16 @@ public sealed class DiscountOracle(DiscountOracle.Parameters p) : Component
     public Lane<UsdPerToken> FeedPrice { get; } = Lane.Input<UsdPerToken>("feed.price");
 
     /// <summary>1 while the feed returns a price, 0 while a call to it reverts.</summary>
-    public Lane<Fraction> FeedIsValid { get; } = Lane.Input<Fraction>("feed.isValid", absent: 1);
+    public Lane<Fraction> FeedIsValid { get; } = Lane.Input<Fraction>("feed.isValid", fallback: 1);
 
     /// <summary>Age of the feed's price.</summary>
-    public Lane<Second> FeedAge { get; } = Lane.Input<Second>("feed.age", absent: 0);
+    public Lane<Second> FeedAge { get; } = Lane.Input<Second>("feed.age", fallback: 0);
 
     /// <summary>1 while the feed's price is up to date.</summary>
     public Lane<Fraction> FeedIsFresh { get; } = Lane.Input<Fraction>("feed.isFresh");
 
     /// <summary>Averaging window of the feed, or 0 if it does not average.</summary>
-    public Lane<Second> FeedWindow { get; } = Lane.Input<Second>("feed.window", absent: 0);
+    public Lane<Second> FeedWindow { get; } = Lane.Input<Second>("feed.window", fallback: 0);
 
     /// <summary>Price of the token in the market.</summary>
     public Lane<UsdPerToken> MarketPrice { get; } = Lane.Input<UsdPerToken>("market.price");

@@ -77,7 +77,7 @@ public sealed class OptimisticOracle(OptimisticOracle.Parameters p) : Component
     public Lane<Fraction> ChainIsUp { get; } = Lane.Input<Fraction>("chain.isUp");
 
     /// <summary>Available liquidity of each lender that uses the price.</summary>
-    public LaneList<Usd> Lendable { get; } = Lane.Inputs<Usd>("lenders.lendable", absent: 0);
+    public LaneList<Usd> Lendable { get; } = Lane.Inputs<Usd>("lenders.lendable", fallback: 0);
 
     /// <summary>Most recently asserted price.</summary>
     public Lane<UsdPerToken> Asserted { get; } = Lane.State<UsdPerToken>(1);

@@ -86,7 +86,7 @@ public sealed class OptionSurface(OptionSurface.Parameters p) : Component
     public GasBill GasBill { get; } = new();
 
     /// <summary>1 while the chain produces blocks.</summary>
-    public Lane<Fraction> ChainIsUp { get; } = Lane.Input<Fraction>("chain.isUp", absent: 1);
+    public Lane<Fraction> ChainIsUp { get; } = Lane.Input<Fraction>("chain.isUp", fallback: 1);
 
     /// <summary>Publication halt. The surface is not updated while it is 0.5 or above.</summary>
     public Lane<Fraction> Halted { get; } = Lane.Dial<Fraction>(0);

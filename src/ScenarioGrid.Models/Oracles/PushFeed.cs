@@ -164,10 +164,10 @@ public sealed class PushFeed(PushFeed.Parameters p) : Component
     public Lane<UsdPerToken> MarketPrice { get; } = Lane.Input<UsdPerToken>("market.price");
 
     /// <summary>1 while the chain is up. Always 1 without a chain.</summary>
-    public Lane<Fraction> ChainIsUp { get; } = Lane.Input<Fraction>("chain.isUp", absent: 1);
+    public Lane<Fraction> ChainIsUp { get; } = Lane.Input<Fraction>("chain.isUp", fallback: 1);
 
     /// <summary>Expected inclusion delay of a standard gas bid, or 0 without a chain.</summary>
-    public Lane<Second> ChainDelay { get; } = Lane.Input<Second>("chain.delay", absent: 0);
+    public Lane<Second> ChainDelay { get; } = Lane.Input<Second>("chain.delay", fallback: 0);
 
     /// <summary>Log of the price that each node last observed, relative to the initial price.</summary>
     public Lane<Number> Seen { get; } = Lane.State<Number>(rows: (int)p.Nodes);

@@ -118,7 +118,7 @@ public sealed class BalancedPortfolio(BalancedPortfolio.Parameters p) : Componen
     [Bounds(0, 1)] public Lane<Fraction> IsLiquidated { get; } = Lane.Output<Fraction>(0, Over.Final);
 
     /// <summary>Long-run annual variance of the market, used as the initial estimate.</summary>
-    public Lane<PerYear> MarketVariance { get; } = Lane.Input<PerYear>("market.varianceLater", absent: 0.64);
+    public Lane<PerYear> MarketVariance { get; } = Lane.Input<PerYear>("market.varianceLater", fallback: 0.64);
 
     protected override void Start(in Tick tick, int i)
     {

@@ -56,7 +56,7 @@ public sealed class Treasury(Treasury.Parameters p) : Component
     public Orders<Token> OwnSales { get; } = new("ownRouter");
 
     /// <summary>Time that sale proceeds need to cross the bridge.</summary>
-    public Lane<Second> BridgeDelay { get; } = Lane.Input<Second>("bridge.delay", absent: 0);
+    public Lane<Second> BridgeDelay { get; } = Lane.Input<Second>("bridge.delay", fallback: 0);
 
     /// <summary>Pause flag. At 0.5 or above, the treasury sells nothing.</summary>
     public Lane<Fraction> Halted { get; } = Lane.Dial<Fraction>(0);

@@ -74,7 +74,7 @@ public sealed class VenueRoute(VenueRoute.Parameters p) : Component
     public Lane<UsdPerToken> MarketPrice { get; } = Lane.Input<UsdPerToken>("market.price");
 
     /// <summary>1 while the settlement chain is up. Always 1 without a chain.</summary>
-    public Lane<Fraction> ChainIsUp { get; } = Lane.Input<Fraction>("chain.isUp", absent: 1);
+    public Lane<Fraction> ChainIsUp { get; } = Lane.Input<Fraction>("chain.isUp", fallback: 1);
 
     /// <summary>Base to sell in this tick.</summary>
     public Lane<Token> Sell { get; } = Lane.Inbox<Token>();

@@ -65,7 +65,7 @@ public sealed class OnChainPricer(OnChainPricer.Parameters p) : Component
     public Keepers Keepers { get; } = new(p.Keepers, "gateway.criticalDelay");
 
     /// <summary>Notional value that the exchange liquidated in the previous tick.</summary>
-    public Lane<Usd> Liquidated { get; } = Lane.Input<Usd>("exchange.liquidated", absent: 0);
+    public Lane<Usd> Liquidated { get; } = Lane.Input<Usd>("exchange.liquidated", fallback: 0);
 
     /// <summary>Gas needed to liquidate one account.</summary>
     [Bounds(0)] public Lane<Gas> AccountGas { get; } = Lane.Output<Gas>(0, Over.Final);

@@ -144,13 +144,13 @@ public sealed class ValidatorStake(ValidatorStake.Parameters p) : Component
     public Lane<UsdPerToken> MarketPrice { get; } = Lane.Input<UsdPerToken>("market.price");
 
     /// <summary>Value in a rollup that settles on the chain.</summary>
-    public Lane<Usd> RollupValue { get; } = Lane.Input<Usd>("rollup.tvl", absent: 0);
+    public Lane<Usd> RollupValue { get; } = Lane.Input<Usd>("rollup.tvl", fallback: 0);
 
     /// <summary>Value of restaked services that corrupt validators could also steal.</summary>
-    public Lane<Usd> ServiceValue { get; } = Lane.Input<Usd>("restaking.value", absent: 0);
+    public Lane<Usd> ServiceValue { get; } = Lane.Input<Usd>("restaking.value", fallback: 0);
 
     /// <summary>Yield that restaking adds.</summary>
-    public Lane<PerYear> ServiceReward { get; } = Lane.Input<PerYear>("restaking.reward", absent: 0);
+    public Lane<PerYear> ServiceReward { get; } = Lane.Input<PerYear>("restaking.reward", fallback: 0);
 
     /// <summary>Share of the stake that other services have slashed.</summary>
     public Lane<Fraction> Burned { get; } = Lane.Inbox<Fraction>();

@@ -91,7 +91,7 @@ public sealed class StableswapVenue : Venue
     /// <summary>
     /// Price of the quote coin. Without a quote market, the quote is the US dollar and the price is 1.
     /// </summary>
-    public Lane<UsdPerToken> QuotePrice { get; } = Lane.Input<UsdPerToken>("quoteMarket.price", absent: 1);
+    public Lane<UsdPerToken> QuotePrice { get; } = Lane.Input<UsdPerToken>("quoteMarket.price", fallback: 1);
 
     /// <summary>
     /// Moving average of the spot price in quote coins up to the previous tick, converted to dollars at the quote

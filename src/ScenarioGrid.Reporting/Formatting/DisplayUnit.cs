@@ -79,7 +79,7 @@ public readonly record struct DisplayUnit(double Factor, string Name)
 
     private static bool IsRate(UnitInfo unit) => unit.Symbol.StartsWith("1/", StringComparison.Ordinal);
 
-    /// <summary>Percent for what grows or varies, times for what turns over: nobody says 78,000 % a year.</summary>
+    /// <summary>Percent for what grows or varies, times for what turns aggregation: nobody says 78,000 % a year.</summary>
     private static UnitSuffix RateSuffix(UnitInfo? unit, double largest) => unit is null ? default
         : unit.Accepted.FirstOrDefault(
             a => largest >= 10 && a.Suffix == "/yr", unit.Accepted.FirstOrDefault(a => a.Suffix.StartsWith('%')));

@@ -34,13 +34,13 @@ public sealed record ConfirmationParameters : PartParameters
 public sealed class Confirmations(ConfirmationParameters p) : Part
 {
     /// <summary>Time until a block of the source chain is final. Without a chain it is 2.5 Ethereum epochs.</summary>
-    public Lane<Second> ChainFinality { get; } = Lane.Input<Second>("chain.finalityDelay", absent: 960);
+    public Lane<Second> ChainFinality { get; } = Lane.Input<Second>("chain.finalityDelay", fallback: 960);
 
     /// <summary>Block time of the source chain.</summary>
-    public Lane<Second> BlockInterval { get; } = Lane.Input<Second>("chain.blockInterval", absent: 12);
+    public Lane<Second> BlockInterval { get; } = Lane.Input<Second>("chain.blockInterval", fallback: 12);
 
     /// <summary>Number of source chain blocks reorganised in the tick.</summary>
-    public Lane<Block> ReorgDepth { get; } = Lane.Input<Block>("chain.reorgDepth", absent: 0);
+    public Lane<Block> ReorgDepth { get; } = Lane.Input<Block>("chain.reorgDepth", fallback: 0);
 
     /// <summary>Cumulative value paid out for credited deposits that a reorg later removed.</summary>
     [Harm] [Called("value lost to reorgs")] [Bounds(0)]

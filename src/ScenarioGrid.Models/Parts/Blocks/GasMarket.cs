@@ -96,13 +96,13 @@ public sealed class GasMarket(GasMarketParameters p) : Part
     public DemandSwings DemandSwings { get; } = new(p.DemandHalfLife, p.DemandDeviation, draw: 0);
 
     /// <summary>Price of the token that pays for gas.</summary>
-    public Lane<UsdPerToken> MarketPrice { get; } = Lane.Input<UsdPerToken>("market.price", absent: 2000);
+    public Lane<UsdPerToken> MarketPrice { get; } = Lane.Input<UsdPerToken>("market.price", fallback: 2000);
 
     /// <summary>Realised volatility of the gas token. Without a market, volatility does not affect demand.</summary>
-    public Lane<Volatility> MarketVolatility { get; } = Lane.Input<Volatility>("market.volatility", absent: 0);
+    public Lane<Volatility> MarketVolatility { get; } = Lane.Input<Volatility>("market.volatility", fallback: 0);
 
     /// <summary>Demand multiplier of the current market regime.</summary>
-    public Lane<Number> MarketDemand { get; } = Lane.Input<Number>("market.demandScale", absent: 1);
+    public Lane<Number> MarketDemand { get; } = Lane.Input<Number>("market.demandScale", fallback: 1);
 
     /// <summary>Multiplier on the demand for gas.</summary>
     public Lane<Number> DemandMultiple { get; } = Lane.Dial<Number>(1);

@@ -127,7 +127,7 @@ public sealed class Sequencer(SequencerParameters p) : Part
     public Lane<Second> ChainFinality { get; } = Lane.Input<Second>("chain.finalityDelay");
 
     /// <summary>Blob gas fee on the data layer, which is usually the parent chain itself.</summary>
-    public Lane<Gwei> BlobFee { get; } = Lane.Input<Gwei>("dataLayer.blobFee", absent: 1e-9);
+    public Lane<Gwei> BlobFee { get; } = Lane.Input<Gwei>("dataLayer.blobFee", fallback: 1e-9);
 
     /// <summary>Multiplier on the demand for gas on the rollup.</summary>
     public Lane<Number> DemandMultiple { get; } = Lane.Dial<Number>(1);

@@ -23,40 +23,40 @@ namespace ScenarioGrid.Models.Parts.Claims;
 public sealed class Trust : Part
 {
     /// <summary>Cost of forging a proof.</summary>
-    public Lane<Usd> ForgeryCost { get; } = Lane.Input<Usd>("prover.forgeryCost", absent: 0);
+    public Lane<Usd> ForgeryCost { get; } = Lane.Input<Usd>("prover.forgeryCost", fallback: 0);
 
     /// <summary>Time until a transaction executed now is proven.</summary>
-    public Lane<Second> ProvingTime { get; } = Lane.Input<Second>("prover.latency", absent: 0);
+    public Lane<Second> ProvingTime { get; } = Lane.Input<Second>("prover.latency", fallback: 0);
 
     /// <summary>Breaks of the proof system per year.</summary>
-    public Lane<PerYear> Breaks { get; } = Lane.Input<PerYear>("prover.breaks", absent: 0);
+    public Lane<PerYear> Breaks { get; } = Lane.Input<PerYear>("prover.breaks", fallback: 0);
 
     /// <summary>Total cost of the prover in the tick.</summary>
-    public Lane<Usd> ProvingCost { get; } = Lane.Input<Usd>("prover.provingCost", absent: 0);
+    public Lane<Usd> ProvingCost { get; } = Lane.Input<Usd>("prover.provingCost", fallback: 0);
 
     /// <summary>Total gas that the prover proves for all its clients.</summary>
-    public Lane<Gas> AllWork { get; } = Lane.Input<Gas>("prover.load", absent: 0);
+    public Lane<Gas> AllWork { get; } = Lane.Input<Gas>("prover.load", fallback: 0);
 
     /// <summary>Time needed to prepare a fixed verifier.</summary>
-    public Lane<Second> RepairTime { get; } = Lane.Input<Second>("prover.mendingTime", absent: 0);
+    public Lane<Second> RepairTime { get; } = Lane.Input<Second>("prover.mendingTime", fallback: 0);
 
     /// <summary>Time until an upgrade takes effect.</summary>
-    public Lane<Second> UpgradeWait { get; } = Lane.Input<Second>("council.upgradeWait", absent: 0);
+    public Lane<Second> UpgradeWait { get; } = Lane.Input<Second>("council.upgradeWait", fallback: 0);
 
     /// <summary>Mean time for the council to detect an incident and freeze the rollup.</summary>
-    public Lane<Second> Reaction { get; } = Lane.Input<Second>("council.reaction", absent: Reprieve.Never);
+    public Lane<Second> Reaction { get; } = Lane.Input<Second>("council.reaction", fallback: Reprieve.Never);
 
     /// <summary>Probability that the council misses an incident.</summary>
-    public Lane<Fraction> Overlooked { get; } = Lane.Input<Fraction>("council.overlooks", absent: 1);
+    public Lane<Fraction> Overlooked { get; } = Lane.Input<Fraction>("council.overlooks", fallback: 1);
 
     /// <summary>Successful hostile upgrades per year.</summary>
-    public Lane<PerYear> CaptureRate { get; } = Lane.Input<PerYear>("council.captureRate", absent: 0);
+    public Lane<PerYear> CaptureRate { get; } = Lane.Input<PerYear>("council.captureRate", fallback: 0);
 
     /// <summary>Hostile upgrades that took effect in the last tick.</summary>
-    public Lane<Count> Captures { get; } = Lane.Input<Count>("council.captures", absent: 0);
+    public Lane<Count> Captures { get; } = Lane.Input<Count>("council.captures", fallback: 0);
 
     /// <summary>1 if the hostile upgrade used keys stolen by an attack in the scenario.</summary>
-    public Lane<Fraction> IsAttackCapture { get; } = Lane.Input<Fraction>("council.isAttackCapture", absent: 0);
+    public Lane<Fraction> IsAttackCapture { get; } = Lane.Input<Fraction>("council.isAttackCapture", fallback: 0);
 
     /// <summary>Gas to be proven.</summary>
     public Lane<Gas> Work { get; } = Lane.Push<Gas>("prover.work");

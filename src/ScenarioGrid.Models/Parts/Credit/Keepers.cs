@@ -27,10 +27,10 @@ public sealed class Keepers(Keepers.Parameters p, string gatewayDelay) : Part
     public GasBill GasBill { get; } = new();
 
     /// <summary>Probability per block that a standard bid is included.</summary>
-    public Lane<Fraction> Inclusion { get; } = Lane.Input<Fraction>("chain.inclusion", absent: 1);
+    public Lane<Fraction> Inclusion { get; } = Lane.Input<Fraction>("chain.inclusion", fallback: 1);
 
     /// <summary>1 while the chain or sequencer produces blocks.</summary>
-    public Lane<Fraction> ChainIsUp { get; } = Lane.Input<Fraction>("chain.isUp", absent: 1);
+    public Lane<Fraction> ChainIsUp { get; } = Lane.Input<Fraction>("chain.isUp", fallback: 1);
 
     /// <summary>
     /// Pause flag of the protocol. At 0.5 or above, liquidations, borrowing, deposits and withdrawals stop, but
@@ -39,10 +39,10 @@ public sealed class Keepers(Keepers.Parameters p, string gatewayDelay) : Part
     public Lane<Fraction> Halted { get; } = Lane.Dial<Fraction>(0);
 
     /// <summary>Number of blocks produced in this tick, or 1 if no chain is connected.</summary>
-    public Lane<Block> Blocks { get; } = Lane.Input<Block>("chain.blocks", absent: 1);
+    public Lane<Block> Blocks { get; } = Lane.Input<Block>("chain.blocks", fallback: 1);
 
     /// <summary>Time that keepers' requests take to reach the chain.</summary>
-    public Lane<Second> GatewayDelay { get; } = Lane.Input<Second>(gatewayDelay, absent: 0);
+    public Lane<Second> GatewayDelay { get; } = Lane.Input<Second>(gatewayDelay, fallback: 0);
 
     /// <summary>Gas used by liquidations in this tick.</summary>
     public Lane<Gas> GasUsed { get; } = Lane.Push<Gas>("chain.protocolGas");

@@ -11,19 +11,19 @@ namespace ScenarioGrid.Models.Parts.Credit;
 public sealed class Lender : Part
 {
     /// <summary>Loan-to-value ratio that the lender offers, or 0 while lending is closed.</summary>
-    public Lane<Fraction> BorrowLimit { get; } = Lane.Input<Fraction>("lending.borrowLimit", absent: 0);
+    public Lane<Fraction> BorrowLimit { get; } = Lane.Input<Fraction>("lending.borrowLimit", fallback: 0);
 
     /// <summary>Amount of the quote currency that the lender can lend.</summary>
-    public Lane<Usd> Lendable { get; } = Lane.Input<Usd>("lending.lendable", absent: 0);
+    public Lane<Usd> Lendable { get; } = Lane.Input<Usd>("lending.lendable", fallback: 0);
 
     /// <summary>Tokens of collateral that the lender still accepts.</summary>
-    public Lane<Token> SupplyRoom { get; } = Lane.Input<Token>("lending.supplyRoom", absent: 0);
+    public Lane<Token> SupplyRoom { get; } = Lane.Input<Token>("lending.supplyRoom", fallback: 0);
 
     /// <summary>Loans that the lender has granted to attackers.</summary>
-    public Lane<Usd> Granted { get; } = Lane.Input<Usd>("lending.attackBorrowed", absent: 0);
+    public Lane<Usd> Granted { get; } = Lane.Input<Usd>("lending.attackBorrowed", fallback: 0);
 
     /// <summary>Total of the loans that all attackers requested.</summary>
-    public Lane<Usd> AllAsked { get; } = Lane.Input<Usd>("lending.attackAsked", absent: 0);
+    public Lane<Usd> AllAsked { get; } = Lane.Input<Usd>("lending.attackAsked", fallback: 0);
 
     /// <summary>Collateral posted in this tick.</summary>
     [Leaves("base")] public Lane<Token> AttackCollateral { get; } = Lane.Push<Token>("lending.attackCollateral");

@@ -87,16 +87,16 @@ public sealed class Liquidators(Liquidators.Parameters p) : Part
     /// Price of the borrowed token, or one dollar if none is connected. A protocol that mints its own token always
     /// values it at one dollar, and only keepers pay this price.
     /// </summary>
-    public Lane<UsdPerToken> DebtPrice { get; } = Lane.Input<UsdPerToken>("borrowed.price", absent: 1);
+    public Lane<UsdPerToken> DebtPrice { get; } = Lane.Input<UsdPerToken>("borrowed.price", fallback: 1);
 
     /// <summary>Probability that a bid under the chain's fixed bidding rule is included.</summary>
-    public Lane<Fraction> StaticInclusion { get; } = Lane.Input<Fraction>("chain.staticInclusion", absent: 1);
+    public Lane<Fraction> StaticInclusion { get; } = Lane.Input<Fraction>("chain.staticInclusion", fallback: 1);
 
     /// <summary>Share of keepers' requests that the gateway rejects.</summary>
-    public Lane<Fraction> GatewayRejects { get; } = Lane.Input<Fraction>("gateway.criticalRejectShare", absent: 0);
+    public Lane<Fraction> GatewayRejects { get; } = Lane.Input<Fraction>("gateway.criticalRejectShare", fallback: 0);
 
     /// <summary>Elasticity of the gas price with respect to the gas used by protocols.</summary>
-    public Lane<Number> FeeResponse { get; } = Lane.Input<Number>("chain.feeResponse", absent: 0);
+    public Lane<Number> FeeResponse { get; } = Lane.Input<Number>("chain.feeResponse", fallback: 0);
 
     /// <summary>
     /// Initial price of the borrowed token, which defines the unit of debt. It is 1 for minted stablecoins.

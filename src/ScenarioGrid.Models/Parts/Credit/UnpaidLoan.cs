@@ -16,7 +16,7 @@ public sealed class UnpaidLoan : Part
     public Lender Lender { get; } = new();
 
     /// <summary>Price of the lender's oracle.</summary>
-    public Lane<UsdPerToken> OraclePrice { get; } = Lane.Input<UsdPerToken>("lending/oracle.price", absent: 0);
+    public Lane<UsdPerToken> OraclePrice { get; } = Lane.Input<UsdPerToken>("lending/oracle.price", fallback: 0);
 
     /// <summary>Loans granted so far.</summary>
     public Lane<Usd> Owed { get; } = Lane.State<Usd>();

@@ -18,10 +18,10 @@ public sealed class Valuation(string marketRoute = "router/market.price", bool a
 {
     /// <summary>Natural logarithm of the oracle price divided by the market price.</summary>
     public Lane<Number> OracleError { get; } =
-        Lane.Input<Number>(acceptsMarket ? "oracle.error?" : "oracle.error", absent: 0);
+        Lane.Input<Number>(acceptsMarket ? "oracle.error?" : "oracle.error", fallback: 0);
 
     /// <summary>Price on the token's market, or 0 if no market is connected.</summary>
-    public Lane<UsdPerToken> NamedMarketPrice { get; } = Lane.Input<UsdPerToken>(marketRoute, absent: 0);
+    public Lane<UsdPerToken> NamedMarketPrice { get; } = Lane.Input<UsdPerToken>(marketRoute, fallback: 0);
 
     /// <summary>Returns the market price in dollars per token.</summary>
     public Vec MarketPrice(Vec oraclePrice, int i)

@@ -109,16 +109,16 @@ public sealed class OptionMargin(OptionMarginParameters p) : Part
     /// <summary>
     /// Factor by which a market maker's margin rises because the book must be split across several accounts.
     /// </summary>
-    public Lane<Number> SplitCost { get; } = Lane.Input<Number>("pricer.splitCost", absent: 1);
+    public Lane<Number> SplitCost { get; } = Lane.Input<Number>("pricer.splitCost", fallback: 1);
 
     /// <summary>
     /// Share of liquidations that reach the chain in a tick. It is 0 if a liquidation does not fit into one
     /// transaction.
     /// </summary>
-    public Lane<Fraction> Reach { get; } = Lane.Input<Fraction>("pricer.reach", absent: 1);
+    public Lane<Fraction> Reach { get; } = Lane.Input<Fraction>("pricer.reach", fallback: 1);
 
     /// <summary>Liquidator's cost from gas and pricing errors, as a share of the account's notional value.</summary>
-    public Lane<Fraction> CostShare { get; } = Lane.Input<Fraction>("pricer.costShare", absent: 0);
+    public Lane<Fraction> CostShare { get; } = Lane.Input<Fraction>("pricer.costShare", fallback: 0);
 
     /// <summary>True when the margin of an account depends on its token collateral.</summary>
     public bool HasCollateralHaircut => _derive is not null;

@@ -76,10 +76,10 @@ public sealed class PoolRecord(PoolRecordParameters p) : Part
     public Lane<UsdPerToken> VenueSpot { get; } = Lane.Input<UsdPerToken>("venue.spot");
 
     /// <summary>Price of the venue's market, or 0 if it has none.</summary>
-    public Lane<UsdPerToken> MarketPrice { get; } = Lane.Input<UsdPerToken>("venue/market.price", absent: 0);
+    public Lane<UsdPerToken> MarketPrice { get; } = Lane.Input<UsdPerToken>("venue/market.price", fallback: 0);
 
     /// <summary>1 while the chain is up. Always 1 without a chain.</summary>
-    public Lane<Fraction> ChainIsUp { get; } = Lane.Input<Fraction>("chain.isUp", absent: 1);
+    public Lane<Fraction> ChainIsUp { get; } = Lane.Input<Fraction>("chain.isUp", fallback: 1);
 
     /// <summary>Recorded price relative to the initial spot price, as a log ratio or in price ticks.</summary>
     public Lane<Number> Recorded { get; } = Lane.State<Number>();

@@ -34,11 +34,11 @@ public sealed class PriceCheck(PriceCheckParameters p, bool acceptsMarket = fals
 
     /// <summary>1 while the oracle returns a price, 0 while a call to it reverts.</summary>
     public Lane<Fraction> OracleIsValid { get; } =
-        Lane.Input<Fraction>(acceptsMarket ? "oracle.isValid?" : "oracle.isValid", absent: 1);
+        Lane.Input<Fraction>(acceptsMarket ? "oracle.isValid?" : "oracle.isValid", fallback: 1);
 
     /// <summary>Age of the oracle price.</summary>
     public Lane<Second> OracleAge { get; } =
-        Lane.Input<Second>(acceptsMarket ? "oracle.age?" : "oracle.age", absent: 0);
+        Lane.Input<Second>(acceptsMarket ? "oracle.age?" : "oracle.age", fallback: 0);
 
     /// <summary>1 while the contract accepts the oracle price. As a measure, the share of time.</summary>
     [Called("share of time with an accepted price")]

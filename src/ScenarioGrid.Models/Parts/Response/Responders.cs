@@ -40,7 +40,7 @@ public sealed class Responders(ResponderParameters p) : Part
     private double _workingSeconds;
 
     /// <summary>Time that a decision takes if it requires a governance vote.</summary>
-    public Lane<Second> DecisionTime { get; } = Lane.Input<Second>("governance.decisionTime", absent: 0);
+    public Lane<Second> DecisionTime { get; } = Lane.Input<Second>("governance.decisionTime", fallback: 0);
 
     /// <summary>Time since the oldest unanswered alarm.</summary>
     public Lane<Second> Waited { get; } = Lane.State<Second>();

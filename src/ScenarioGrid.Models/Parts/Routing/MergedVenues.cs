@@ -15,7 +15,7 @@ public sealed class MergedVenues(VenueQuotes venues, RoutingPolicy policy) : Par
     /// <summary>
     /// Market price against which dispersion is measured. If it is absent, each venue's own market price is used.
     /// </summary>
-    public Lane<UsdPerToken> MarketPrice { get; } = Lane.Input<UsdPerToken>("market.price", absent: 0);
+    public Lane<UsdPerToken> MarketPrice { get; } = Lane.Input<UsdPerToken>("market.price", fallback: 0);
 
     /// <summary>
     /// Base reserves available to the next order, summed over the venues that are up (or over all venues if none is

@@ -44,17 +44,17 @@ public sealed class RoutingPolicy(RoutingParameters p) : Part
 
     /// <summary>Volatility of the market of each venue.</summary>
     public LaneList<Volatility> Volatility { get; } =
-        Lane.Inputs<Volatility>("venues/market.volatility", absent: 0);
+        Lane.Inputs<Volatility>("venues/market.volatility", fallback: 0);
 
     /// <summary>Expected delay until the chain of each venue includes a bid.</summary>
-    public LaneList<Second> Delay { get; } = Lane.Inputs<Second>("venues/chain.delay", absent: 0);
+    public LaneList<Second> Delay { get; } = Lane.Inputs<Second>("venues/chain.delay", fallback: 0);
 
     /// <summary>Gas price on the chain of each venue. A venue without a chain uses the router's gas price.</summary>
-    public LaneList<Gwei> GasPrice { get; } = Lane.Inputs<Gwei>("venues/chain.gasPrice", absent: 0);
+    public LaneList<Gwei> GasPrice { get; } = Lane.Inputs<Gwei>("venues/chain.gasPrice", fallback: 0);
 
     /// <summary>Price of the native token of the chain of each venue.</summary>
     public LaneList<UsdPerToken> NativePrice { get; } =
-        Lane.Inputs<UsdPerToken>("venues/chain.nativePrice", absent: 0);
+        Lane.Inputs<UsdPerToken>("venues/chain.nativePrice", fallback: 0);
 
     /// <summary>Number of orders routed so far, which selects the next venue under round robin.</summary>
     public Lane<Count> Turn { get; } = Lane.State<Count>();

@@ -40,7 +40,7 @@ public sealed class VenueQuotes(RoutingParameters p) : Part
     public LaneList<UsdPerToken> Market { get; } = Lane.Inputs<UsdPerToken>("venues/market.price");
 
     /// <summary>Share of bids that the chain of each venue includes.</summary>
-    public LaneList<Fraction> Inclusion { get; } = Lane.Inputs<Fraction>("venues/chain.inclusion", absent: 1);
+    public LaneList<Fraction> Inclusion { get; } = Lane.Inputs<Fraction>("venues/chain.inclusion", fallback: 1);
 
     /// <summary>Base reserves at the last refresh of the quotes.</summary>
     public Lane<Token> QuotedBase { get; } = Lane.State<Token>(rows: p.QuoteInterval > 0 ? VenuesMax : 1);

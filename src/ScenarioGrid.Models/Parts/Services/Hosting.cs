@@ -73,26 +73,26 @@ public sealed class Hosting : Part
 public sealed class HostView(string slot, double isUp, double falseShare, double hostId) : Part
 {
     /// <summary>1 while the host is up.</summary>
-    public Lane<Fraction> IsUp { get; } = Lane.Input<Fraction>(slot + ".isUp", absent: isUp);
+    public Lane<Fraction> IsUp { get; } = Lane.Input<Fraction>(slot + ".isUp", fallback: isUp);
 
     /// <summary>1 while the host reports false data.</summary>
-    public Lane<Fraction> IsFalse { get; } = Lane.Input<Fraction>(slot + ".isFalse", absent: 0);
+    public Lane<Fraction> IsFalse { get; } = Lane.Input<Fraction>(slot + ".isFalse", fallback: 0);
 
     /// <summary>1 while the host is compromised by a shock of the scenario.</summary>
-    public Lane<Fraction> IsAttacked { get; } = Lane.Input<Fraction>(slot + ".isAttacked", absent: 0);
+    public Lane<Fraction> IsAttacked { get; } = Lane.Input<Fraction>(slot + ".isAttacked", fallback: 0);
 
     /// <summary>Log error of the prices that the host reports.</summary>
-    public Lane<Number> PriceError { get; } = Lane.Input<Number>(slot + ".priceError", absent: 0);
+    public Lane<Number> PriceError { get; } = Lane.Input<Number>(slot + ".priceError", fallback: 0);
 
     /// <summary>Expected number of compromises of the host per year.</summary>
-    public Lane<PerYear> Takeovers { get; } = Lane.Input<PerYear>(slot + ".takeovers", absent: 0);
+    public Lane<PerYear> Takeovers { get; } = Lane.Input<PerYear>(slot + ".takeovers", fallback: 0);
 
     /// <summary>Expected share of time in which the host reports false data.</summary>
-    public Lane<Fraction> FalseShare { get; } = Lane.Input<Fraction>(slot + ".falseShare", absent: falseShare);
+    public Lane<Fraction> FalseShare { get; } = Lane.Input<Fraction>(slot + ".falseShare", fallback: falseShare);
 
     /// <summary>Identifier that distinguishes the host from other hosts.</summary>
-    public Lane<Number> Mark { get; } = Lane.Input<Number>(slot + ".mark", absent: hostId);
+    public Lane<Number> Mark { get; } = Lane.Input<Number>(slot + ".mark", fallback: hostId);
 
     /// <summary>Fee of the host for one tick.</summary>
-    public Lane<Usd> Price { get; } = Lane.Input<Usd>(slot + ".price", absent: 0);
+    public Lane<Usd> Price { get; } = Lane.Input<Usd>(slot + ".price", fallback: 0);
 }

@@ -30,10 +30,10 @@ public sealed class Exchange(bool isLadder, int arbitrageLag = 1) : Part
     public Lane<Volatility> MarketVolatility { get; } = Lane.Input<Volatility>("market.volatility");
 
     /// <summary>Liquidity multiplier of the current market regime.</summary>
-    public Lane<Number> MarketLiquidity { get; } = Lane.Input<Number>("market.liquidityScale", absent: 1);
+    public Lane<Number> MarketLiquidity { get; } = Lane.Input<Number>("market.liquidityScale", fallback: 1);
 
     /// <summary>1 while the settlement chain is up. Always 1 without a chain.</summary>
-    public Lane<Fraction> ChainIsUp { get; } = Lane.Input<Fraction>("chain.isUp", absent: 1);
+    public Lane<Fraction> ChainIsUp { get; } = Lane.Input<Fraction>("chain.isUp", fallback: 1);
 
     /// <summary>
     /// Trading halt, active at 0.5 or above. During a halt, no order is filled or settled and no liquidity enters or

@@ -5,10 +5,10 @@ namespace ScenarioGrid.Models.Parts.Trading;
 public sealed class GasBill(string slot = "chain") : Part
 {
     /// <summary>Gas price of a standard bid, or 0 without a chain.</summary>
-    public Lane<Gwei> GasPrice { get; } = Lane.Input<Gwei>(slot + ".gasPrice", absent: 0);
+    public Lane<Gwei> GasPrice { get; } = Lane.Input<Gwei>(slot + ".gasPrice", fallback: 0);
 
     /// <summary>Price of the chain's native token, or 0 without a chain.</summary>
-    public Lane<UsdPerToken> NativePrice { get; } = Lane.Input<UsdPerToken>(slot + ".nativePrice", absent: 0);
+    public Lane<UsdPerToken> NativePrice { get; } = Lane.Input<UsdPerToken>(slot + ".nativePrice", fallback: 0);
 
     /// <summary>Returns the dollar cost of an amount of gas at the chain's current prices.</summary>
     public Vec Of(int i, double gas) => Of(GasPrice[i], NativePrice[i], gas);

@@ -110,7 +110,7 @@ public sealed class LiquidityPool(PoolParameters p, Exchange exchange, PoolRepor
     public GasBill GasBill { get; } = new();
 
     /// <summary>Queueing delay on the chain that a higher gas bid cannot shorten, or 0 without a chain.</summary>
-    public Lane<Second> QueueTime { get; } = Lane.Input<Second>("chain.queueTime", absent: 0);
+    public Lane<Second> QueueTime { get; } = Lane.Input<Second>("chain.queueTime", fallback: 0);
 
     /// <summary>Time that arbitrageurs have spent in the chain's queue.</summary>
     public Lane<Second> Queued { get; } = Lane.State<Second>();

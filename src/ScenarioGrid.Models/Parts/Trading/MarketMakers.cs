@@ -39,7 +39,7 @@ public sealed class MarketMakers(BookParameters p) : Part
     private Vec _gap, _excessVolatility;
 
     /// <summary>Time that quote updates take to pass through the gateway.</summary>
-    public Lane<Second> GatewayDelay { get; } = Lane.Input<Second>("gateway.delay", absent: 0);
+    public Lane<Second> GatewayDelay { get; } = Lane.Input<Second>("gateway.delay", fallback: 0);
 
     /// <summary>Share of a price move at the venues that carries over to the market price.</summary>
     public Lane<Fraction> OnChainShare { get; } = Lane.Input<Fraction>("market.onChainShare");

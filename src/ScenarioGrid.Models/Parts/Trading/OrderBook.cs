@@ -82,7 +82,7 @@ public sealed class OrderBook : Part
     public BookSettlement BookSettlement { get; }
 
     /// <summary>1 while the sequencer that runs the book is up. Always 1 without a sequencer.</summary>
-    public Lane<Fraction> SequencerIsUp { get; } = Lane.Input<Fraction>("sequencer.isUp", absent: 1);
+    public Lane<Fraction> SequencerIsUp { get; } = Lane.Input<Fraction>("sequencer.isUp", fallback: 1);
 
     /// <summary>Fee that the venue charges on a taker's input.</summary>
     [Bounds(0, 0.01)] public Lane<Fraction> Fee { get; } = Lane.Output<Fraction>();

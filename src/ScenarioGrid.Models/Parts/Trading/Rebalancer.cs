@@ -66,7 +66,7 @@ public sealed class Rebalancer(RebalancerParameters p) : Part
     public GasBill GasBill { get; } = new();
 
     /// <summary>1 while the chain produces blocks.</summary>
-    public Lane<Fraction> ChainIsUp { get; } = Lane.Input<Fraction>("chain.isUp", absent: 1);
+    public Lane<Fraction> ChainIsUp { get; } = Lane.Input<Fraction>("chain.isUp", fallback: 1);
 
     /// <summary>Trading halt. No trades are made while it is 0.5 or above.</summary>
     public Lane<Fraction> Halted { get; } = Lane.Dial<Fraction>(0);

@@ -102,7 +102,7 @@ public sealed class SpotPush(SpotPushParameters p, bool isUp, string slot) : Par
     public Lane<Count> ArbitrageLag { get; } = Lane.Input<Count>(slot + ".arbitrageLag");
 
     /// <summary>Blocks that the chain produced in this tick, or 0 without a chain.</summary>
-    public Lane<Block> ChainBlocks { get; } = Lane.Input<Block>("chain.blocks", absent: 0);
+    public Lane<Block> ChainBlocks { get; } = Lane.Input<Block>("chain.blocks", fallback: 0);
 
     /// <summary>Initial token balance, for a downward manipulation.</summary>
     public Lane<Token> InventoryStart { get; } = Lane.State<Token>();
